@@ -28,21 +28,21 @@ final class ClaimedWrites {
         if (!(answer instanceof Result.Claimed claim) || !claim.granted()) {
             return answer;
         }
+        Result result;
         try {
-            Result result = ledger.apply(replicaSetId, new WriteClaimed(write, claim.number()));
-            if (result instanceof Result.WrittenTogether written) {
-                ledger.send(new CloseClaim(
-                        request,
-                        claim.number(),
-                        written.writes().stream().map(Result.Written::bytes).toList()));
-            }
-            return result;
+            result = ledger.apply(replicaSetId, new WriteClaimed(write, claim.number()));
         } catch (StoreException e) {
             if (e.code().outcome() == ErrorCode.Outcome.NOT_DONE) {
                 ledger.send(new CloseClaim(request, claim.number(), List.of()));
             }
             throw e;
         }
+        if (result instanceof Result.WrittenTogether written) {
+            List<Integer> sizes =
+                    written.writes().stream().map(Result.Written::bytes).toList();
+            ledger.send(new CloseClaim(request, claim.number(), sizes));
+        }
+        return result;
     }
 
     /**

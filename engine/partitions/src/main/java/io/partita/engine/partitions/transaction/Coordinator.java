@@ -8,7 +8,6 @@ import io.partita.engine.partitions.command.RepeatableRequest;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.command.Result.Written;
 import io.partita.engine.partitions.command.Result.WrittenTogether;
-import io.partita.engine.partitions.command.TransactionCommand;
 import io.partita.engine.partitions.command.TransactionCommand.BeginTransaction;
 import io.partita.engine.partitions.command.TransactionCommand.DecideTransaction;
 import io.partita.engine.partitions.command.TransactionCommand.FinishItems;
@@ -31,7 +30,6 @@ import org.jspecify.annotations.Nullable;
 /** Commits transactions that this process was asked for. Safe for any number of threads if the random generator is. */
 public final class Coordinator {
 
-    private final ReplicaSets sets;
     private final LedgerClient ledger;
     private final ClaimedWrites claims;
     private final InstantSource clock;
@@ -66,7 +64,7 @@ public final class Coordinator {
             RandomGenerator random,
             Runnable permission,
             LongSupplier ledgerTime) {
-        this.sets = sets;
+
         this.ledger = new LedgerClient(sets);
         this.claims = new ClaimedWrites(ledger);
         this.clock = clock;
@@ -151,10 +149,6 @@ public final class Coordinator {
         return shares;
     }
 
-    private Pending<Result> propose(int replicaSetId, TransactionCommand command) {
-        return sets.set(replicaSetId).propose(List.of(command)).get(0);
-    }
-
     /** One two-phase commit. */
     private final class Attempt {
         private final TransactionId id;
@@ -200,7 +194,7 @@ public final class Coordinator {
         private void prepare() {
             Map<Integer, Pending<Result>> proposals = new TreeMap<>();
             shares.forEach((replicaSetId, share) ->
-                    proposals.put(replicaSetId, propose(replicaSetId, new PrepareItems(id, share.writes))));
+                    proposals.put(replicaSetId, ledger.propose(replicaSetId, new PrepareItems(id, share.writes))));
             proposals.forEach((replicaSetId, proposal) -> take(shares.get(replicaSetId), proposal));
         }
 
@@ -249,14 +243,14 @@ public final class Coordinator {
         /** Unlocks the items, and frees the token for the next attempt. What this misses, recovery does. */
         private void cancel() {
             finish(false);
-            succeeds(propose(LedgerClient.SET, DecideTransaction.cancel(id)));
+            succeeds(ledger.propose(LedgerClient.SET, DecideTransaction.cancel(id)));
         }
 
         /** Whether all replica sets have finished their items. */
         private boolean finish(boolean commit) {
             List<Pending<Result>> proposals = new ArrayList<>();
             shares.forEach((replicaSetId, share) ->
-                    proposals.add(propose(replicaSetId, new FinishItems(id, share.storageKeys(), commit))));
+                    proposals.add(ledger.propose(replicaSetId, new FinishItems(id, share.storageKeys(), commit))));
             boolean all = true;
             for (Pending<Result> proposal : proposals) {
                 all &= succeeds(proposal);

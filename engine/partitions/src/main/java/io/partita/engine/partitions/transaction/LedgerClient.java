@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.transaction;
 
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.partitions.command.Result;
@@ -55,7 +56,11 @@ public final class LedgerClient implements Decisions {
     }
 
     Result apply(int replicaSetId, TransactionCommand command) {
-        return sets.set(replicaSetId).propose(List.of(command)).get(0).get();
+        return propose(replicaSetId, command).get();
+    }
+
+    Pending<Result> propose(int replicaSetId, TransactionCommand command) {
+        return sets.set(replicaSetId).propose(List.of(command)).get(0);
     }
 
     /** Applies the first command of a transaction. Whatever comes of a failed one, no item is written. */
@@ -69,7 +74,7 @@ public final class LedgerClient implements Decisions {
 
     /** Proposes a command whose loss does no harm, and does not wait. */
     void send(TransactionCommand command) {
-        sets.set(SET).propose(List.of(command));
+        propose(SET, command);
     }
 
     /** Without a decision to commit a transaction has not happened, whatever came of its preparation. */
