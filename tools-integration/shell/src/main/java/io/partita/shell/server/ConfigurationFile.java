@@ -1,10 +1,9 @@
 package io.partita.shell.server;
 
 import io.partita.engine.server.policy.Spelling;
+import io.partita.shell.encoding.SettingsText;
+import io.partita.shell.encoding.UnreadableFileException;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
@@ -88,14 +87,11 @@ final class ConfigurationFile implements IDefaultValueProvider {
 
     private static List<String> lines(Path file, CommandSpec command) {
         try {
-            if (Files.size(file) > MAX_BYTES) {
-                throw new IOException("the file has more than " + MAX_BYTES + " bytes");
-            }
-            return Files.readString(file, StandardCharsets.UTF_8).lines().toList();
+            return SettingsText.read(file, MAX_BYTES).lines().toList();
         } catch (NoSuchFileException e) {
             throw new ParameterException(command.commandLine(), OPTION + ": there is no file " + file);
-        } catch (CharacterCodingException e) {
-            throw new ParameterException(command.commandLine(), OPTION + ": " + file + " is not UTF-8 text");
+        } catch (UnreadableFileException e) {
+            throw new ParameterException(command.commandLine(), OPTION + ": " + e.getMessage());
         } catch (IOException e) {
             throw new ParameterException(
                     command.commandLine(), OPTION + ": cannot read " + file + ": " + e.getMessage());

@@ -6,10 +6,10 @@ import io.partita.engine.server.policy.BuiltInPolicies;
 import io.partita.engine.server.policy.Policy;
 import io.partita.engine.server.policy.PolicyException;
 import io.partita.engine.server.policy.PolicyScope;
+import io.partita.shell.encoding.SettingsText;
 import io.partita.shell.options.CommandGroup;
 import io.partita.shell.options.OutputOptions;
 import java.io.IOException;
-import java.nio.charset.MalformedInputException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,6 +40,8 @@ import picocli.CommandLine.Parameters;
             "prints one as a template. A running server applies changes within seconds."
         })
 public final class PolicyCommand extends CommandGroup {
+    private static final int MAX_BYTES = 4 * Policy.LONGEST_TEXT;
+
     @Command(name = "check", mixinStandardHelpOptions = true, description = "Checks whether a file is a valid policy.")
     int check(
             @Parameters(paramLabel = "FILE", description = "A policy in JSON.") Path file,
@@ -78,16 +80,14 @@ public final class PolicyCommand extends CommandGroup {
 
     /** Reads a policy; what is wrong is said with the name of the file. */
     private static Policy parse(Path file, PolicyScope scope) throws IOException {
-        if (Files.size(file) > 4L * Policy.LONGEST_TEXT) {
+        if (Files.size(file) > MAX_BYTES) {
             throw new IOException(
                     file + " is too long for a policy; the limit is " + Policy.LONGEST_TEXT + " characters");
         }
         try {
-            return Policy.parse(Files.readString(file), scope);
+            return Policy.parse(SettingsText.read(file, MAX_BYTES), scope);
         } catch (PolicyException notAPolicy) {
             throw new IOException(file + ": " + notAPolicy.getMessage(), notAPolicy);
-        } catch (MalformedInputException notUtf8) {
-            throw new IOException(file + " is not UTF-8 text", notUtf8);
         }
     }
 

@@ -10,6 +10,7 @@ import io.partita.shell.users.UserCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -259,5 +260,11 @@ class CommandsTest {
         Matcher commands =
                 Pattern.compile("(?m)^  (create|list|delete|session|key)\\b").matcher(output.toString());
         assertThat(commands.results()).hasSize(5);
+    }
+
+    @Test
+    void aPolicyFromWindowsIsRead() throws IOException {
+        Path file = Files.writeString(data.resolve("own.json"), "\ufeff" + POLICY, StandardCharsets.UTF_16LE);
+        assertThat(good("policy", "put", "own", file.toString())).contains("The policy own is stored");
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,6 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
@@ -97,8 +100,9 @@ class ConfigurationFileTest {
     void aFileThatCannotBeReadIsNamed() throws IOException {
         Path absent = directory.resolve("absent");
         assertThat(wrong(absent)).isEqualTo("--config: there is no file " + absent);
-        Path binary = Files.write(directory.resolve("binary"), new byte[] {(byte) 0xff, (byte) 0xfe});
+        Path binary = Files.write(directory.resolve("binary"), new byte[] {'#', (byte) 0xfc, '\n'});
         assertThat(wrong(binary)).isEqualTo("--config: " + binary + " is not UTF-8 text");
+        assertThat(wrong(file("#".repeat(2 << 20)))).endsWith("has more than 1048576 bytes");
         assertThat(wrong(directory)).startsWith("--config: cannot read " + directory);
     }
 
@@ -125,5 +129,13 @@ class ConfigurationFileTest {
         String value = "C:\\new\\users #ü=1";
         assertThat(value(parse(file(COMPLETE + "region = " + value)), "--region"))
                 .isEqualTo(value);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void aFileFromWindowsIsRead(Charset encoding) throws IOException {
+        String text = "\ufeffregion = süd\r\n" + COMPLETE.replace("\n", "\r\n");
+        Path saved = Files.writeString(directory.resolve("node.conf"), text, encoding);
+        assertThat(value(parse(saved), "--region")).isEqualTo("süd");
     }
 }
