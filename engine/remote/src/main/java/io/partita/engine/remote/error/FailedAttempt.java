@@ -102,7 +102,7 @@ public record FailedAttempt(
 
     private String notReached() {
         if (ending == Ending.SILENT) {
-            return endpoint + " does not answer; check that the server runs";
+            return endpoint + " does not answer; check that the server runs, or raise silenceTimeout if it is busy";
         } else if (ending == Ending.TIMED_OUT || isCausedBy(failure, ConnectionRequestTimeoutException.class)) {
             return "no connection to " + endpoint
                     + " within requestTimeout; check that the server runs, or raise maxConnections if all are in use";
