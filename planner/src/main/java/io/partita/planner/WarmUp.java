@@ -41,7 +41,12 @@ final class WarmUp {
 
     static void once() {
         if (DONE.compareAndSet(false, true)) {
-            run();
+            try {
+                run();
+            } catch (LinkageError unloaded) {
+                // The application closed the class loader of the driver. With any other cause, the first statement
+                // reports it.
+            }
         }
     }
 
