@@ -2,6 +2,8 @@ package io.partita.engine.api;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -15,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 public interface Pending<T extends @Nullable Object> {
 
     /**
-     * Has somebody called once, when the answer is there: at once if it is, and otherwise by a thread that must not be kept waiting,
-     * which is to have another one do what takes time.
+     * Runs the listener once, when the answer is there. If it is not there yet, the thread that brings it runs the
+     * listener, which therefore must not block.
      */
     void onEnd(Runnable listener);
 
@@ -28,8 +30,23 @@ public interface Pending<T extends @Nullable Object> {
      */
     T get();
 
-    /** An answer that is made of this one. */
+    /** An answer that each call of {@link #get} makes of this one. */
     default <R extends @Nullable Object> Pending<R> map(Function<T, R> change) {
+        return after(() -> change.apply(get()));
+    }
+
+    /** This answer, or one that is made of its failure. */
+    default Pending<T> recover(Function<StoreException, T> substitute) {
+        return after(() -> {
+            try {
+                return get();
+            } catch (StoreException failure) {
+                return substitute.apply(failure);
+            }
+        });
+    }
+
+    private <R extends @Nullable Object> Pending<R> after(Supplier<R> answer) {
         return new Pending<>() {
             @Override
             public void onEnd(Runnable listener) {
@@ -38,7 +55,29 @@ public interface Pending<T extends @Nullable Object> {
 
             @Override
             public R get() {
-                return change.apply(Pending.this.get());
+                return answer.get();
+            }
+        };
+    }
+
+    /**
+     * The answer that another thread puts into a future, which stays private to its producer. {@link #get} may be
+     * called at once. It waits despite interruptions, and throws the failure itself.
+     */
+    static <T extends @Nullable Object> Pending<T> from(CompletableFuture<T> future) {
+        return new Pending<>() {
+            @Override
+            public void onEnd(Runnable listener) {
+                CompletableFuture<T> unused = future.whenComplete((answer, failure) -> listener.run());
+            }
+
+            @Override
+            public T get() {
+                try {
+                    return future.join();
+                } catch (CompletionException wrapped) {
+                    throw wrapped.getCause() instanceof RuntimeException failure ? failure : wrapped;
+                }
             }
         };
     }

@@ -292,19 +292,10 @@ public final class RaftGroup implements ConsensusGroup {
     @Override
     public Pending<@Nullable Void> beginReadBarrier() {
         checkOpen();
-        CompletableFuture<Status> answer = reads.join();
-        return new Pending<>() {
-            @Override
-            public void onEnd(Runnable listener) {
-                CompletableFuture<?> unused = answer.thenRun(listener);
-            }
-
-            @Override
-            public @Nullable Void get() {
-                check(answer.join());
-                return null;
-            }
-        };
+        return Pending.from(reads.join()).map(status -> {
+            check(status);
+            return null;
+        });
     }
 
     private Status await(CompletableFuture<Status> answer) {

@@ -1,12 +1,11 @@
 package io.partita.engine.messaging;
 
-import java.util.concurrent.CompletionStage;
+import io.partita.engine.api.Pending;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** A request of another process, from when it was taken until it is answered or refused, which happens once. */
-final class IncomingRequest implements Runnable, BiConsumer<byte @Nullable [], @Nullable Throwable> {
+final class IncomingRequest implements Runnable {
     private final IncomingConnection connection;
     private final ListenerState reception;
     private final Frame request;
@@ -47,16 +46,25 @@ final class IncomingRequest implements Runnable, BiConsumer<byte @Nullable [], @
         }
         counters.underWay.increment();
         try {
-            CompletionStage<?> unused =
-                    reception.handler().handle(request.content()).whenComplete(this);
+            Pending<byte[]> answer = reception.handler().handle(request.content());
+            answer.onEnd(() -> end(answer));
         } catch (RuntimeException | Error defect) {
-            accept(null, defect);
+            end(null, defect);
         }
     }
 
-    /** What the handler says in the end. */
-    @Override
-    public void accept(byte @Nullable [] answer, @Nullable Throwable failure) {
+    private void end(Pending<byte[]> handled) {
+        byte[] answer;
+        try {
+            answer = handled.get();
+        } catch (RuntimeException | Error defect) {
+            end(null, defect);
+            return;
+        }
+        end(answer, null);
+    }
+
+    private void end(byte @Nullable [] answer, @Nullable Throwable failure) {
         reception.counters().underWay.decrement();
         if (answer == null) {
             reception.counters().unknown.increment();

@@ -1,8 +1,8 @@
 package io.partita.engine.messaging;
 
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.network.HostAndPort;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 
 /** Sends requests to other processes. Safe for any number of threads. */
 @FunctionalInterface
@@ -13,11 +13,11 @@ public interface Messenger {
      *
      * <p>What comes of it is a {@link io.partita.engine.api.error.StoreException} if there is no answer: UNAVAILABLE if the
      * request has certainly not been handled; UNKNOWN_OUTCOME if it may have been; VALIDATION if it is too large to be sent.
-     * Whatever is chained to the future without an executor is run by a thread that must not be kept waiting.
+     * The caller may wait in {@link Pending#get}.
      *
      * @param request not to be changed afterwards
      * @param time how long the answer is waited for; the other process does not begin with it after that
      * @return the answer, in time
      */
-    CompletableFuture<byte[]> send(HostAndPort to, byte[] request, Duration time);
+    Pending<byte[]> send(HostAndPort to, byte[] request, Duration time);
 }

@@ -4,11 +4,11 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.Future;
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -64,10 +64,10 @@ public final class SocketMessenger implements Messenger, AutoCloseable {
     }
 
     @Override
-    public CompletableFuture<byte[]> send(HostAndPort to, byte[] request, Duration time) {
+    public Pending<byte[]> send(HostAndPort to, byte[] request, Duration time) {
         if (request.length > limits.frameBytes()) {
-            return CompletableFuture.failedFuture(StoreException.validation("A request to another node has "
-                    + request.length + " bytes, and the limit is " + limits.frameBytes()));
+            return Pending.failed(StoreException.validation("A request to another node has " + request.length
+                    + " bytes, and the limit is " + limits.frameBytes()));
         }
         try {
             PendingRequest taken = null;
@@ -78,10 +78,10 @@ public final class SocketMessenger implements Messenger, AutoCloseable {
                     links.remove(to, link);
                 }
             }
-            return taken;
+            return Pending.from(taken);
         } catch (StoreException refused) {
             connecting.counters().refusals.increment();
-            return CompletableFuture.failedFuture(refused);
+            return Pending.failed(refused);
         }
     }
 

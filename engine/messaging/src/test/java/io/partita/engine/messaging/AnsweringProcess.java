@@ -1,5 +1,6 @@
 package io.partita.engine.messaging;
 
+import io.partita.engine.api.Pending;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +42,8 @@ final class AnsweringProcess implements AutoCloseable {
         ExecutorService executor = Executors.newFixedThreadPool(2);
         MessageListener listener = Exchange.listen(
                 Integer.parseInt(arguments[0]),
-                request -> request.length == 0 ? new CompletableFuture<>() : Exchange.ECHO.handle(request),
+                request ->
+                        request.length == 0 ? Pending.from(new CompletableFuture<>()) : Exchange.ECHO.handle(request),
                 executor,
                 Exchange.OPTIONS);
         System.out.println(listener.port());

@@ -2,13 +2,14 @@ package io.partita.engine.messaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
+import io.partita.tck.fixtures.Futures;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -27,7 +28,7 @@ final class Exchange implements AutoCloseable {
     static final MessagingOptions OPTIONS = MessagingOptions.of("tests")
             .withTimes(MessagingTimes.DEFAULT.withConnect(LONG).withSilence(MessagingTimes.DEFAULT.heartbeat(), LONG));
 
-    static final MessageHandler ECHO = CompletableFuture::completedStage;
+    static final MessageHandler ECHO = Pending::of;
 
     private final ExecutorService executor = Executors.newFixedThreadPool(4);
     private final SocketMessenger messenger;
@@ -68,7 +69,7 @@ final class Exchange implements AutoCloseable {
         return new HostAndPort("localhost", listener.port());
     }
 
-    CompletableFuture<byte[]> send(byte[] request) {
+    Pending<byte[]> send(byte[] request) {
         return messenger.send(address(), request, LONG);
     }
 
@@ -80,18 +81,26 @@ final class Exchange implements AutoCloseable {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    static byte[] get(CompletableFuture<byte[]> answer) {
+    static byte[] get(Pending<byte[]> answer) {
         try {
-            return answer.get(LONG.toSeconds(), TimeUnit.SECONDS);
+            return Futures.of(answer).get(LONG.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException | InterruptedException e) {
             throw new AssertionError(e);
         }
     }
 
+    static boolean hasEnded(Pending<byte[]> answer) {
+        return Futures.of(answer).isDone();
+    }
+
+    static boolean succeeds(Pending<byte[]> answer) {
+        return answer.map(bytes -> true).recover(failure -> false).get();
+    }
+
     /** What comes of a request that is not answered. */
-    static StoreException failure(CompletableFuture<byte[]> answer) {
+    static StoreException failure(Pending<byte[]> answer) {
         try {
-            byte[] unexpected = answer.get(LONG.toSeconds(), TimeUnit.SECONDS);
+            byte[] unexpected = Futures.of(answer).get(LONG.toSeconds(), TimeUnit.SECONDS);
             throw new AssertionError("an answer of " + unexpected.length + " bytes");
         } catch (ExecutionException e) {
             assertThat(e.getCause()).isInstanceOf(StoreException.class);

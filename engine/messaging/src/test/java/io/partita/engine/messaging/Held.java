@@ -1,11 +1,11 @@
 package io.partita.engine.messaging;
 
+import io.partita.engine.api.Pending;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /** Answers each request with itself, but not before it is told to. */
 final class Held implements MessageHandler {
@@ -13,11 +13,11 @@ final class Held implements MessageHandler {
     private int handled;
 
     @Override
-    public synchronized CompletionStage<byte[]> handle(byte[] request) {
+    public synchronized Pending<byte[]> handle(byte[] request) {
         CompletableFuture<byte[]> answer = new CompletableFuture<>();
         answers.add(() -> answer.complete(request));
         handled++;
-        return answer;
+        return Pending.from(answer);
     }
 
     synchronized int handled() {

@@ -2,6 +2,7 @@ package io.partita.engine.messaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
@@ -18,7 +19,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -101,11 +101,7 @@ class HostilePeerTest {
             for (RawPeer peer : peers) {
                 peer.close();
             }
-            Exchange.await(
-                    "there is room again",
-                    () -> exchange.send(new byte[1])
-                            .handle((answer, failure) -> failure == null)
-                            .join());
+            Exchange.await("there is room again", () -> Exchange.succeeds(exchange.send(new byte[1])));
         }
     }
 
@@ -120,7 +116,7 @@ class HostilePeerTest {
         try (Exchange exchange = Exchange.of(
                         request -> {
                             handled.incrementAndGet();
-                            return CompletableFuture.completedStage(answer);
+                            return Pending.of(answer);
                         },
                         narrow);
                 RawPeer greedy = RawPeer.welcome(exchange.listener().port(), CLUSTER)) {
@@ -226,7 +222,7 @@ class HostilePeerTest {
                 peer.say(new Frame(FrameKind.ANSWER, request.number(), 0, new byte[6]));
                 peer.hearWords();
             });
-            CompletableFuture<byte[]> answer =
+            Pending<byte[]> answer =
                     messenger.send(new HostAndPort("127.0.0.1", server.getLocalPort()), new byte[100], Exchange.LONG);
             assertThat(Exchange.get(answer)).hasSize(5);
         }

@@ -1,9 +1,9 @@
 package io.partita.engine.messaging;
 
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.network.HostAndPort;
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -46,16 +46,14 @@ final class MessageBenchmark {
         while (System.nanoTime() < end && count.get() < times.length - outstanding) {
             free.acquire();
             long sent = System.nanoTime();
-            CompletableFuture<Void> unused = messenger
-                    .send(address, request, Exchange.LONG)
-                    .handle((answer, failure) -> {
-                        if (failure != null) {
-                            failures.incrementAndGet();
-                        }
-                        times[count.getAndIncrement()] = System.nanoTime() - sent;
-                        free.release();
-                        return null;
-                    });
+            Pending<byte[]> answer = messenger.send(address, request, Exchange.LONG);
+            answer.onEnd(() -> {
+                if (!Exchange.succeeds(answer)) {
+                    failures.incrementAndGet();
+                }
+                times[count.getAndIncrement()] = System.nanoTime() - sent;
+                free.release();
+            });
         }
         free.acquire(outstanding);
         double seconds = (System.nanoTime() - begun) / 1e9;

@@ -2,10 +2,12 @@ package io.partita.engine.messaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.tck.fixtures.FreePorts;
+import io.partita.tck.fixtures.Futures;
 import io.partita.tck.fixtures.Seeds;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -15,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -42,11 +43,11 @@ class MessengerTest {
                     random.nextBytes(request);
                     requests.add(request);
                 }
-                List<CompletableFuture<byte[]>> answers =
+                List<Pending<byte[]>> answers =
                         requests.parallelStream().map(exchange::send).toList();
                 int handled = (round + 1) * requests.size();
                 Exchange.await("all are handled", () -> held.handled() == handled);
-                assertThat(answers).noneMatch(CompletableFuture::isDone);
+                assertThat(answers).noneMatch(Exchange::hasEnded);
                 assertThat(exchange.messenger().counters().underWay()).isEqualTo(requests.size());
                 assertThat(exchange.listener().counters().underWay()).isEqualTo(requests.size());
                 held.release(random);
@@ -105,9 +106,8 @@ class MessengerTest {
     @Test
     void sizesHaveTheirBounds() {
         MessagingOptions small = Exchange.OPTIONS.withLimits(MessagingLimits.DEFAULT.withFrameBytes(1_000));
-        try (Exchange exchange = Exchange.of(
-                request -> CompletableFuture.completedStage(new byte[request.length == 1_000 ? 1_000 : 1_001]),
-                small)) {
+        try (Exchange exchange =
+                Exchange.of(request -> Pending.of(new byte[request.length == 1_000 ? 1_000 : 1_001]), small)) {
             assertThat(Exchange.get(exchange.send(new byte[1_000]))).hasSize(1_000);
             StoreException tooLarge = Exchange.failure(exchange.send(new byte[1_001]));
             assertThat(tooLarge.code()).isEqualTo(ErrorCode.VALIDATION);
@@ -126,7 +126,7 @@ class MessengerTest {
                     if (request.length == 0) {
                         throw new IllegalStateException("thrown at once");
                     }
-                    return CompletableFuture.failedStage(new IllegalStateException("said later"));
+                    return Pending.failed(StoreException.validation("said later"));
                 },
                 Exchange.OPTIONS)) {
             StoreException thrown = Exchange.failure(exchange.send(new byte[0]));
@@ -154,7 +154,7 @@ class MessengerTest {
                 System::nanoTime);
         try (SocketMessenger messenger = SocketMessenger.start(Exchange.OPTIONS, System::nanoTime)) {
             HostAndPort address = new HostAndPort("127.0.0.1", listener.port());
-            CompletableFuture<byte[]> early = messenger.send(address, new byte[1], Exchange.LONG);
+            Pending<byte[]> early = messenger.send(address, new byte[1], Exchange.LONG);
             StoreException late = Exchange.failure(messenger.send(address, new byte[2], Duration.ofMillis(120)));
             assertThat(late.code()).isEqualTo(ErrorCode.UNKNOWN_OUTCOME);
             assertThat(late).hasMessageContaining("no answer in time");
@@ -181,14 +181,14 @@ class MessengerTest {
         Held held = new Held();
         MessagingOptions narrow = Exchange.OPTIONS.withLimits(MessagingLimits.DEFAULT.withRequests(10, 1_000));
         try (Exchange exchange = Exchange.of(held, Exchange.OPTIONS, narrow)) {
-            List<CompletableFuture<byte[]>> answers = IntStream.range(0, 10)
+            List<Pending<byte[]>> answers = IntStream.range(0, 10)
                     .mapToObj(i -> exchange.send(new byte[10]))
                     .toList();
             assertThat(Exchange.failure(exchange.send(new byte[10])).code()).isEqualTo(ErrorCode.UNAVAILABLE);
             Exchange.await("ten are handled", () -> held.handled() == 10);
             held.release(new Random(1));
             answers.forEach(Exchange::get);
-            CompletableFuture<byte[]> large = exchange.send(new byte[5_000]);
+            Pending<byte[]> large = exchange.send(new byte[5_000]);
             StoreException tooMuch = Exchange.failure(exchange.send(new byte[10]));
             assertThat(tooMuch.code()).isEqualTo(ErrorCode.UNAVAILABLE);
             assertThat(tooMuch).hasMessageContaining("1000 bytes");
@@ -203,19 +203,19 @@ class MessengerTest {
         Held held = new Held();
         MessagingOptions narrow = Exchange.OPTIONS.withLimits(MessagingLimits.DEFAULT.withRequests(10, 1_000_000));
         try (Exchange exchange = Exchange.of(held, narrow, Exchange.OPTIONS)) {
-            List<CompletableFuture<byte[]>> answers = IntStream.range(0, 30)
+            List<Pending<byte[]>> answers = IntStream.range(0, 30)
                     .mapToObj(i -> exchange.send(new byte[10]))
                     .toList();
             Exchange.await(
                     "all others are refused",
-                    () -> answers.stream().filter(CompletableFuture::isDone).count() == 20);
+                    () -> answers.stream().filter(Exchange::hasEnded).count() == 20);
             answers.stream()
-                    .filter(CompletableFuture::isDone)
+                    .filter(Exchange::hasEnded)
                     .forEach(refused ->
                             assertThat(Exchange.failure(refused).code()).isEqualTo(ErrorCode.UNAVAILABLE));
             Exchange.await("ten are handled", () -> held.handled() == 10);
             held.release(new Random(1));
-            assertThat(answers.stream().filter(answer -> !answer.isCompletedExceptionally()))
+            assertThat(answers.stream().filter(answer -> !Futures.of(answer).isCompletedExceptionally()))
                     .hasSize(10)
                     .allSatisfy(answer -> assertThat(Exchange.get(answer)).hasSize(10));
             assertThat(held.handled()).isEqualTo(10);
@@ -268,11 +268,7 @@ class MessengerTest {
             assertThat(nowhere.code()).isEqualTo(ErrorCode.UNAVAILABLE);
             try (MessageListener listener = Exchange.listen(port, Exchange.ECHO, executor, Exchange.OPTIONS)) {
                 Exchange.await(
-                        "it is found",
-                        () -> messenger
-                                .send(address, new byte[1], Exchange.LONG)
-                                .handle((answer, failure) -> failure == null)
-                                .join());
+                        "it is found", () -> Exchange.succeeds(messenger.send(address, new byte[1], Exchange.LONG)));
                 assertThat(listener.counters().answers()).isEqualTo(1);
             }
         } finally {
@@ -312,7 +308,7 @@ class MessengerTest {
     void aClosedMessengerRefuses() {
         Held held = new Held();
         try (Exchange exchange = Exchange.of(held, Exchange.OPTIONS)) {
-            CompletableFuture<byte[]> answer = exchange.send(new byte[1]);
+            Pending<byte[]> answer = exchange.send(new byte[1]);
             Exchange.await("it is handled", () -> held.handled() == 1);
             exchange.messenger().close();
             assertThat(Exchange.failure(answer).code()).isEqualTo(ErrorCode.UNKNOWN_OUTCOME);
@@ -325,14 +321,14 @@ class MessengerTest {
         Held held = new Held();
         MessagingOptions patient = Exchange.OPTIONS.withTimes(MessagingTimes.DEFAULT.withDrain(Exchange.LONG));
         try (Exchange exchange = Exchange.of(held, patient)) {
-            List<CompletableFuture<byte[]>> answers = IntStream.range(0, 5)
+            List<Pending<byte[]>> answers = IntStream.range(0, 5)
                     .mapToObj(i -> exchange.send(new byte[i]))
                     .toList();
             Exchange.await("all are handled", () -> held.handled() == 5);
             Thread closing = new Thread(exchange.listener()::close);
             closing.start();
             Exchange.await("it takes no more", () -> refused(exchange));
-            assertThat(answers).noneMatch(CompletableFuture::isDone);
+            assertThat(answers).noneMatch(Exchange::hasEnded);
             held.release(new Random(1));
             for (int i = 0; i < 5; i++) {
                 assertThat(Exchange.get(answers.get(i))).hasSize(i);
@@ -343,8 +339,7 @@ class MessengerTest {
     }
 
     private static boolean refused(Exchange exchange) {
-        CompletableFuture<byte[]> answer =
-                exchange.messenger().send(exchange.address(), new byte[9], Duration.ofMillis(100));
+        Pending<byte[]> answer = exchange.messenger().send(exchange.address(), new byte[9], Duration.ofMillis(100));
         return Exchange.failure(answer).code() == ErrorCode.UNAVAILABLE;
     }
 
@@ -355,18 +350,18 @@ class MessengerTest {
         Map<Integer, Integer> handled = new ConcurrentHashMap<>();
         MessageHandler handler = request -> {
             handled.merge(ByteBuffer.wrap(request).getInt(), 1, Integer::sum);
-            return CompletableFuture.completedStage(request);
+            return Pending.of(request);
         };
-        Map<Integer, CompletableFuture<byte[]>> answers = new ConcurrentHashMap<>();
+        Map<Integer, Pending<byte[]>> answers = new ConcurrentHashMap<>();
         ExecutorService executor = Executors.newFixedThreadPool(4);
         try (SocketMessenger messenger = SocketMessenger.start(Exchange.OPTIONS, System::nanoTime)) {
             HostAndPort address = new HostAndPort("127.0.0.1", port);
             Thread sender = new Thread(() -> {
                 for (int i = 0; !Thread.currentThread().isInterrupted(); i++) {
-                    CompletableFuture<byte[]> answer = messenger.send(
+                    Pending<byte[]> answer = messenger.send(
                             address, ByteBuffer.allocate(4).putInt(i).array(), Exchange.LONG);
                     answers.put(i, answer);
-                    if (i % 50 == 0 || answer.isCompletedExceptionally()) {
+                    if (i % 50 == 0 || Futures.of(answer).isCompletedExceptionally()) {
                         LockSupport.parkNanos(1_000_000);
                     }
                 }
@@ -387,9 +382,10 @@ class MessengerTest {
         assertThat(handled).hasSizeGreaterThan(2_400);
     }
 
-    private static void check(int number, CompletableFuture<byte[]> answer, Map<Integer, Integer> handled) {
-        StoreException failure =
-                answer.handle((bytes, thrown) -> (StoreException) thrown).join();
+    private static void check(int number, Pending<byte[]> answer, Map<Integer, Integer> handled) {
+        StoreException failure = Futures.of(answer)
+                .handle((bytes, thrown) -> (StoreException) thrown)
+                .join();
         if (failure == null) {
             assertThat(handled.get(number)).isEqualTo(1);
         } else {

@@ -2,11 +2,11 @@ package io.partita.engine.messaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.tck.fixtures.FreePorts;
 import java.io.IOException;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** A real process that is stopped, goes on, is killed, and comes back. */
@@ -21,7 +21,7 @@ class ProcessFaultsTest {
                 HostAndPort address = new HostAndPort("127.0.0.1", port);
                 awaitAnswer(messenger, address);
 
-                CompletableFuture<byte[]> unanswered = messenger.send(address, new byte[0], Exchange.LONG);
+                Pending<byte[]> unanswered = messenger.send(address, new byte[0], Exchange.LONG);
                 process.signal("STOP");
                 assertThat(Exchange.failure(unanswered).code()).isEqualTo(ErrorCode.UNKNOWN_OUTCOME);
                 // The system still accepts connections for it.
@@ -31,7 +31,7 @@ class ProcessFaultsTest {
                 process.signal("CONT");
                 awaitAnswer(messenger, address);
 
-                CompletableFuture<byte[]> lost = messenger.send(address, new byte[0], Exchange.LONG);
+                Pending<byte[]> lost = messenger.send(address, new byte[0], Exchange.LONG);
                 Exchange.await("it was sent", () -> messenger.counters().waiting() == 0);
                 process.signal("KILL");
                 assertThat(Exchange.failure(lost).code()).isEqualTo(ErrorCode.UNKNOWN_OUTCOME);
@@ -48,11 +48,6 @@ class ProcessFaultsTest {
     }
 
     private static void awaitAnswer(SocketMessenger messenger, HostAndPort address) {
-        Exchange.await(
-                "it answers",
-                () -> messenger
-                        .send(address, new byte[1], Exchange.LONG)
-                        .handle((answer, failure) -> failure == null)
-                        .join());
+        Exchange.await("it answers", () -> Exchange.succeeds(messenger.send(address, new byte[1], Exchange.LONG)));
     }
 }

@@ -30,6 +30,7 @@ record House(String root) {
         PLANNER("planner", "planner"),
         DRIVER("jdbc-driver", "jdbc"),
         SHELL("tools-integration/shell", "shell"),
+        ADAPTERS("tools-integration", "tools"),
         EXAMPLES("examples", "examples");
 
         private final String folder;
@@ -47,7 +48,7 @@ record House(String root) {
         /** The arrows of the house. */
         private Set<Module> visible() {
             return switch (this) {
-                case API -> Set.of();
+                case API, ADAPTERS -> Set.of();
                 case PARSER, STORAGE, MESSAGING, SERVER, REMOTE -> Set.of(API);
                 case PARTITIONS -> Set.of(API, STORAGE);
                 case CONSENSUS -> Set.of(API, STORAGE, PARTITIONS);

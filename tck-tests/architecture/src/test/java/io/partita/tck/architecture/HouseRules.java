@@ -1,9 +1,11 @@
 package io.partita.tck.architecture;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.AndFullName.Predicates.fullNameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -16,6 +18,7 @@ import com.tngtech.archunit.lang.conditions.ArchConditions;
 import io.partita.tck.architecture.House.Module;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 
 /** Every rule that the compiled classes of a house can be asked about. */
 final class HouseRules {
@@ -51,8 +54,9 @@ final class HouseRules {
         rules.add(noPackageCycles());
         rules.addAll(namesSaySomething());
         rules.add(timeAndChanceAreHandedIn());
+        rules.add(oneAsynchronousResult());
         rules.add(everyClassHasAModule());
-        rules.addAll(nobodySeesForeignInternals());
+        rules.addAll(internalsStayInTheirModule());
         rules.add(everyPackageSaysWhatItIs());
         return rules;
     }
@@ -87,12 +91,14 @@ final class HouseRules {
                         "java.sql..",
                         house.packages(Module.DRIVER),
                         house.packages(Module.SHELL),
+                        house.packages(Module.ADAPTERS),
                         house.packages(Module.EXAMPLES)),
                 confined(
                         "javax.sql",
                         "javax.sql..",
                         house.packages(Module.DRIVER),
                         house.packages(Module.SHELL),
+                        house.packages(Module.ADAPTERS),
                         house.packages(Module.EXAMPLES)));
     }
 
@@ -151,11 +157,21 @@ final class HouseRules {
                 .as("time and chance are handed in");
     }
 
+    ArchRule oneAsynchronousResult() {
+        return noMethods()
+                .that()
+                .arePublic()
+                .should()
+                .haveRawReturnType(assignableTo(CompletionStage.class))
+                .because("packages hand each other a Pending")
+                .as("one asynchronous result");
+    }
+
     ArchRule everyClassHasAModule() {
         return noClasses().should(ArchConditions.be(house.homeless())).as("every class belongs to a module");
     }
 
-    List<ArchRule> nobodySeesForeignInternals() {
+    List<ArchRule> internalsStayInTheirModule() {
         List<ArchRule> rules = new ArrayList<>();
         for (Module module : Module.values()) {
             rules.add(noClasses()

@@ -15,9 +15,10 @@ public final class ProductClasses {
 
     private ProductClasses() {}
 
-    /** The named classes, loaded and not initialized. */
+    /** The named classes, loaded and not initialized. Adapters are left out: they load only beside their tools. */
     public static List<Class<?>> loaded() {
         return IMPORTED.stream()
+                .filter(House.PARTITA.in(House.Module.ADAPTERS).negate())
                 .filter(type ->
                         !type.isAnonymousClass() && !type.getSimpleName().equals("package-info"))
                 .<Class<?>>map(JavaClass::reflect)

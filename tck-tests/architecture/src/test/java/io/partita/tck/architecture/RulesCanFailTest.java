@@ -27,6 +27,7 @@ class RulesCanFailTest {
             Map.entry("no package cycles", "planner.cycle.first.First"),
             Map.entry("no names that end in Manager", "planner.plan.PlanManager"),
             Map.entry("time and chance are handed in", "engine.cluster.timing.ReadsClock"),
+            Map.entry("one asynchronous result", "engine.cluster.timing.ReturnsFuture"),
             Map.entry("every class belongs to a module", "elsewhere.Homeless"),
             Map.entry("internals of STORAGE", "planner.SeesStorage"),
             Map.entry("classes should be in a package with a null-marked package-info", "elsewhere.Homeless"));

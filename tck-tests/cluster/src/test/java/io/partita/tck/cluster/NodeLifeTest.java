@@ -32,6 +32,7 @@ import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.metadata.NodeRegistration.Role;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
+import io.partita.tck.fixtures.Futures;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -138,7 +139,7 @@ class NodeLifeTest {
 
             cluster.start(1);
             NodeProcess returned = cluster.start(0);
-            StoreException refusal = returned.refusal().toCompletableFuture().get(60, TimeUnit.SECONDS);
+            StoreException refusal = Futures.of(returned.refusal()).get(60, TimeUnit.SECONDS);
             assertThat(refusal.code()).isEqualTo(ErrorCode.RESOURCE_IN_USE);
             assertThat(refusal).hasMessageContaining("has left the cluster for good");
         }
@@ -168,8 +169,7 @@ class NodeLifeTest {
         try (LocalNodes cluster = LocalNodes.start(directory, LocalNodes.OPTIONS)) {
             cluster.stop(2);
             DurableText.remove(cluster.directory(2));
-            StoreException refusal =
-                    cluster.start(2).refusal().toCompletableFuture().get(60, TimeUnit.SECONDS);
+            StoreException refusal = Futures.of(cluster.start(2).refusal()).get(60, TimeUnit.SECONDS);
             assertThat(refusal.code()).isEqualTo(ErrorCode.RESOURCE_IN_USE);
             assertThat(refusal).hasMessageContaining("another data directory");
         }
@@ -302,8 +302,7 @@ class NodeLifeTest {
                     () -> console.replicas().values().stream()
                             .flatMap(List::stream)
                             .noneMatch(replica -> !replica.failure().isEmpty()));
-            StoreException refusal =
-                    cluster.node(0).refusal().toCompletableFuture().join();
+            StoreException refusal = cluster.node(0).refusal().get();
             assertThat(refusal).hasMessageContaining("has been removed from the cluster");
             cluster.stop(0);
             checkItems(cluster.node(3).store(), ITEMS);

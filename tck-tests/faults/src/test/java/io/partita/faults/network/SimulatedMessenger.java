@@ -1,5 +1,6 @@
 package io.partita.faults.network;
 
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
@@ -10,7 +11,6 @@ import io.partita.faults.schedule.Group;
 import io.partita.faults.schedule.Scheduler;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /** Requests from one site to all: never delivered twice, and with the failures that a messenger promises. */
 public final class SimulatedMessenger implements NodeNetwork {
@@ -54,7 +54,7 @@ public final class SimulatedMessenger implements NodeNetwork {
     }
 
     @Override
-    public CompletableFuture<byte[]> send(HostAndPort to, byte[] request, Duration patience) {
+    public Pending<byte[]> send(HostAndPort to, byte[] request, Duration patience) {
         beforeSending.run();
         Duration time = patience.compareTo(LONGEST) < 0 ? patience : LONGEST;
         CompletableFuture<byte[]> answer = new CompletableFuture<>();
@@ -65,7 +65,7 @@ public final class SimulatedMessenger implements NodeNetwork {
         boolean unnoticed = scheduler.random().nextInt(3) == 0;
         if (receiver == null || handler == null || (!network.isConnected(site, target) && !unnoticed)) {
             fail(answer, network.delay(), ErrorCode.UNAVAILABLE, "There is no connection to " + to);
-            return answer;
+            return Pending.from(answer);
         }
         // There is a connection, whose end may not have been noticed.
         fail(answer, time, ErrorCode.UNKNOWN_OUTCOME, "There was no answer in time");
@@ -80,14 +80,13 @@ public final class SimulatedMessenger implements NodeNetwork {
                 scheduler.start(receiver, "request", () -> answer(handler.handle(request), target, answer));
             }
         });
-        return answer;
+        return Pending.from(answer);
     }
 
-    private void answer(CompletionStage<byte[]> handled, int target, CompletableFuture<byte[]> answer) {
-        CompletionStage<byte[]> unused = handled.whenComplete((bytes, failure) -> {
-            if (failure == null) {
-                network.send(target, site, "answer", () -> answer.complete(bytes));
-            }
+    private void answer(Pending<byte[]> handled, int target, CompletableFuture<byte[]> answer) {
+        handled.onEnd(() -> {
+            byte[] bytes = handled.get();
+            network.send(target, site, "answer", () -> answer.complete(bytes));
         });
     }
 

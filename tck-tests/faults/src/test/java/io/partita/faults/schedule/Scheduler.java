@@ -1,6 +1,8 @@
 package io.partita.faults.schedule;
 
+import io.partita.engine.api.Pending;
 import io.partita.engine.cluster.replicaset.Waiting;
+import io.partita.tck.fixtures.Futures;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.PriorityQueue;
@@ -154,6 +156,12 @@ public final class Scheduler implements Waiting {
     }
 
     @Override
+    public <T extends @Nullable Object> T await(Pending<T> answer) {
+        until(Futures.of(answer));
+        return answer.get();
+    }
+
+    /** Waits for the end of a future. */
     public void until(CompletableFuture<?> done) {
         if (!done.isDone()) {
             Activity self = self();

@@ -1,5 +1,6 @@
 package io.partita.faults.schedule;
 
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.background.BackgroundLoop;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -7,8 +8,8 @@ import io.partita.engine.cluster.environment.NodeScheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Lock;
+import org.jspecify.annotations.Nullable;
 
 /** The threads of one run of a node, as activities. An unexpected failure of a duty fails the simulation. */
 public final class VirtualThreads implements NodeScheduler {
@@ -69,8 +70,8 @@ public final class VirtualThreads implements NodeScheduler {
     }
 
     @Override
-    public void until(CompletableFuture<?> done) {
-        scheduler.until(done);
+    public <T extends @Nullable Object> T await(Pending<T> answer) {
+        return scheduler.await(answer);
     }
 
     @Override

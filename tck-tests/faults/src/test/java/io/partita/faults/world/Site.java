@@ -1,5 +1,6 @@
 package io.partita.faults.world;
 
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.cluster.environment.NodeClock;
 import io.partita.engine.cluster.environment.NodeEnvironment;
@@ -17,7 +18,6 @@ import io.partita.faults.schedule.VirtualThreads;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
-import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** A simulated machine. It runs the engine's {@link NodeProcess}, and keeps its disk from one run to the next. */
@@ -76,8 +76,8 @@ final class Site {
         NodeIdentity identity = new NodeIdentity(Cluster.NAME, name(), "zone" + number % 3, Network.address(number));
         scheduler.start(activities, "start", () -> {
             node = NodeProcess.start(identity, environment(activities), cluster.founders(), cluster.options());
-            CompletionStage<?> unused =
-                    node.refusal().thenAccept(why -> scheduler.after(Duration.ZERO, "refusal", () -> refused(why)));
+            Pending<StoreException> refusal = node.refusal();
+            refusal.onEnd(() -> scheduler.after(Duration.ZERO, "refusal", () -> refused(refusal.get())));
         });
     }
 

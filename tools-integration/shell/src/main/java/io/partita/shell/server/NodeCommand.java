@@ -24,7 +24,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -290,7 +289,7 @@ public final class NodeCommand extends ServingCommand {
         NodeProcess started = NodeProcess.start(identity(), data, join, options);
         process = started;
         new NodeMetrics(started, metrics()).register();
-        CompletionStage<Void> unused = started.refusal().thenAccept(this::stopBecause);
+        started.refusal().onEnd(() -> stopBecause(started.refusal().get()));
         return started.store();
     }
 

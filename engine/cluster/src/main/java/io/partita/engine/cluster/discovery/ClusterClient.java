@@ -1,7 +1,7 @@
 package io.partita.engine.cluster.discovery;
 
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
-import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.messaging.Messenger;
 import io.partita.engine.partitions.metadata.ReplicaDamage;
@@ -9,8 +9,6 @@ import io.partita.engine.storage.item.ByteReader;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,12 +34,11 @@ public final class ClusterClient {
     }
 
     /**
-     * Gives a sign of life; the answer is what the other process knows of the cluster beyond what is known here.
+     * Sends a heartbeat; the answer is what the other process knows of the cluster beyond what is known here.
      *
      * @param damaged the replicas of which this process knows that they are damaged
      */
-    public CompletableFuture<ClusterKnowledge> sign(
-            HostAndPort to, ClusterKnowledge known, List<ReplicaDamage> damaged) {
+    public Pending<ClusterKnowledge> heartbeat(HostAndPort to, ClusterKnowledge known, List<ReplicaDamage> damaged) {
         return report(to, node, known, false, damaged);
     }
 
@@ -50,26 +47,25 @@ public final class ClusterClient {
      *
      * @param current whether it must have every change that was made before the call
      */
-    public CompletableFuture<ClusterKnowledge> report(HostAndPort to, ClusterKnowledge known, boolean current) {
+    public Pending<ClusterKnowledge> report(HostAndPort to, ClusterKnowledge known, boolean current) {
         return report(to, "", known, current, List.of());
     }
 
-    private CompletableFuture<ClusterKnowledge> report(
+    private Pending<ClusterKnowledge> report(
             HostAndPort to, String sender, ClusterKnowledge known, boolean current, List<ReplicaDamage> damaged) {
         ClusterRequest request = new ClusterRequest.Report(
                 sender, known.state().version(), known.catalog().version(), current, damaged);
-        return ask(to, request).thenApply(ClusterKnowledge::decode);
+        return ask(to, request).map(ClusterKnowledge::decode);
     }
 
     /** Has the leader of a replica set make these its members; comes to its end when they are. */
-    public CompletableFuture<byte[]> changeMembers(
-            HostAndPort leader, int replicaSetId, Collection<HostAndPort> members) {
+    public Pending<byte[]> changeMembers(HostAndPort leader, int replicaSetId, Collection<HostAndPort> members) {
         return ask(leader, new ClusterRequest.ChangeMembers(replicaSetId, List.copyOf(members)));
     }
 
     /** How far the replica of another process has applied the log of a set. */
-    public CompletableFuture<Long> applied(HostAndPort to, int replicaSetId) {
-        return ask(to, new ClusterRequest.Applied(replicaSetId)).thenApply(bytes -> {
+    public Pending<Long> applied(HostAndPort to, int replicaSetId) {
+        return ask(to, new ClusterRequest.Applied(replicaSetId)).map(bytes -> {
             ByteReader reader = new ByteReader(bytes, 0, bytes.length, "How far a log has been applied");
             long applied = reader.readVariableLong();
             reader.checkEnd();
@@ -78,13 +74,13 @@ public final class ClusterClient {
     }
 
     /** How the replicas of another process are. */
-    public CompletableFuture<List<ReplicaStatus>> replicas(HostAndPort to) {
-        return ask(to, new ClusterRequest.Replicas()).thenApply(ReplicaStatuses::decode);
+    public Pending<List<ReplicaStatus>> replicas(HostAndPort to) {
+        return ask(to, new ClusterRequest.Replicas()).map(ReplicaStatuses::decode);
     }
 
     /** What the replica of another process has found when it came to an entry of the log; null if it cannot say. */
-    public CompletableFuture<@Nullable Long> measured(HostAndPort to, int replicaSetId, long index) {
-        return ask(to, new ClusterRequest.Measurement(replicaSetId, index)).thenApply(bytes -> {
+    public Pending<@Nullable Long> measured(HostAndPort to, int replicaSetId, long index) {
+        return ask(to, new ClusterRequest.Measurement(replicaSetId, index)).map(bytes -> {
             ByteReader reader = new ByteReader(bytes, 0, bytes.length, "What a replica has found");
             @Nullable Long digest = reader.readByte() == 0 ? null : (Long) reader.readSignedLong();
             reader.checkEnd();
@@ -93,23 +89,21 @@ public final class ClusterClient {
     }
 
     /** Whether another process knows the commands of transactions. */
-    public CompletableFuture<Boolean> knowsTransactions(HostAndPort to) {
-        return ask(to, new ClusterRequest.KnowsTransactions()).handle((known, failure) -> {
-            if (failure == null) {
-                return true;
-            }
-            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-            // What a process says of a request that it does not know.
-            if (cause instanceof StoreException refusal && refusal.code() == ErrorCode.CORRUPTION) {
-                return false;
-            }
-            throw new CompletionException(cause);
-        });
+    public Pending<Boolean> knowsTransactions(HostAndPort to) {
+        return ask(to, new ClusterRequest.KnowsTransactions())
+                .map(answer -> true)
+                .recover(failure -> {
+                    // A node reports a request that it does not know as damaged.
+                    if (failure.code() == ErrorCode.CORRUPTION) {
+                        return false;
+                    }
+                    throw failure;
+                });
     }
 
-    private CompletableFuture<byte[]> ask(HostAndPort to, ClusterRequest request) {
+    private Pending<byte[]> ask(HostAndPort to, ClusterRequest request) {
         return messenger
                 .send(to, ClusterRequestEncoding.encode(request), patience)
-                .thenApply(ClusterAnswer::decode);
+                .map(ClusterAnswer::decode);
     }
 }

@@ -1,5 +1,6 @@
 package io.partita.engine.cluster.discovery;
 
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.cluster.discovery.ClusterRequest.Applied;
@@ -12,8 +13,6 @@ import io.partita.engine.consensus.encoding.AnswerEncoding;
 import io.partita.engine.messaging.MessageHandler;
 import io.partita.engine.storage.item.ByteWriter;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /** Answers requests about the cluster. What goes wrong is said in the answer. */
 public final class ClusterHandler implements MessageHandler {
@@ -29,7 +28,7 @@ public final class ClusterHandler implements MessageHandler {
     }
 
     @Override
-    public CompletionStage<byte[]> handle(byte[] request) {
+    public Pending<byte[]> handle(byte[] request) {
         AnswerEncoding<byte[]> answer;
         try {
             answer = new AnswerEncoding.Given<>(answer(ClusterRequestEncoding.decode(request)));
@@ -39,7 +38,7 @@ public final class ClusterHandler implements MessageHandler {
             answer = new AnswerEncoding.Refused<>(new StoreException(
                     ErrorCode.INTERNAL, "A request failed unexpectedly; please report this: " + defect, defect));
         }
-        return CompletableFuture.completedStage(ClusterAnswer.encode(answer));
+        return Pending.of(ClusterAnswer.encode(answer));
     }
 
     private byte[] answer(ClusterRequest request) {

@@ -1,5 +1,6 @@
 package io.partita.engine.cluster.environment;
 
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.messaging.MessageCounters;
 import io.partita.engine.messaging.MessageHandler;
@@ -9,7 +10,6 @@ import io.partita.engine.messaging.SocketMessenger;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
@@ -39,7 +39,7 @@ public final class SocketNetwork implements NodeNetwork, AutoCloseable {
     }
 
     @Override
-    public CompletableFuture<byte[]> send(HostAndPort to, byte[] request, Duration time) {
+    public Pending<byte[]> send(HostAndPort to, byte[] request, Duration time) {
         return messenger.send(to, request, time);
     }
 

@@ -1,11 +1,11 @@
 package io.partita.engine.cluster.environment;
 
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.background.BackgroundLoop;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.cluster.replicaset.Waiting;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -14,6 +14,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 
 /** Daemon threads in real time. Failures go to the log. */
 public final class ThreadScheduler implements NodeScheduler {
@@ -52,8 +53,8 @@ public final class ThreadScheduler implements NodeScheduler {
 
     /** Every answer has a deadline, or fails when the network is closed. */
     @Override
-    public void until(CompletableFuture<?> done) {
-        Waiting.THREAD.until(done);
+    public <T extends @Nullable Object> T await(Pending<T> answer) {
+        return Waiting.THREAD.await(answer);
     }
 
     @Override

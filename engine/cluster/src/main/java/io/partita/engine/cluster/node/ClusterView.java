@@ -1,5 +1,6 @@
 package io.partita.engine.cluster.node;
 
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
@@ -16,8 +17,6 @@ import io.partita.engine.partitions.metadata.ReplicaSetMembers;
 import io.partita.engine.partitions.routing.CatalogSource;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -235,16 +234,8 @@ final class ClusterView implements CatalogSource, Metadata {
     }
 
     /** What was asked for, or why it is not there. */
-    <T> T await(CompletableFuture<T> answer) {
-        waiting.until(answer);
-        try {
-            return answer.join();
-        } catch (CompletionException e) {
-            if (e.getCause() instanceof StoreException failure) {
-                throw failure;
-            }
-            throw e;
-        }
+    <T extends @Nullable Object> T await(Pending<T> answer) {
+        return waiting.await(answer);
     }
 
     @Override

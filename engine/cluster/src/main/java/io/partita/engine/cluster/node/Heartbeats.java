@@ -1,12 +1,14 @@
 package io.partita.engine.cluster.node;
 
+import io.partita.engine.api.Pending;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.cluster.administration.HeartbeatWatch;
 import io.partita.engine.cluster.discovery.ClusterClient;
+import io.partita.engine.cluster.discovery.ClusterKnowledge;
 import io.partita.engine.partitions.metadata.ReplicaDamage;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
@@ -43,10 +45,19 @@ final class Heartbeats {
         watch.heard(node, damaged);
         for (HostAndPort other : others.get()) {
             if (asked.add(other)) {
-                CompletableFuture<Void> unused = client.sign(other, view.knowledge(), damaged)
-                        .thenAccept(view::learn)
-                        .whenComplete((nothing, failure) -> asked.remove(other));
+                Pending<ClusterKnowledge> answer = client.heartbeat(other, view.knowledge(), damaged);
+                answer.onEnd(() -> learn(other, answer));
             }
+        }
+    }
+
+    private void learn(HostAndPort other, Pending<ClusterKnowledge> answer) {
+        try {
+            view.learn(answer.get());
+        } catch (StoreException unanswered) {
+            // The next heartbeat asks again.
+        } finally {
+            asked.remove(other);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.partita.engine.cluster.node;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.cluster.administration.Administrator;
@@ -40,7 +41,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -382,9 +382,9 @@ public final class NodeProcess implements AutoCloseable {
                 .orElse(null);
     }
 
-    /** Comes to its end if this process can be no node of the cluster, for instance because it has been taken out; it should be stopped then. */
-    public CompletionStage<StoreException> refusal() {
-        return refusal;
+    /** Ends if the cluster refuses this node, for instance after its removal. The caller should then close it. */
+    public Pending<StoreException> refusal() {
+        return Pending.from(refusal);
     }
 
     /** Hands leadership over, takes no more requests, finishes those under way, and closes. */

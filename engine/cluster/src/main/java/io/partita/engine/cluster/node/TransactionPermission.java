@@ -1,5 +1,6 @@
 package io.partita.engine.cluster.node;
 
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.cluster.discovery.ClusterClient;
@@ -8,7 +9,6 @@ import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.ClusterState;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Allows transactions when every node that stores data knows their commands: a replica of release 0.1.0 stops at a
@@ -33,7 +33,7 @@ final class TransactionPermission {
     }
 
     private boolean allKnow(ClusterState state) {
-        List<CompletableFuture<Boolean>> answers = new ArrayList<>();
+        List<Pending<Boolean>> answers = new ArrayList<>();
         for (ClusterNode node : state.nodes()) {
             if (node.state() != ClusterNode.State.LEFT && node.registration().stores()) {
                 answers.add(client.knowsTransactions(

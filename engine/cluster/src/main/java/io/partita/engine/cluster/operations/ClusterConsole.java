@@ -1,5 +1,6 @@
 package io.partita.engine.cluster.operations;
 
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
@@ -27,8 +28,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.LongSupplier;
 
 /**
@@ -105,7 +104,7 @@ public final class ClusterConsole implements AutoCloseable {
         Set<HostAndPort> asked = new LinkedHashSet<>(contacts);
         for (HostAndPort contact : contacts) {
             try {
-                known = known.with(await(client.report(contact, known, false)));
+                known = known.with(client.report(contact, known, false).get());
                 asked.addAll(metadataMembers());
             } catch (StoreException e) {
                 failure = e;
@@ -113,7 +112,7 @@ public final class ClusterConsole implements AutoCloseable {
         }
         for (HostAndPort address : asked) {
             try {
-                known = known.with(await(client.report(address, known, true)));
+                known = known.with(client.report(address, known, true).get());
                 return known;
             } catch (StoreException e) {
                 failure = e;
@@ -124,7 +123,7 @@ public final class ClusterConsole implements AutoCloseable {
 
     /** How the replicas of all nodes are, by the ids of the nodes; nodes that do not answer are left out. */
     public Map<String, List<ReplicaStatus>> replicas() {
-        Map<String, CompletableFuture<List<ReplicaStatus>>> answers = new LinkedHashMap<>();
+        Map<String, Pending<List<ReplicaStatus>>> answers = new LinkedHashMap<>();
         for (ClusterNode node : known.state().nodes()) {
             if (node.state() != ClusterNode.State.LEFT) {
                 answers.put(node.id(), client.replicas(address(node)));
@@ -133,7 +132,7 @@ public final class ClusterConsole implements AutoCloseable {
         Map<String, List<ReplicaStatus>> replicas = new LinkedHashMap<>();
         answers.forEach((node, answer) -> {
             try {
-                replicas.put(node, await(answer));
+                replicas.put(node, answer.get());
             } catch (StoreException silent) {
                 replicas.remove(node);
             }
@@ -193,17 +192,6 @@ public final class ClusterConsole implements AutoCloseable {
 
     private void change(MetadataCommand command) {
         metadata.propose(List.of(command)).get(0).get();
-    }
-
-    private static <T> T await(CompletableFuture<T> answer) {
-        try {
-            return answer.join();
-        } catch (CompletionException e) {
-            if (e.getCause() instanceof StoreException failure) {
-                throw failure;
-            }
-            throw e;
-        }
     }
 
     @Override

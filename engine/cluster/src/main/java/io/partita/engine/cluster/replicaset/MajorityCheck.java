@@ -1,5 +1,6 @@
 package io.partita.engine.cluster.replicaset;
 
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
@@ -75,12 +76,14 @@ final class MajorityCheck {
         AtomicInteger reached = new AtomicInteger();
         CompletableFuture<Boolean> decided = new CompletableFuture<>();
         for (HostAndPort member : all) {
-            CompletableFuture<byte[]> answer = member.equals(outlook.address())
-                    ? CompletableFuture.completedFuture(greeting)
+            Pending<Boolean> answered = member.equals(outlook.address())
+                    ? Pending.of(true)
                     : outlook.messenger()
-                            .send(member, greeting, outlook.patience().request());
-            CompletableFuture<?> unused = answer.whenComplete((bytes, failure) -> {
-                if (failure == null) {
+                            .send(member, greeting, outlook.patience().request())
+                            .map(answer -> true)
+                            .recover(failure -> false);
+            answered.onEnd(() -> {
+                if (answered.get()) {
                     reached.incrementAndGet();
                 } else {
                     gone.add(member.toString());
@@ -90,7 +93,7 @@ final class MajorityCheck {
                 }
             });
         }
-        outlook.patience().waiting().until(decided);
+        outlook.patience().waiting().await(Pending.from(decided));
         return gone.stream().sorted().toList();
     }
 }

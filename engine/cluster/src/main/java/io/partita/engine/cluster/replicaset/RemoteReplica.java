@@ -20,8 +20,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +51,7 @@ final class RemoteReplica implements ReplicaSet {
 
     @Override
     public List<Pending<Result>> propose(List<Command> commands) {
-        CompletableFuture<byte[]> answer;
+        Pending<byte[]> answer;
         try {
             answer = send(new ReplicaSetRequest.Propose(replicaSetId, commands));
         } catch (StoreException tooLarge) {
@@ -146,16 +144,16 @@ final class RemoteReplica implements ReplicaSet {
         return reading.apply(await(send(request)));
     }
 
-    CompletableFuture<byte[]> send(ReplicaSetRequest request) {
+    Pending<byte[]> send(ReplicaSetRequest request) {
         return send(ReplicaSetRequestEncoding.encode(request));
     }
 
     /** @param commands as {@link CommandEncoding} has them */
-    CompletableFuture<byte[]> sendCommands(List<byte[]> commands) {
+    Pending<byte[]> sendCommands(List<byte[]> commands) {
         return send(ReplicaSetRequestEncoding.encodeCommands(replicaSetId, commands));
     }
 
-    private CompletableFuture<byte[]> send(byte[] request) {
+    private Pending<byte[]> send(byte[] request) {
         return outlook.messenger().send(address, request, outlook.patience().request());
     }
 
@@ -164,41 +162,25 @@ final class RemoteReplica implements ReplicaSet {
      *
      * @throws StoreException why there is none
      */
-    private byte[] await(CompletableFuture<byte[]> sent) {
-        outlook.patience().waiting().until(sent);
-        return content(sent);
+    private byte[] await(Pending<byte[]> sent) {
+        return content(outlook.patience().waiting().await(sent));
     }
 
     /** What is read of an answer that is there. */
-    <T> T read(CompletableFuture<byte[]> answered, Function<byte[], T> reading) {
-        byte[] content = content(answered);
+    <T> T read(Pending<byte[]> answered, Function<byte[], T> reading) {
+        byte[] content = content(answered.get());
         return readable(() -> reading.apply(content));
     }
 
-    private byte[] content(CompletableFuture<byte[]> answered) {
-        byte[] bytes = bytes(answered);
+    private byte[] content(byte[] bytes) {
         ReplicaSetAnswer answer = readable(() -> ReplicaSetAnswer.decode(bytes));
         leadership.hear(address, answer.leader());
         seen.see(answer.applied());
         return answer.content().get();
     }
 
-    private byte[] bytes(CompletableFuture<byte[]> sent) {
-        try {
-            return sent.get();
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof StoreException failure) {
-                throw failure;
-            }
-            throw unknown(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw unknown(e);
-        }
-    }
-
     /** What came of commands, of which as many were sent. */
-    List<AnswerEncoding<Result>> results(CompletableFuture<byte[]> sent, int count) {
+    List<AnswerEncoding<Result>> results(Pending<byte[]> sent, int count) {
         List<AnswerEncoding<Result>> results = new ArrayList<>(count);
         try {
             byte[] content = await(sent);

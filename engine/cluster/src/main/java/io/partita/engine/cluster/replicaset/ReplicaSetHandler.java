@@ -24,7 +24,6 @@ import io.partita.engine.partitions.replicaset.ReplicaSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -57,49 +56,39 @@ public final class ReplicaSetHandler implements MessageHandler {
     }
 
     @Override
-    public CompletionStage<byte[]> handle(byte[] bytes) {
+    public Pending<byte[]> handle(byte[] bytes) {
         ReplicaSetRequest request;
         try {
             request = ReplicaSetRequestEncoding.decode(bytes);
         } catch (StoreException unreadable) {
-            return CompletableFuture.completedStage(
-                    new ReplicaSetAnswer(null, 0, new AnswerEncoding.Refused<>(unreadable)).encode());
+            return Pending.of(new ReplicaSetAnswer(null, 0, new AnswerEncoding.Refused<>(unreadable)).encode());
         }
         if (request instanceof Propose propose) {
             return propose(propose);
         }
-        return CompletableFuture.completedStage(sealed(request, () -> answer(request, hosted(request))));
+        return Pending.of(sealed(request, () -> answer(request, hosted(request))));
     }
 
     /** The log is not waited for: the answer is made when the last command has been applied, by the thread that applied it. */
-    private CompletionStage<byte[]> propose(Propose request) {
+    private Pending<byte[]> propose(Propose request) {
         List<Pending<Result>> proposals;
         try {
             proposals = hosted(request).propose(request.commands());
         } catch (RuntimeException failure) {
-            return CompletableFuture.completedStage(sealed(request, () -> {
+            return Pending.of(sealed(request, () -> {
                 throw failure;
             }));
         }
-        CompletableFuture<byte[]> answer = new CompletableFuture<>();
+        CompletableFuture<List<Pending<Result>>> applied = new CompletableFuture<>();
         AtomicInteger left = new AtomicInteger(proposals.size() + 1);
         Runnable ended = () -> {
             if (left.decrementAndGet() == 0) {
-                complete(answer, request, proposals);
+                applied.complete(proposals);
             }
         };
         proposals.forEach(proposal -> proposal.onEnd(ended));
         ended.run();
-        return answer;
-    }
-
-    /** Whatever goes wrong, there is an end: who called this does not look at what it throws. */
-    private void complete(CompletableFuture<byte[]> answer, Propose request, List<Pending<Result>> proposals) {
-        try {
-            answer.complete(sealed(request, () -> results(proposals)));
-        } catch (RuntimeException | Error defect) {
-            answer.completeExceptionally(defect);
-        }
+        return Pending.from(applied).map(all -> sealed(request, () -> results(all)));
     }
 
     private ReplicaSet hosted(ReplicaSetRequest request) {

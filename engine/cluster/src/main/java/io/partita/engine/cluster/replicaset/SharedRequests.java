@@ -38,7 +38,7 @@ final class SharedRequests {
     }
 
     /** What one caller asks, and what came of it. */
-    private static final class Question<T extends @Nullable Object> implements Pending<T> {
+    private static final class Question<T extends @Nullable Object> {
         private final byte[] content;
         private final CompletableFuture<AnswerEncoding<T>> answer = new CompletableFuture<>();
 
@@ -50,14 +50,8 @@ final class SharedRequests {
             return content.length;
         }
 
-        @Override
-        public void onEnd(Runnable listener) {
-            CompletableFuture<?> unused = answer.thenRun(listener);
-        }
-
-        @Override
-        public T get() {
-            return answer.join().get();
+        Pending<T> result() {
+            return Pending.from(answer).map(AnswerEncoding::get);
         }
     }
 
@@ -65,21 +59,21 @@ final class SharedRequests {
     Pending<Result> begin(Command command) {
         Question<Result> question = new Question<>(CommandEncoding.encode(command));
         commands.add(List.of(question));
-        return question;
+        return question.result();
     }
 
     Pending<@Nullable Item> begin(byte[] storageKey, boolean consistent) {
         Question<@Nullable Item> question = new Question<>(storageKey);
         (consistent ? strongReads : reads).add(List.of(question));
-        return question;
+        return question.result();
     }
 
     private void propose(List<Question<Result>> batch) {
         receiveResults(batch, replica.sendCommands(contents(batch)));
     }
 
-    private void receiveResults(List<Question<Result>> asked, CompletableFuture<byte[]> sent) {
-        CompletableFuture<?> unused = sent.whenComplete((bytes, failure) -> {
+    private void receiveResults(List<Question<Result>> asked, Pending<byte[]> sent) {
+        sent.onEnd(() -> {
             int answered = 0;
             try {
                 ResultList some = replica.read(sent, ResultList::decode);
@@ -102,9 +96,9 @@ final class SharedRequests {
     }
 
     private void read(List<Question<@Nullable Item>> batch, boolean consistent) {
-        CompletableFuture<byte[]> sent =
+        Pending<byte[]> sent =
                 replica.send(new ReplicaSetRequest.Items(replica.replicaSetId(), contents(batch), consistent));
-        CompletableFuture<?> unused = sent.whenComplete((bytes, failure) -> {
+        sent.onEnd(() -> {
             try {
                 List<@Nullable Item> items = replica.read(
                         sent, content -> ReadEncoding.decodeItems(content).get());

@@ -1,10 +1,11 @@
 package io.partita.engine.cluster.replicaset;
 
+import io.partita.engine.api.Pending;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
-/** How somebody waits who has nothing else to do. */
+/** How a caller blocks: in real time, or in the virtual time of a simulation. */
 public interface Waiting {
     /** A thread that stands still. Interruptions are left for later: what is waited for has a deadline. */
     Waiting THREAD = new Waiting() {
@@ -14,15 +15,14 @@ public interface Waiting {
         }
 
         @Override
-        public void until(CompletableFuture<?> done) {
-            CompletableFuture<?> unused = done.exceptionally(failure -> null);
-            unused.join();
+        public <T extends @Nullable Object> T await(Pending<T> answer) {
+            return answer.get();
         }
     };
 
     /** Waits for about as long. */
     void pause(Duration time);
 
-    /** Returns when something has come to its end, well or badly. */
-    void until(CompletableFuture<?> done);
+    /** Waits for an answer that allows {@link Pending#get} at once, and returns it or throws its failure. */
+    <T extends @Nullable Object> T await(Pending<T> answer);
 }

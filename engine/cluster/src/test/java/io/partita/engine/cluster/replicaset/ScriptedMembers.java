@@ -2,16 +2,18 @@ package io.partita.engine.cluster.replicaset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.messaging.Messenger;
+import io.partita.tck.fixtures.Futures;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Members that do what a test says, and a clock that moves only when somebody pauses. */
 final class ScriptedMembers implements Messenger, Waiting {
@@ -57,15 +59,15 @@ final class ScriptedMembers implements Messenger, Waiting {
     }
 
     @Override
-    public CompletableFuture<byte[]> send(HostAndPort to, byte[] request, Duration time) {
+    public Pending<byte[]> send(HostAndPort to, byte[] request, Duration time) {
         asked.add(to);
         Function<ReplicaSetRequest, ReplicaSetAnswer> script = scripts.get(to);
         assertThat(script).as("a member at %s", to).isNotNull();
         try {
-            return CompletableFuture.completedFuture(
+            return Pending.of(
                     script.apply(ReplicaSetRequestEncoding.decode(request)).encode());
         } catch (StoreException failure) {
-            return CompletableFuture.failedFuture(failure);
+            return Pending.failed(failure);
         }
     }
 
@@ -75,7 +77,8 @@ final class ScriptedMembers implements Messenger, Waiting {
     }
 
     @Override
-    public void until(CompletableFuture<?> done) {
-        assertThat(done).isDone();
+    public <T extends @Nullable Object> T await(Pending<T> answer) {
+        assertThat(Futures.of(answer)).isDone();
+        return answer.get();
     }
 }

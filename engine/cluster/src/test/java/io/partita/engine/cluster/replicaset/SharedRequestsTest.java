@@ -38,7 +38,7 @@ class SharedRequestsTest {
                     (to, request, time) -> {
                         sent.add(ReplicaSetRequestEncoding.decode(request));
                         answers.add(new CompletableFuture<>());
-                        return answers.get(answers.size() - 1);
+                        return Pending.from(answers.get(answers.size() - 1));
                     },
                     ScriptedMembers.brief()),
             new KnownLeader(),

@@ -9,6 +9,7 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.ServerCalls;
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.messaging.MessageListener;
 import io.partita.engine.messaging.MessagingOptions;
@@ -21,11 +22,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
 /**
@@ -54,11 +54,11 @@ public final class Transports {
 
     private static void measureOurs(Executor handlers) throws Exception {
         MessagingOptions options = MessagingOptions.of("benchmark");
-        try (MessageListener listener = MessageListener.start(
-                        ANY_PORT, CompletableFuture::completedStage, handlers, options, System::nanoTime);
+        try (MessageListener listener =
+                        MessageListener.start(ANY_PORT, Pending::of, handlers, options, System::nanoTime);
                 SocketMessenger messenger = SocketMessenger.start(options, System::nanoTime)) {
             HostAndPort address = new HostAndPort(ANY_PORT.getHostString(), listener.port());
-            measure("messaging", () -> messenger.send(address, REQUEST, PATIENCE));
+            measure("messaging", () -> messenger.send(address, REQUEST, PATIENCE)::get);
         }
     }
 
@@ -88,26 +88,26 @@ public final class Transports {
             measure(
                     "gRPC",
                     () -> ClientCalls.futureUnaryCall(
-                            channel.newCall(echo, CallOptions.DEFAULT.withDeadlineAfter(PATIENCE)), REQUEST));
+                            channel.newCall(echo, CallOptions.DEFAULT.withDeadlineAfter(PATIENCE)), REQUEST)::get);
         } finally {
             channel.shutdownNow();
             server.shutdownNow();
         }
     }
 
-    private static void measure(String name, Supplier<Future<byte[]>> sending) throws Exception {
+    private static void measure(String name, Supplier<Callable<byte[]>> sending) throws Exception {
         List<Long> micros = new ArrayList<>();
         for (int round = 0; round < ROUNDS; round++) {
             long start = cpuNanos();
-            Queue<Future<byte[]>> answers = new ArrayDeque<>();
+            Queue<Callable<byte[]>> answers = new ArrayDeque<>();
             for (int i = 0; i < REQUESTS; i++) {
                 answers.add(sending.get());
                 if (answers.size() == UNDER_WAY) {
-                    answers.remove().get();
+                    answers.remove().call();
                 }
             }
-            for (Future<byte[]> answer : answers) {
-                answer.get();
+            for (Callable<byte[]> answer : answers) {
+                answer.call();
             }
             micros.add(Math.round((cpuNanos() - start) / 1e3 / REQUESTS));
         }
