@@ -1,5 +1,6 @@
 package io.partita.engine.consensus;
 
+import com.alipay.remoting.ConnectionEventType;
 import com.alipay.sofa.jraft.JRaftUtils;
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.RaftServiceFactory;
@@ -92,9 +93,7 @@ public final class RaftHost implements Consensus, AutoCloseable {
     /** A node that listened there before may take a moment to end. */
     private static RpcServer listen(HostAndPort address, ExecutorService requests) {
         for (int attempt = 1; ; attempt++) {
-            // JRaft's own factory passes on the port alone, and would listen at every address of the machine.
-            RpcServer server =
-                    new BoltRpcServer(new com.alipay.remoting.rpc.RpcServer(address.host(), address.port(), true));
+            RpcServer server = newServer(address);
             RaftRpcServerFactory.addRaftRequestProcessors(server, requests, requests);
             try {
                 server.init(null);
@@ -111,6 +110,19 @@ public final class RaftHost implements Consensus, AutoCloseable {
             }
             LockSupport.parkNanos(PAUSE_NANOS);
         }
+    }
+
+    /** JRaft's own factory passes on the port alone, and would listen at every address of the machine. */
+    private static RpcServer newServer(HostAndPort address) {
+        var bolt = new com.alipay.remoting.rpc.RpcServer(address.host(), address.port(), true);
+        // Bolt leaves a connection open that it accepts while it stops. The leader would keep sending snapshots there,
+        // and never reach the next host at this address.
+        bolt.addConnectionEventProcessor(ConnectionEventType.CONNECT, (remote, connection) -> {
+            if (!bolt.isStarted()) {
+                connection.close();
+            }
+        });
+        return new BoltRpcServer(bolt);
     }
 
     private static String origin(Throwable failure) {
