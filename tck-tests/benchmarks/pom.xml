@@ -80,6 +80,10 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.partita</groupId>
+      <artifactId>partita-tck-cluster</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

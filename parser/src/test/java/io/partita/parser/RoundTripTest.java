@@ -7,8 +7,8 @@ import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Relation;
 import io.partita.parser.syntax.SortItem;
 import io.partita.parser.syntax.Statement;
+import io.partita.tck.fixtures.Seeds;
 import java.util.Arrays;
-import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -24,10 +24,7 @@ class RoundTripTest {
 
     @Test
     void randomTrees() {
-        Long only = Long.getLong("partita.seed");
-        long first = only == null ? new Random().nextLong() : only;
-        System.out.println("RoundTripTest: seeds from " + first);
-        for (long seed = first; seed < first + (only == null ? STATEMENTS : 1); seed++) {
+        for (long seed : Seeds.several(STATEMENTS).toArray()) {
             Statement statement = new RandomStatements(seed).statement();
             String printed = StatementFormatter.format(statement);
             assertThat(shapeOf(printed, seed)).as("seed %d: %s", seed, printed).isEqualTo(Shape.of(statement));

@@ -1,5 +1,6 @@
 package io.partita.jdbc.endpoint;
 
+import io.partita.engine.api.network.HostAndPort;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -94,8 +95,8 @@ final class RecordingProxy implements AutoCloseable {
     }
 
     private static Socket connect(String place) throws IOException {
-        int colon = place.lastIndexOf(':');
-        return new Socket(place.substring(0, colon), Integer.parseInt(place.substring(colon + 1)));
+        HostAndPort address = HostAndPort.parse(place);
+        return new Socket(address.host(), address.port());
     }
 
     private static int contentLength(String head) {

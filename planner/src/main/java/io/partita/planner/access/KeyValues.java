@@ -1,14 +1,14 @@
 package io.partita.planner.access;
 
+import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.AttributeValue.BinaryValue;
 import io.partita.engine.api.item.AttributeValue.NullValue;
-import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.ItemSize;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.engine.api.validation.KeyValidation;
 import io.partita.planner.error.QueryErrorCode;
 import io.partita.planner.error.QueryException;
 import io.partita.planner.expression.Arguments;
@@ -36,7 +36,7 @@ public final class KeyValues {
             return null;
         }
         requireType(attribute, value);
-        return isEmpty(value) ? null : value;
+        return KeyValidation.isEmpty(value) ? null : value;
     }
 
     /**
@@ -89,16 +89,15 @@ public final class KeyValues {
 
     static void requireType(KeyAttribute attribute, AttributeValue value) {
         if (value.type() != attribute.type()) {
-            throw new QueryException(
-                    QueryErrorCode.TYPE_MISMATCH,
-                    "Key attribute's data type should match its data type in table's schema: Key " + attribute.name()
-                            + " is a " + attribute.type().words() + ", and the value is a "
-                            + value.type().words());
+            throw wrongType(attribute, value);
         }
     }
 
-    static boolean isEmpty(AttributeValue value) {
-        return (value instanceof StringValue string && string.value().isEmpty())
-                || (value instanceof BinaryValue binary && binary.bytes().length == 0);
+    public static QueryException wrongType(KeyAttribute attribute, AttributeValue value) {
+        return new QueryException(
+                QueryErrorCode.TYPE_MISMATCH,
+                RefusalTexts.keyType(attribute.name()) + " is a "
+                        + attribute.type().words() + ", and the value is a "
+                        + value.type().words());
     }
 }

@@ -9,6 +9,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NullValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.engine.api.validation.KeyValidation;
 import io.partita.planner.error.QueryErrorCode;
 import io.partita.planner.error.QueryException;
 import io.partita.planner.expression.Arguments;
@@ -73,7 +74,7 @@ final class SortRanges {
     }
 
     private static Filled compare(Comparator comparator, AttributeValue value) {
-        if (!KeyValues.isEmpty(value)) {
+        if (!KeyValidation.isEmpty(value)) {
             return Filled.of(new KeyCondition.Compare(comparator, value));
         }
         return comparator == Comparator.GREATER || comparator == Comparator.GREATER_OR_EQUAL
@@ -82,14 +83,14 @@ final class SortRanges {
     }
 
     private static Filled between(AttributeValue low, AttributeValue high) {
-        if (KeyValues.isEmpty(low)) {
+        if (KeyValidation.isEmpty(low)) {
             return compare(Comparator.LESS_OR_EQUAL, high);
         }
         return Values.compare(low, high) > 0 ? Filled.NOTHING : Filled.of(new KeyCondition.Between(low, high));
     }
 
     private static Filled beginsWith(AttributeValue prefix) {
-        return KeyValues.isEmpty(prefix) ? Filled.EVERYTHING : Filled.of(new KeyCondition.BeginsWith(prefix));
+        return KeyValidation.isEmpty(prefix) ? Filled.EVERYTHING : Filled.of(new KeyCondition.BeginsWith(prefix));
     }
 
     private static @Nullable AttributeValue value(KeyAttribute attribute, Scalar scalar, Arguments arguments) {

@@ -5,6 +5,7 @@ import io.partita.parser.syntax.Expression.ComparisonOperator;
 import io.partita.parser.syntax.Expression.Quantifier;
 import io.partita.planner.binder.BoundField;
 import io.partita.planner.binder.BoundRelation;
+import io.partita.planner.binder.ComparisonFunctions;
 import io.partita.planner.expression.Scalar;
 import io.partita.planner.expression.ScalarFunctions;
 import io.partita.planner.expression.SubqueryFunction.Form;
@@ -164,7 +165,8 @@ final class BlockExpressions {
     }
 
     private RexNode matched(BoundField field, BoundRelation query, List<Scalar> operands, ComparisonOperator operator) {
-        return block.executed(field, query, new BlockTree.Asked(Form.ANY, toRex(operands), function(operator)));
+        return block.executed(
+                field, query, new BlockTree.Asked(Form.ANY, toRex(operands), ComparisonFunctions.of(operator)));
     }
 
     /**
@@ -194,17 +196,6 @@ final class BlockExpressions {
             case LESS_OR_EQUAL -> SqlStdOperatorTable.SOME_LE;
             case GREATER -> SqlStdOperatorTable.SOME_GT;
             case GREATER_OR_EQUAL -> SqlStdOperatorTable.SOME_GE;
-        };
-    }
-
-    private static ScalarFunctions function(ComparisonOperator operator) {
-        return switch (operator) {
-            case EQUAL -> ScalarFunctions.EQUAL;
-            case NOT_EQUAL -> ScalarFunctions.NOT_EQUAL;
-            case LESS -> ScalarFunctions.LESS;
-            case LESS_OR_EQUAL -> ScalarFunctions.LESS_OR_EQUAL;
-            case GREATER -> ScalarFunctions.GREATER;
-            case GREATER_OR_EQUAL -> ScalarFunctions.GREATER_OR_EQUAL;
         };
     }
 

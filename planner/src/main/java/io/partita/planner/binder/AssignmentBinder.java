@@ -1,5 +1,6 @@
 package io.partita.planner.binder;
 
+import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.expression.Path;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.FunctionCall;
@@ -47,10 +48,7 @@ final class AssignmentBinder {
         }
         Path path = attribute.path();
         if (table.description().definition().key().contains(path.attribute())) {
-            throw BindingRefusals.invalid(
-                    "One or more parameter values were invalid: Cannot update attribute " + path.attribute()
-                            + ". This attribute is part of the key",
-                    expression.position());
+            throw BindingRefusals.invalid(RefusalTexts.keyUpdated(path.attribute()), expression.position());
         }
         return path;
     }

@@ -1,5 +1,7 @@
 package io.partita.planner.binder;
 
+import io.partita.parser.syntax.Hint;
+import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.error.QueryErrorCode;
 import io.partita.planner.error.QueryException;
@@ -22,5 +24,17 @@ final class BindingRefusals {
         return !refusal.position().equals(Position.NONE)
                 ? refusal
                 : new QueryException(refusal.code(), refusal.getMessage(), position);
+    }
+
+    static QueryException starOfUnknownTable(Identifier table) {
+        return new QueryException(
+                QueryErrorCode.UNKNOWN_TABLE, table.text() + ".* names no table of this statement", table.position());
+    }
+
+    static QueryException hintOfUnknownTable(Hint hint, String table) {
+        return new QueryException(
+                QueryErrorCode.UNKNOWN_TABLE,
+                "hint " + hint.name() + " names " + table + ", which the statement does not read",
+                hint.position());
     }
 }

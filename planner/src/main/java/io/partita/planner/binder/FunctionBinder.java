@@ -1,5 +1,6 @@
 package io.partita.planner.binder;
 
+import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.FunctionCall;
@@ -110,8 +111,7 @@ final class FunctionBinder {
             return path;
         }
         throw BindingRefusals.invalid(
-                "Operator or function requires a document path; operator or function: "
-                        + call.name().text().toLowerCase(Locale.ROOT),
+                RefusalTexts.pathRequired(call.name().text().toLowerCase(Locale.ROOT)),
                 call.arguments().get(0).position());
     }
 

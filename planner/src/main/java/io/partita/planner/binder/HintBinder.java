@@ -3,7 +3,6 @@ package io.partita.planner.binder;
 import io.partita.parser.syntax.Hint;
 import io.partita.parser.syntax.Identifier;
 import io.partita.planner.catalog.SqlTable;
-import io.partita.planner.error.QueryErrorCode;
 import io.partita.planner.error.QueryException;
 import io.partita.planner.path.PathRules;
 import io.partita.planner.plan.AccessHints;
@@ -191,10 +190,7 @@ public final class HintBinder {
         boolean named = scope.isTable(new Identifier(name, false, hint.position()))
                 || scope.table().name().equalsIgnoreCase(name);
         if (!named) {
-            throw new QueryException(
-                    QueryErrorCode.UNKNOWN_TABLE,
-                    "hint " + hint.name() + " names " + name + ", which the statement does not read",
-                    hint.position());
+            throw BindingRefusals.hintOfUnknownTable(hint, name);
         }
     }
 

@@ -2,8 +2,6 @@ package io.partita.planner.binder;
 
 import io.partita.parser.syntax.Hint;
 import io.partita.parser.syntax.Identifier;
-import io.partita.planner.error.QueryErrorCode;
-import io.partita.planner.error.QueryException;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -44,11 +42,7 @@ final class HintsOfTables {
         }
         for (Hint hint : hints) {
             if (isOfOneTable(hint) && sources.stream().noneMatch(source -> names(hint, source))) {
-                throw new QueryException(
-                        QueryErrorCode.UNKNOWN_TABLE,
-                        "hint " + hint.name() + " names " + hint.arguments().get(0)
-                                + ", which the statement does not read",
-                        hint.position());
+                throw BindingRefusals.hintOfUnknownTable(hint, hint.arguments().get(0));
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.partita.planner.binder;
 
+import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.table.ColumnDefinition;
@@ -158,9 +159,8 @@ final class InsertBinder {
         for (KeyAttribute key : table.description().definition().key().attributes()) {
             if (!defaults.fills(key.name())
                     && columns.stream().noneMatch(column -> column.name().equals(key.name()))) {
-                QueryException refusal = new QueryException(
-                        QueryErrorCode.NULL_KEY,
-                        "One or more parameter values were invalid: Missing the key " + key.name() + " in the item");
+                QueryException refusal =
+                        new QueryException(QueryErrorCode.NULL_KEY, RefusalTexts.keyMissing(key.name()));
                 throw BindingRefusals.at(refusal, position);
             }
         }

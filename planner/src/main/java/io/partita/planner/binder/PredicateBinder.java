@@ -89,7 +89,7 @@ final class PredicateBinder {
     private Scalar comparison(Comparison comparison) {
         List<Scalar> lengths = expressions.differences().lengths(List.of(comparison.left(), comparison.right()));
         if (lengths != null) {
-            return new Scalar.Call(function(comparison.operator()), lengths);
+            return new Scalar.Call(ComparisonFunctions.of(comparison.operator()), lengths);
         }
         boolean constant = isLiteral(comparison.left()) && isLiteral(comparison.right());
         // What is in quotes takes the type of the other side, which is bound first.
@@ -109,7 +109,7 @@ final class PredicateBinder {
         expressions.expect(writtenRight, left);
         checkKey(left, writtenRight, right);
         checkKey(right, writtenLeft, left);
-        ScalarFunctions function = function(comparison.operator());
+        ScalarFunctions function = ComparisonFunctions.of(comparison.operator());
         if (isOrdering(comparison.operator())) {
             checkOrdered(comparison.operator().symbol(), writtenLeft, left);
             checkOrdered(comparison.operator().symbol(), writtenRight, right);
@@ -130,17 +130,6 @@ final class PredicateBinder {
 
     private static boolean isOrdering(ComparisonOperator operator) {
         return operator != ComparisonOperator.EQUAL && operator != ComparisonOperator.NOT_EQUAL;
-    }
-
-    private ScalarFunctions function(ComparisonOperator operator) {
-        return switch (operator) {
-            case EQUAL -> ScalarFunctions.EQUAL;
-            case NOT_EQUAL -> ScalarFunctions.NOT_EQUAL;
-            case LESS -> ScalarFunctions.LESS;
-            case LESS_OR_EQUAL -> ScalarFunctions.LESS_OR_EQUAL;
-            case GREATER -> ScalarFunctions.GREATER;
-            case GREATER_OR_EQUAL -> ScalarFunctions.GREATER_OR_EQUAL;
-        };
     }
 
     private void checkKey(Scalar key, Expression expression, Scalar value) {

@@ -92,8 +92,7 @@ final class RelationScope implements Scope {
                 return source;
             }
         }
-        throw new QueryException(
-                QueryErrorCode.UNKNOWN_TABLE, name.text() + ".* names no table of this statement", name.position());
+        throw BindingRefusals.starOfUnknownTable(name);
     }
 
     /** Lets the bare name of a column that a join has in common stand for one value. */

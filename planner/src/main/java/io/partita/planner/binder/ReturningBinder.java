@@ -1,5 +1,6 @@
 package io.partita.planner.binder;
 
+import io.partita.engine.api.error.RefusalTexts;
 import io.partita.parser.syntax.Query.AllColumns;
 import io.partita.parser.syntax.Statement.Returning;
 import io.partita.parser.syntax.Statement.ReturningImage;
@@ -61,10 +62,7 @@ final class ReturningBinder {
 
     private void checkImage(Returning returning, Image image, Statement statement) {
         if (statement == Statement.DELETE && image != Image.ALL_OLD) {
-            throw BindingRefusals.invalid(
-                    "Invalid returning clause: RETURNING " + words(image)
-                            + " *. Only RETURNING ALL OLD * is allowed in DELETE statements.",
-                    returning.position());
+            throw BindingRefusals.invalid(RefusalTexts.returningOfDelete(words(image)), returning.position());
         }
         boolean modified = image == Image.MODIFIED_NEW || image == Image.MODIFIED_OLD;
         if (statement == Statement.INSERT && modified) {

@@ -6,8 +6,6 @@ import io.partita.parser.syntax.Query.AllColumns;
 import io.partita.parser.syntax.Query.Output;
 import io.partita.parser.syntax.Query.SelectItem;
 import io.partita.planner.catalog.SqlTable;
-import io.partita.planner.error.QueryErrorCode;
-import io.partita.planner.error.QueryException;
 import io.partita.planner.expression.Scalar;
 import io.partita.planner.type.ColumnDescription;
 import java.util.ArrayList;
@@ -56,10 +54,7 @@ final class SelectListBinder {
 
     private void requireTable(Identifier qualifier) {
         if (scope != null && !scope.isTable(qualifier)) {
-            throw new QueryException(
-                    QueryErrorCode.UNKNOWN_TABLE,
-                    qualifier.text() + ".* names no table of this statement",
-                    qualifier.position());
+            throw BindingRefusals.starOfUnknownTable(qualifier);
         }
     }
 

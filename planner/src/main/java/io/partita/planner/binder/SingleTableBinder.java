@@ -1,5 +1,6 @@
 package io.partita.planner.binder;
 
+import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.parser.syntax.Expression;
@@ -103,8 +104,7 @@ final class SingleTableBinder {
     private void checkConsistent(BoundHints hints) {
         if (index != null && index.isGlobal() && hints.rules().mustBeConsistent()) {
             throw BindingRefusals.invalid(
-                    "Strongly consistent read is not supported on Global Secondary Indexes",
-                    select.hints().get(0).position());
+                    RefusalTexts.CONSISTENT_GLOBAL_INDEX, select.hints().get(0).position());
         }
     }
 

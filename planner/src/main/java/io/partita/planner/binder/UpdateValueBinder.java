@@ -1,5 +1,6 @@
 package io.partita.planner.binder;
 
+import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.parser.syntax.Expression;
@@ -124,19 +125,19 @@ final class UpdateValueBinder {
     Assignment setFunction(FunctionCall call, Path path) {
         String name = call.name().text().toUpperCase(Locale.ROOT);
         if (call.arguments().size() != 2) {
-            throw refused(name + " must have exactly two arguments", call);
+            throw refused(RefusalTexts.twoArguments(name), call);
         }
         List<Expression> arguments = call.arguments();
         if (!(expressions.bind(arguments.get(0)) instanceof Scalar.Attribute attribute)
                 || !attribute.path().equals(path)) {
-            throw refused("The first argument to " + name + " must equal the assignment value", arguments.get(0));
+            throw refused(RefusalTexts.firstArgumentIsAssigned(name), arguments.get(0));
         }
         Scalar elements = expressions.bindValue(arguments.get(1));
         expressions.expect(arguments.get(1), assigned);
         AttributeType type = binding.literals().type(elements);
         boolean set = type == null || type == AttributeType.SS || type == AttributeType.NS || type == AttributeType.BS;
         if (!set || !elements.isConstant()) {
-            throw refused("The second argument to " + name + " must be a value with type SET", arguments.get(1));
+            throw refused(RefusalTexts.secondArgumentIsSet(name), arguments.get(1));
         }
         return name.equals("SET_ADD")
                 ? new WritePlan.AddToSet(path, elements)

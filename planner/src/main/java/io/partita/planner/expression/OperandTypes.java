@@ -1,5 +1,6 @@
 package io.partita.planner.expression;
 
+import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.error.QueryErrorCode;
@@ -29,7 +30,6 @@ public final class OperandTypes {
     public static QueryException refused(String operator, AttributeValue operand) {
         return new QueryException(
                 QueryErrorCode.TYPE_MISMATCH,
-                "Incorrect operand type for operator or function; operator or function: " + operator
-                        + ", operand type: " + operand.type());
+                RefusalTexts.operandType(operator, operand.type().name()));
     }
 }

@@ -1,5 +1,6 @@
 package io.partita.planner.partiql;
 
+import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.BooleanValue;
@@ -191,8 +192,7 @@ final class ConditionBinder {
 
     private Scalar in(Expression subject, List<Expression> candidates) {
         if (candidates.size() > MAX_CANDIDATES) {
-            throw PartiqlRefusals.invalid(
-                    "The IN operator is provided with too many operands; number of operands: " + candidates.size());
+            throw PartiqlRefusals.invalid(RefusalTexts.tooManyCandidates(candidates.size()));
         } else if (candidates.isEmpty()) {
             binding.extension(() -> PartiqlRefusals.operandCount("IN", 0));
             return new Scalar.Constant(AttributeValue.of(false));

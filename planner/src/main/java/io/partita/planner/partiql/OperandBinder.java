@@ -1,5 +1,6 @@
 package io.partita.planner.partiql;
 
+import io.partita.engine.api.error.RefusalTexts;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.binder.Literals;
@@ -96,8 +97,7 @@ final class OperandBinder {
     }
 
     private static QueryException noPath(String operator) {
-        return PartiqlRefusals.invalid(
-                "Operator or function requires a document path; operator or function: " + operator);
+        return PartiqlRefusals.invalid(RefusalTexts.pathRequired(operator));
     }
 
     QueryException unsupported(Expression expression) {

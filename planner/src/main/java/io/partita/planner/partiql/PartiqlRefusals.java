@@ -1,5 +1,6 @@
 package io.partita.planner.partiql;
 
+import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.error.QueryErrorCode;
@@ -60,21 +61,15 @@ public final class PartiqlRefusals {
 
     /** An operand of a type that an operator or a function does not take. */
     public static QueryException operandType(String operator, String type) {
-        return new QueryException(
-                QueryErrorCode.TYPE_MISMATCH,
-                "Incorrect operand type for operator or function; operator or function: " + operator
-                        + ", operand type: " + type);
+        return new QueryException(QueryErrorCode.TYPE_MISMATCH, RefusalTexts.operandType(operator, type));
     }
 
     public static QueryException operandCount(String function, int count) {
-        return invalid("Incorrect number of operands for operator or function; operator or function: " + function
-                + ", number of operands: " + count);
+        return invalid(RefusalTexts.operandCount(function, count));
     }
 
     public static QueryException keyType(String attribute) {
-        return new QueryException(
-                QueryErrorCode.TYPE_MISMATCH,
-                "Key attribute's data type should match its data type in table's schema: Key " + attribute);
+        return new QueryException(QueryErrorCode.TYPE_MISMATCH, RefusalTexts.keyType(attribute));
     }
 
     /** {@code  at line:column:length}, counted from 1. */

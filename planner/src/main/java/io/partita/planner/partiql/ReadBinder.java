@@ -1,5 +1,6 @@
 package io.partita.planner.partiql;
 
+import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.validation.KeyPaths;
@@ -36,7 +37,7 @@ public record ReadBinder(PartiqlBinding binding) {
         Map<String, Path> outputs =
                 isStar(select.items(), target.table().name(), binding) ? Map.of() : outputs(select.items());
         if (consistent && target.isGlobalIndex()) {
-            throw PartiqlRefusals.invalid("Strongly consistent read is not supported on Global Secondary Indexes");
+            throw PartiqlRefusals.invalid(RefusalTexts.CONSISTENT_GLOBAL_INDEX);
         }
         Scalar where =
                 select.where().map(new ConditionBinder(binding)::condition).orElse(null);

@@ -1,5 +1,6 @@
 package io.partita.planner.partiql;
 
+import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.parser.syntax.Expression;
@@ -40,20 +41,18 @@ record UpdateClauseBinder(PartiqlBinding binding, OperandBinder operands) {
         String name = OperandBinder.name(call).toUpperCase(Locale.ROOT);
         if (call.arguments().size() != 2) {
             throw PartiqlRefusals.invalid(
-                    name + " must have exactly two arguments", call.name().position());
+                    RefusalTexts.twoArguments(name), call.name().position());
         }
         Expression first = call.arguments().get(0);
         if (!(first instanceof Expression.PathExpression path) || !path(path).equals(assigned)) {
-            throw PartiqlRefusals.invalid(
-                    "The first argument to " + name + " must equal the assignment value", first.position());
+            throw PartiqlRefusals.invalid(RefusalTexts.firstArgumentIsAssigned(name), first.position());
         }
         Expression second = call.arguments().get(1);
         Scalar elements = operands.values().value(second, binding.literals());
         if (elements == null
                 || !elements.isConstant()
                 || !mayBeSet(binding.literals().type(elements))) {
-            throw PartiqlRefusals.invalid(
-                    "The second argument to " + name + " must be a value with type SET", second.position());
+            throw PartiqlRefusals.invalid(RefusalTexts.secondArgumentIsSet(name), second.position());
         }
         return elements;
     }

@@ -1,5 +1,6 @@
 package io.partita.planner.partiql;
 
+import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Update;
 import io.partita.engine.api.item.AttributeValue;
@@ -60,8 +61,8 @@ public final class WriteBinder {
     public KeyedWrite delete(Statement.Delete delete) {
         Image image = image(delete.returning(), Image.ALL_OLD, delete.alias());
         if (image != null && image != Image.ALL_OLD) {
-            throw PartiqlRefusals.invalid("Invalid returning clause: RETURNING "
-                    + image.name().replace('_', ' ') + " *. Only RETURNING ALL OLD * is allowed in DELETE statements.");
+            throw PartiqlRefusals.invalid(
+                    RefusalTexts.returningOfDelete(image.name().replace('_', ' ')));
         }
         return write(List.of(), delete.where(), image);
     }

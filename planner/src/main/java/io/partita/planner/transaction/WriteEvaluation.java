@@ -4,19 +4,15 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.ConditionLimits;
 import io.partita.engine.api.expression.NamedAttributes;
-import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.ReturnValues;
 import io.partita.engine.api.request.WriteRequest;
-import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.validation.ItemValidation;
 import io.partita.engine.api.validation.KeyValidation;
 import io.partita.planner.access.KeyValues;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -79,20 +75,11 @@ final class WriteEvaluation {
             if (before == null && !update.update().creates()) {
                 return null;
             }
-            Item after = update.update().applyTo(before == null ? keyOnly(table.key(), update.key()) : before);
+            Item after = update.update().applyTo(before == null ? table.key().itemOf(update.key()) : before);
             ItemValidation.checkUpdated(table, after);
             return after;
         }
         return request instanceof WriteRequest.Check ? before : null;
-    }
-
-    private static Item keyOnly(KeySchema schema, PrimaryKey key) {
-        Map<String, AttributeValue> attributes = new LinkedHashMap<>();
-        attributes.put(schema.partition().name(), key.partition());
-        if (schema.sort() != null && key.sort() != null) {
-            attributes.put(schema.sort().name(), key.sort());
-        }
-        return Item.of(attributes);
     }
 
     /** What the caller asked to have returned. */

@@ -1,5 +1,6 @@
 package io.partita.planner.write;
 
+import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.expression.Update;
@@ -103,9 +104,7 @@ public final class UpdateTranslator {
                 || value instanceof AttributeValue.NumberSetValue
                 || value instanceof AttributeValue.BinarySetValue;
         if (value == null || !isSet) {
-            throw new QueryException(
-                    QueryErrorCode.TYPE_MISMATCH,
-                    "The second argument to " + function + " must be a value with type SET");
+            throw new QueryException(QueryErrorCode.TYPE_MISMATCH, RefusalTexts.secondArgumentIsSet(function));
         }
         return value;
     }

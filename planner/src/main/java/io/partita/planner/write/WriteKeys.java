@@ -8,6 +8,7 @@ import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.planner.access.KeyValues;
 import io.partita.planner.catalog.SqlTable;
 import io.partita.planner.error.QueryErrorCode;
 import io.partita.planner.error.QueryException;
@@ -37,11 +38,7 @@ final class WriteKeys {
                                 + "\", a " + attribute.type().words() + ", and the item has "
                                 + (value == null ? "none" : "NULL"));
             } else if (value.type() != attribute.type()) {
-                throw new QueryException(
-                        QueryErrorCode.TYPE_MISMATCH,
-                        "Key attribute's data type should match its data type in table's schema: Key "
-                                + attribute.name() + " is a " + attribute.type().words() + ", and the value is a "
-                                + value.type().words());
+                throw KeyValues.wrongType(attribute, value);
             }
         }
     }

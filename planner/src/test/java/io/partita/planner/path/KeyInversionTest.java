@@ -19,6 +19,7 @@ import io.partita.planner.expression.Scalar;
 import io.partita.planner.expression.ScalarFunction;
 import io.partita.planner.expression.ScalarFunctions;
 import io.partita.planner.function.FunctionLibrary;
+import io.partita.tck.fixtures.Seeds;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -120,7 +121,7 @@ class KeyInversionTest {
     /** Random keys qualify before exactly where they do after, as the comparisons of the language have it. */
     @Test
     void theSameKeysQualifyBeforeAndAfter() {
-        long seed = System.nanoTime();
+        long seed = Seeds.fresh();
         Random random = new Random(seed);
         int changed = 0;
         int qualified = 0;

@@ -18,6 +18,7 @@ import io.partita.planner.access.KeyValues;
 import io.partita.planner.error.QueryErrorCode;
 import io.partita.planner.error.QueryException;
 import io.partita.planner.testing.Bench;
+import io.partita.tck.fixtures.Seeds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.Test;
 /** Random transactions, beside a store that does the same writes at once: nobody in the transaction can tell them apart. */
 final class TransactionModelTest {
     private static final int RUNS = Integer.getInteger("transaction.runs", 300);
-    private static final long SEED = Long.getLong("transaction.seed", 20_261_221);
+    private static final long SEED = Seeds.orElse(20_261_221);
 
     private final Bench bench = Bench.withTable();
     private final Bench model = Bench.withTable();

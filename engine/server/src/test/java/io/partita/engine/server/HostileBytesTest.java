@@ -6,6 +6,7 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.StoreLocation;
 import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
 import io.partita.engine.server.protocol.Authentication;
+import io.partita.tck.fixtures.Seeds;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(120)
 class HostileBytesTest {
-    private static final long SEED = Long.getLong("hostile.seed", System.nanoTime());
+    private static final long SEED = Seeds.fresh();
     private static final int CONNECTIONS = 2_000;
     private static final List<String> TARGETS = List.of(
             "CreateTable",
@@ -65,7 +66,7 @@ class HostileBytesTest {
 
     @Test
     void endInAnswersOrTheEndOfTheConnection() throws IOException {
-        System.out.println("HostileBytesTest: -Dhostile.seed=" + SEED);
+
         SplittableRandom random = new SplittableRandom(SEED);
         assertThat(sent(request("CreateTable", BODIES.get(0)))).startsWith("HTTP/1.1 200");
         for (int i = 0; i < CONNECTIONS; i++) {

@@ -2,6 +2,7 @@ package io.partita.planner.partiql.server;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.error.StoreException.Reason;
 import io.partita.engine.api.item.PrimaryKey;
@@ -109,7 +110,7 @@ final class StatementTransaction {
         for (BoundRequest statement : statements) {
             PrimaryKey key = statement.key();
             if (key != null && !places.add(new Place(statement.table(), key))) {
-                throw StoreException.validation("Transaction request cannot include multiple operations on one item");
+                throw StoreException.validation(RefusalTexts.ITEM_TWICE);
             }
         }
     }

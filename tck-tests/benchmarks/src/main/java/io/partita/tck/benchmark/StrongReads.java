@@ -8,7 +8,6 @@ import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
-import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.api.request.WriteOptions;
@@ -17,14 +16,13 @@ import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.cluster.administration.SplitPolicy;
-import io.partita.engine.cluster.node.NodeIdentity;
 import io.partita.engine.cluster.node.NodeOptions;
 import io.partita.engine.cluster.node.NodeProcess;
 import io.partita.engine.cluster.operations.ClusterConsole;
 import io.partita.engine.messaging.MessagingOptions;
 import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
 import io.partita.engine.partitions.metadata.NodeRegistration.Role;
-import io.partita.tck.fixtures.FreePorts;
+import io.partita.tck.cluster.LocalNodes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -70,30 +68,20 @@ final class StrongReads {
             fill(store);
             embedded = measure("one replica, embedded", store);
         }
-        List<NodeProcess> nodes = new ArrayList<>();
-        try {
-            HostAndPort contact = start(nodes);
-            fill(nodes.get(0).store());
-            List<Double> leading = measure("three replicas, where they are led", leader(nodes, contact));
+        try (LocalNodes nodes = LocalNodes.start(directory.resolve("three"), options())) {
+            fill(nodes.node(0).store());
+            List<Double> leading = measure("three replicas, where they are led", leader(nodes));
             StringBuilder ratios = new StringBuilder();
             for (int i = 0; i < OUTSTANDING.size(); i++) {
                 ratios.append("%8.2f".formatted(embedded.get(i) / leading.get(i)));
             }
             report.line("  one replica / three = %s", ratios);
-        } finally {
-            nodes.forEach(NodeProcess::close);
         }
     }
 
-    /** Answers where one of them takes requests. */
-    private HostAndPort start(List<NodeProcess> nodes) throws IOException, InterruptedException {
-        List<HostAndPort> addresses = new ArrayList<>();
-        for (int i = 0; i < NODES; i++) {
-            int from = FreePorts.consecutive(2);
-            addresses.add(new HostAndPort("127.0.0.1", from));
-        }
-        // The partition is to stay where it is, however much it is asked for.
-        NodeOptions options = NodeOptions.of("reads")
+    /** The partition stays where it is, however much it is read. */
+    private static NodeOptions options() {
+        return NodeOptions.of("test")
                 .withPartitionsPerTable(1)
                 .withPart(new NodeOptions.Part(
                         Set.of(Role.values()),
@@ -101,14 +89,6 @@ final class StrongReads {
                         SplitPolicy.DEFAULT.withMaxUnits(Long.MAX_VALUE),
                         Duration.ofDays(1),
                         null));
-        for (int i = 0; i < NODES; i++) {
-            NodeIdentity identity = new NodeIdentity("reads", "node-" + i, "zone-" + i, addresses.get(i));
-            nodes.add(NodeProcess.start(identity, directory.resolve("three-" + i), addresses, options));
-        }
-        while (!nodes.stream().allMatch(NodeProcess::isReady)) {
-            TimeUnit.MILLISECONDS.sleep(50);
-        }
-        return addresses.get(0);
     }
 
     private List<Double> measure(String name, ItemStore store) throws InterruptedException {
@@ -181,11 +161,11 @@ final class StrongReads {
     }
 
     /** Where the one partition of the table is led. */
-    private ItemStore leader(List<NodeProcess> nodes, HostAndPort contact) throws InterruptedException {
-        int set;
+    private ItemStore leader(LocalNodes nodes) throws InterruptedException {
+        int replicaSetId;
         try (ClusterConsole console =
-                ClusterConsole.of(List.of(contact), MessagingOptions.of("reads"), System::nanoTime)) {
-            set = console.look()
+                ClusterConsole.of(nodes.addresses(), MessagingOptions.of("test"), System::nanoTime)) {
+            replicaSetId = console.look()
                     .catalog()
                     .table(TABLE)
                     .partitions()
@@ -194,8 +174,9 @@ final class StrongReads {
                     .replicaSetId();
         }
         while (true) {
-            for (NodeProcess node : nodes) {
-                if (node.ledSets().contains(set)) {
+            for (int i = 0; i < NODES; i++) {
+                NodeProcess node = nodes.node(i);
+                if (node.ledSets().contains(replicaSetId)) {
                     return node.store();
                 }
             }

@@ -114,7 +114,7 @@ public final class LocalNodes implements AutoCloseable {
         return running;
     }
 
-    List<HostAndPort> addresses() {
+    public List<HostAndPort> addresses() {
         return List.copyOf(addresses.values());
     }
 

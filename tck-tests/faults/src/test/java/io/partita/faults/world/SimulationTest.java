@@ -3,18 +3,18 @@ package io.partita.faults.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.faults.defect.Defect;
+import io.partita.tck.fixtures.Seeds;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Worlds in which nothing is wrong but what must be expected. */
 final class SimulationTest {
-    private static final String SEED = System.getProperty("partita.seed", "");
 
     @Test
     void everySeedIsAsItMustBe() {
-        if (!SEED.isEmpty()) {
-            World.Summary summary = World.live(Long.parseLong(SEED), Defect.NONE);
+        if (Seeds.isReplay()) {
+            World.Summary summary = World.live(Seeds.fresh(), Defect.NONE);
             assertThat(summary.answered()).isPositive();
             return;
         }

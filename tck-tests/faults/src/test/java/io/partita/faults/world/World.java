@@ -8,6 +8,7 @@ import io.partita.faults.history.ListHistory;
 import io.partita.faults.schedule.Group;
 import io.partita.faults.schedule.Scheduler;
 import io.partita.faults.schedule.Trace;
+import io.partita.tck.fixtures.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,7 +79,7 @@ public final class World {
     }
 
     private static String ends(List<World> worlds) {
-        if (worlds.isEmpty() || System.getProperty("partita.seed") == null) {
+        if (worlds.isEmpty() || !Seeds.isReplay()) {
             return "";
         }
         return "\nThe end of the trace:\n"

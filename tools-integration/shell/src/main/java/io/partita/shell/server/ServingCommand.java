@@ -1,6 +1,7 @@
 package io.partita.shell.server;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.background.BackgroundLoop;
 import io.partita.engine.api.error.ControlCharacters;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
@@ -39,9 +40,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -310,11 +309,12 @@ abstract class ServingCommand implements Callable<Integer> {
             return thread;
         });
         opened.push(looking::shutdownNow);
-        Future<?> unused = looking.scheduleWithFixedDelay(
-                new CredentialsRefresh(identities),
-                LOOK_AT_USERS.toMillis(),
-                LOOK_AT_USERS.toMillis(),
-                TimeUnit.MILLISECONDS);
+        CredentialsRefresh refresh = new CredentialsRefresh(identities);
+        BackgroundLoop.Round round = () -> {
+            refresh.run();
+            return LOOK_AT_USERS;
+        };
+        new BackgroundLoop(looking, round, failure -> LOOK_AT_USERS).wakeAfter(LOOK_AT_USERS);
         return new SignedAuthentication(identities, InstantSource.system(), region);
     }
 

@@ -8,6 +8,7 @@ import de.siegmar.fastcsv.reader.CsvReader;
 import io.partita.shell.encoding.Head;
 import io.partita.shell.source.SourceRecord.Item;
 import io.partita.shell.source.SourceRecord.Malformed;
+import io.partita.tck.fixtures.Seeds;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -154,7 +155,7 @@ class CsvRecordsTest {
 
     @Test
     void agreesWithALibraryOnGoodRecords() throws IOException {
-        long seed = System.nanoTime();
+        long seed = Seeds.fresh();
         Random random = new Random(seed);
         for (int round = 0; round < 300; round++) {
             String text = randomCsv(random);

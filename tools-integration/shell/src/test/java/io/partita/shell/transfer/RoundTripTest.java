@@ -9,6 +9,7 @@ import io.partita.shell.source.FileForm;
 import io.partita.shell.source.RecordSource;
 import io.partita.shell.source.Records;
 import io.partita.shell.source.SourceFile;
+import io.partita.tck.fixtures.Seeds;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -35,7 +36,7 @@ class RoundTripTest {
     private static final int ITEMS = 300;
 
     private final DatabaseAddress address = DatabaseAddress.of("mem:RoundTripTest", Map.of());
-    private final long seed = System.nanoTime();
+    private final long seed = Seeds.fresh();
     private final RandomCells random = new RandomCells(seed);
     private Connection connection;
 

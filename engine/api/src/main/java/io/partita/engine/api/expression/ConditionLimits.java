@@ -1,5 +1,6 @@
 package io.partita.engine.api.expression;
 
+import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
 
 /**
@@ -44,8 +45,7 @@ public final class ConditionLimits {
             if (condition instanceof Condition.Not not) {
                 visit(not.condition());
             } else if (condition instanceof Condition.In in && in.candidates().size() > MAX_CANDIDATES) {
-                throw invalid("The IN operator is provided with too many operands; number of operands: "
-                        + in.candidates().size());
+                throw invalid(RefusalTexts.tooManyCandidates(in.candidates().size()));
             }
         }
     }

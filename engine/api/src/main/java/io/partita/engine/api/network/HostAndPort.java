@@ -1,5 +1,7 @@
 package io.partita.engine.api.network;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Where a process listens.
  *
@@ -21,6 +23,15 @@ public record HostAndPort(String host, int port) {
             return new HostAndPort(text.substring(0, Math.max(0, colon)), Integer.parseInt(text.substring(colon + 1)));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("'" + text + "' is not host:port", e);
+        }
+    }
+
+    /** Reads {@code host:port}; null if the text is something else. */
+    public static @Nullable HostAndPort tryParse(String text) {
+        try {
+            return parse(text);
+        } catch (IllegalArgumentException other) {
+            return null;
         }
     }
 

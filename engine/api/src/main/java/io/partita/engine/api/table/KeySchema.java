@@ -1,7 +1,12 @@
 package io.partita.engine.api.table;
 
 import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.PrimaryKey;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -79,5 +84,15 @@ public record KeySchema(List<KeyAttribute> partitions, List<KeyAttribute> sorts)
             }
         }
         return false;
+    }
+
+    /** The item that has this key of a table, and nothing else. */
+    public Item itemOf(PrimaryKey key) {
+        Map<String, AttributeValue> attributes = new LinkedHashMap<>();
+        attributes.put(partition().name(), key.partition());
+        if (sort() != null && key.sort() != null) {
+            attributes.put(sort().name(), key.sort());
+        }
+        return Item.of(attributes);
     }
 }

@@ -1,5 +1,6 @@
 package io.partita.engine.api.validation;
 
+import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Update;
 import io.partita.engine.api.item.AttributeType;
@@ -55,8 +56,7 @@ public final class ItemValidation {
         for (Update.Action action : update.actions()) {
             String attribute = action.path().attribute();
             if (table.key().contains(attribute)) {
-                throw StoreException.validation("One or more parameter values were invalid: Cannot update attribute "
-                        + attribute + ". This attribute is part of the key");
+                throw StoreException.validation(RefusalTexts.keyUpdated(attribute));
             }
         }
         if (!table.indexes().isEmpty()) {
@@ -180,8 +180,7 @@ public final class ItemValidation {
     private static AttributeValue tableKeyValue(KeyAttribute attribute, Item item) {
         AttributeValue value = item.get(attribute.name());
         if (value == null) {
-            throw StoreException.validation(
-                    "One or more parameter values were invalid: Missing the key " + attribute.name() + " in the item");
+            throw StoreException.validation(RefusalTexts.keyMissing(attribute.name()));
         }
         if (value.type() != attribute.type()) {
             throw StoreException.validation("One or more parameter values were invalid: Type mismatch for key "

@@ -70,7 +70,8 @@ public final class KeyValidation {
         }
     }
 
-    static boolean isEmpty(AttributeValue value) {
+    /** Whether this is the empty string or binary value, which no key can be. */
+    public static boolean isEmpty(AttributeValue value) {
         return (value instanceof StringValue string && string.value().isEmpty())
                 || (value instanceof BinaryValue binary && binary.bytes().length == 0);
     }

@@ -11,6 +11,7 @@ import io.partita.engine.partitions.command.CatalogCommand.RenewTable;
 import io.partita.engine.partitions.command.CatalogCommand.ReportCopies;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.Result;
+import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  * point. Safe for any number of threads.
  */
 public final class Adoption {
-    private static final int METADATA_SET = 0;
     private static final int ATTEMPTS = 3;
 
     private final ReplicaSets sets;
@@ -66,7 +66,7 @@ public final class Adoption {
                 concerned.addAll(table.allSets());
             }
         }
-        concerned.remove(METADATA_SET);
+        concerned.remove(ClusterState.METADATA_SET_ID);
         return concerned;
     }
 
@@ -147,7 +147,7 @@ public final class Adoption {
             if (lacking && table.allSets().contains(replicaSetId)) {
                 if (version == null && table.version() <= copies.floor()) {
                     // As it is it comes too late for this set.
-                    send(METADATA_SET, new RenewTable(table.id()));
+                    send(ClusterState.METADATA_SET_ID, new RenewTable(table.id()));
                     return true;
                 }
                 commands.add(new AdoptTable(table));

@@ -44,7 +44,7 @@ final class ClusterReplicaSets implements ReplicaSets {
         RemoteReplicaSet known = sets.get(id);
         if (known != null) {
             return known;
-        } else if (id != ClusterView.METADATA && state.get().set(id) == null) {
+        } else if (id != ClusterState.METADATA_SET_ID && state.get().set(id) == null) {
             throw new StoreException(ErrorCode.UNAVAILABLE, "This node knows no replica set " + id);
         }
         return sets.computeIfAbsent(id, added -> new RemoteReplicaSet(added, members(added), outlook));
@@ -52,7 +52,7 @@ final class ClusterReplicaSets implements ReplicaSets {
 
     /** The members of a set; of another state they are taken anew. */
     Supplier<List<ReplicaLocation>> members(int id) {
-        Members[] last = {new Members(ClusterState.EMPTY, id == ClusterView.METADATA ? contacts : List.of())};
+        Members[] last = {new Members(ClusterState.EMPTY, id == ClusterState.METADATA_SET_ID ? contacts : List.of())};
         return () -> {
             ClusterState now = state.get();
             Members taken = last[0];

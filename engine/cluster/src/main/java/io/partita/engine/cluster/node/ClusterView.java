@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * others have told it. Both only get later. Safe for any number of threads.
  */
 final class ClusterView implements CatalogSource, Metadata {
-    static final int METADATA = 0;
 
     private static final int MOVES = 30;
     private static final Duration MOVING = Duration.ofMillis(5);
@@ -65,7 +64,7 @@ final class ClusterView implements CatalogSource, Metadata {
     }
 
     private @Nullable ConsensusGroup own() {
-        HostedGroup group = hosted.group(METADATA);
+        HostedGroup group = hosted.group(ClusterState.METADATA_SET_ID);
         return group == null ? null : group.group();
     }
 
@@ -137,7 +136,8 @@ final class ClusterView implements CatalogSource, Metadata {
         for (int attempt = 1; ; attempt++) {
             ClusterState state = refreshedState();
             boolean takesPartitions =
-                    state.sets().stream().anyMatch(set -> set.id() != METADATA && isActive(set)) || isSingle(state);
+                    state.sets().stream().anyMatch(set -> set.id() != ClusterState.METADATA_SET_ID && isActive(set))
+                            || isSingle(state);
             if (takesPartitions || attempt == ATTEMPTS) {
                 return state;
             }
@@ -170,7 +170,7 @@ final class ClusterView implements CatalogSource, Metadata {
 
     /** Whether the cluster consists of a set of one member, which hosts everything. */
     private static boolean isSingle(ClusterState state) {
-        ReplicaSetMembers set = state.set(METADATA);
+        ReplicaSetMembers set = state.set(ClusterState.METADATA_SET_ID);
         return set != null && isActive(set) && set.nodes().size() == 1;
     }
 

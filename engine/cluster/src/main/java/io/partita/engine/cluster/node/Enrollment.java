@@ -88,7 +88,7 @@ final class Enrollment {
             return true;
         }
         takePart(state, node);
-        if (view.leads() && state.set(ClusterView.METADATA) == null) {
+        if (view.leads() && state.set(ClusterState.METADATA_SET_ID) == null) {
             writeDownFounders(state);
         }
         return true;
@@ -161,7 +161,7 @@ final class Enrollment {
                     .ifPresent(names::add);
         }
         if (names.size() == founders.size()) {
-            view.change(new MetadataCommand.CreateSet(ClusterView.METADATA, names));
+            view.change(new MetadataCommand.CreateSet(ClusterState.METADATA_SET_ID, names));
         }
     }
 }

@@ -111,7 +111,7 @@ public final class NodeProcess implements AutoCloseable {
         this.client = new ClusterClient(network, identity.name(), REQUEST);
         this.sets = new ClusterReplicaSets(this::state, contacts(join), callerContext(nanoTime));
         this.others = others();
-        RemoteReplicaSet metadata = sets.remote(ClusterView.METADATA);
+        RemoteReplicaSet metadata = sets.remote(ClusterState.METADATA_SET_ID);
         this.view = new ClusterView(hosted, metadata, client, others, scheduler);
         this.changes = new AdoptedChanges(
                 new MetadataChanges(metadata, view, scheduler), view, view::formed, new Adoption(sets));
@@ -214,7 +214,7 @@ public final class NodeProcess implements AutoCloseable {
 
     /** Those beside this process who have the metadata. */
     private Supplier<List<HostAndPort>> others() {
-        Supplier<List<ReplicaLocation>> members = sets.members(ClusterView.METADATA);
+        Supplier<List<ReplicaLocation>> members = sets.members(ClusterState.METADATA_SET_ID);
         return () -> members.get().stream()
                 .map(ReplicaLocation::address)
                 .filter(address -> !address.equals(identity.address()))
@@ -233,10 +233,10 @@ public final class NodeProcess implements AutoCloseable {
     }
 
     private void openMetadata(NodeDirectory directory, GroupKeeper keeper, List<HostAndPort> founders) {
-        boolean known = directory.hasSet(ClusterView.METADATA);
+        boolean known = directory.hasSet(ClusterState.METADATA_SET_ID);
         if (known || (founders.contains(identity.address()) && !isFounded(founders))) {
             keeper.open(
-                    ClusterView.METADATA,
+                    ClusterState.METADATA_SET_ID,
                     founders.stream().map(NodeIdentity::peer).toList());
         }
     }
@@ -328,7 +328,7 @@ public final class NodeProcess implements AutoCloseable {
 
     /** Where the process that leads the metadata set takes requests, as far as this one knows, or null. */
     public @Nullable HostAndPort leader() {
-        return hosted.leader(ClusterView.METADATA);
+        return hosted.leader(ClusterState.METADATA_SET_ID);
     }
 
     /** The replica sets that this process leads. */
@@ -355,7 +355,7 @@ public final class NodeProcess implements AutoCloseable {
     public @Nullable String obstacle() {
         ClusterState state = state();
         ClusterNode node = state.node(identity.name());
-        ReplicaSetMembers metadata = state.set(ClusterView.METADATA);
+        ReplicaSetMembers metadata = state.set(ClusterState.METADATA_SET_ID);
         if (node == null || metadata == null) {
             return "the node has not joined a cluster yet";
         } else if (node.state() != ClusterNode.State.UP) {

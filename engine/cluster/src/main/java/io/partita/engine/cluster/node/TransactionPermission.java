@@ -26,7 +26,7 @@ final class TransactionPermission {
     /** @throws StoreException if a node does not answer; to be tried again */
     void step() {
         ClusterState state = view.state();
-        boolean isFormed = state.set(ClusterView.METADATA) != null;
+        boolean isFormed = state.set(ClusterState.METADATA_SET_ID) != null;
         if (!state.transactions() && isFormed && view.leads() && allKnow(state)) {
             view.change(new MetadataCommand.AllowTransactions());
         }

@@ -35,7 +35,6 @@ import java.util.function.LongSupplier;
  * {@link StoreException}. For one thread at a time.
  */
 public final class ClusterConsole implements AutoCloseable {
-    private static final int METADATA = 0;
     private static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final Duration SEARCH = Duration.ofSeconds(10);
 
@@ -57,7 +56,7 @@ public final class ClusterConsole implements AutoCloseable {
                 messenger,
                 new CallerContext.Patience(PATIENCE, SEARCH, nanoTime, Waiting.THREAD));
         this.metadata = new RemoteReplicaSet(
-                METADATA,
+                ClusterState.METADATA_SET_ID,
                 () -> metadataMembers().stream()
                         .map(address -> new ReplicaLocation(address, ""))
                         .toList(),
@@ -76,7 +75,7 @@ public final class ClusterConsole implements AutoCloseable {
 
     /** Those who have the metadata, as far as is known. */
     private List<HostAndPort> metadataMembers() {
-        ReplicaSetMembers set = known.state().set(METADATA);
+        ReplicaSetMembers set = known.state().set(ClusterState.METADATA_SET_ID);
         if (set == null) {
             return contacts;
         }

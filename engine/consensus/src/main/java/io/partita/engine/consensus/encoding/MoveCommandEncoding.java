@@ -12,9 +12,6 @@ import io.partita.engine.partitions.command.MoveCommand.TransferEntries;
 import io.partita.engine.partitions.command.encoding.Envelope;
 import io.partita.engine.storage.item.ByteReader;
 import io.partita.engine.storage.item.ByteWriter;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,31 +104,23 @@ final class MoveCommandEncoding {
                 new TransferEntries(
                         readArrival(reader),
                         reader.readSignedLong(),
-                        readList(reader, each -> new Entry(each.readBytes(), readOptional(each))),
+                        reader.readList(each -> new Entry(each.readBytes(), readOptional(each))),
                         readOptional(reader));
             case COMPLETE_TRANSFER ->
                 new CompleteTransfer(
                         readArrival(reader),
                         reader.readSignedLong(),
                         reader.readSignedLong(),
-                        readList(reader, each -> new Progress(each.readSignedInt(), each.readSignedLong())));
+                        reader.readList(each -> new Progress(each.readSignedInt(), each.readSignedLong())));
             case FORGET_TOUCHES ->
                 new ForgetTouches(
                         reader.readSignedInt(),
-                        readList(reader, each -> new Touch(each.readBytes(), each.readSignedLong())));
+                        reader.readList(each -> new Touch(each.readBytes(), each.readSignedLong())));
             default -> throw reader.corrupt("no step of a transfer is of the kind " + kind);
         };
     }
 
     private static Arrival readArrival(ByteReader reader) {
         return new Arrival(reader.readSignedInt(), reader.readSignedInt());
-    }
-
-    private static <T> List<T> readList(ByteReader reader, Function<ByteReader, T> element) {
-        List<T> list = new ArrayList<>();
-        for (int i = reader.readCount(); i > 0; i--) {
-            list.add(element.apply(reader));
-        }
-        return list;
     }
 }

@@ -17,12 +17,10 @@ import io.partita.engine.partitions.command.Result.WrittenTogether;
 import io.partita.engine.partitions.command.encoding.Envelope;
 import io.partita.engine.storage.item.ByteReader;
 import io.partita.engine.storage.item.ByteWriter;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 
 /**
  * What came of a command, as bytes; {@link Envelope} says what is around them. Items stay the bytes that they are.
@@ -155,12 +153,12 @@ public final class ResultEncoding {
         return new AnswerEncoding.Given<>(
                 switch (kind) {
                     case WRITTEN -> readWritten(reader);
-                    case WRITTEN_TOGETHER -> new WrittenTogether(readList(reader, ResultEncoding::readWritten));
+                    case WRITTEN_TOGETHER -> new WrittenTogether(reader.readList(ResultEncoding::readWritten));
                     case REPEATED -> new Repeated(TransactionCommandEncoding.readSizes(reader));
                     case CLAIMED -> new Claimed(reader.readSignedInt(), reader.readSignedLong(), reader.readFlag());
                     case DECIDED -> new Decided(reader.readFlag());
                     case READ_TOGETHER ->
-                        new ReadTogether(ItemLists.readSome(reader), readList(reader, ByteReader::readSignedLong));
+                        new ReadTogether(ItemLists.readSome(reader), reader.readList(ByteReader::readSignedLong));
                     case COPIES -> readCopies(reader);
                     case BEGUN -> new Begun(reader.readSignedLong(), MoveCommandEncoding.readOptional(reader));
                     case MEASURED -> MeasureEncoding.readMeasured(reader);
@@ -174,14 +172,6 @@ public final class ResultEncoding {
         Item before = ItemLists.readItem(reader);
         Item after = ItemLists.readItem(reader);
         return new Written(before, after, reader.readSignedLong() + WriteResponse.NO_COLLECTION);
-    }
-
-    private static <T> List<T> readList(ByteReader reader, Function<ByteReader, T> element) {
-        List<T> list = new ArrayList<>();
-        for (int i = reader.readCount(); i > 0; i--) {
-            list.add(element.apply(reader));
-        }
-        return list;
     }
 
     private static Copies readCopies(ByteReader reader) {

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * is decided only by what the state holds and what the command says, so that every replica comes to the same one.
  */
 public final class ClusterState {
+    /** The replica set that keeps the catalog, this state, and the ledger of transactions. */
+    public static final int METADATA_SET_ID = 0;
+
     /** Of a store that is not (yet) of a cluster. */
     public static final ClusterState EMPTY =
             new ClusterState(new Header(null, 0, 0, 1, false), new TreeMap<>(), new TreeMap<>(), new TreeMap<>());

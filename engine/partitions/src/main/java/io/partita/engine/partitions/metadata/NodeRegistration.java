@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.metadata;
 
+import io.partita.engine.api.network.HostAndPort;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
@@ -72,10 +73,7 @@ public record NodeRegistration(
     }
 
     private static void checkAddress(String address) {
-        int port = ADDRESS.matcher(address).matches()
-                ? Integer.parseInt(address.substring(address.lastIndexOf(':') + 1))
-                : 0;
-        if (port < 1 || port > 65_535) {
+        if (!ADDRESS.matcher(address).matches() || HostAndPort.tryParse(address) == null) {
             throw new IllegalArgumentException("'" + address + "' is not an address, which is host:port");
         }
     }

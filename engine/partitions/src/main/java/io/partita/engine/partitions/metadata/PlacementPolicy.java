@@ -25,7 +25,6 @@ import java.util.stream.Stream;
  * 2013).
  */
 public final class PlacementPolicy {
-    private static final int METADATA_SET = 0;
 
     private PlacementPolicy() {}
 
@@ -121,7 +120,7 @@ public final class PlacementPolicy {
 
     private static int memberships(ClusterState state, ClusterNode node) {
         return (int) state.setsOf(node.id()).stream()
-                .filter(set -> set.id() != METADATA_SET)
+                .filter(set -> set.id() != ClusterState.METADATA_SET_ID)
                 .count();
     }
 
@@ -154,12 +153,13 @@ public final class PlacementPolicy {
     public static Placement ofNewPartitions(ClusterState state, Catalog catalog) {
         Map<Integer, Integer> hosted = partitionsBySet(catalog);
         List<Integer> sets = state.sets().stream()
-                .filter(set -> set.id() != METADATA_SET && set.state() == ReplicaSetMembers.State.ACTIVE)
+                .filter(set ->
+                        set.id() != ClusterState.METADATA_SET_ID && set.state() == ReplicaSetMembers.State.ACTIVE)
                 .map(ReplicaSetMembers::id)
                 .sorted(Comparator.comparingInt((Integer replicaSetId) -> hosted.getOrDefault(replicaSetId, 0))
                         .thenComparing(Comparator.naturalOrder()))
                 .toList();
-        ReplicaSetMembers metadata = state.set(METADATA_SET);
+        ReplicaSetMembers metadata = state.set(ClusterState.METADATA_SET_ID);
         if (sets.isEmpty() && metadata != null && metadata.nodes().size() == 1) {
             // As long as there are not enough nodes for others, whoever founded the cluster hosts everything.
             return Placement.EMBEDDED;

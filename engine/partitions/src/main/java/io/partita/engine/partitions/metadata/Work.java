@@ -1,6 +1,10 @@
 package io.partita.engine.partitions.metadata;
 
-/** What a {@link Task} is to bring about. */
+/**
+ * What a {@link Task} is to bring about.
+ *
+ * <p>The names of the cases are label values of released metrics, so they do not change.
+ */
 public sealed interface Work {
 
     /** Starts the members of a replica set, and makes it ACTIVE. */

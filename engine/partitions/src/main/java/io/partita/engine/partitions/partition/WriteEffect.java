@@ -2,15 +2,10 @@ package io.partita.engine.partitions.partition;
 
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Condition;
-import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
-import io.partita.engine.api.item.PrimaryKey;
-import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.validation.ItemValidation;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.ItemCommand;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** What a write makes of the item that it finds. */
@@ -47,20 +42,11 @@ public final class WriteEffect {
         if (before == null && !update.update().creates()) {
             return null;
         }
-        Item after = update.update().applyTo(before == null ? keyOnly(table.key(), update.key()) : before);
+        Item after = update.update().applyTo(before == null ? table.key().itemOf(update.key()) : before);
         if (isPart) {
             ItemValidation.checkIndexKeyTypes(table.definition(), after);
         }
         ItemValidation.checkUpdated(table.definition(), after);
         return after;
-    }
-
-    private static Item keyOnly(KeySchema schema, PrimaryKey key) {
-        Map<String, AttributeValue> attributes = new LinkedHashMap<>();
-        attributes.put(schema.partition().name(), key.partition());
-        if (schema.sort() != null && key.sort() != null) {
-            attributes.put(schema.sort().name(), key.sort());
-        }
-        return Item.of(attributes);
     }
 }

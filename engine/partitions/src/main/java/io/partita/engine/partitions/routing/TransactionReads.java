@@ -2,6 +2,7 @@ package io.partita.engine.partitions.routing;
 
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.error.StoreException.Reason;
 import io.partita.engine.api.item.Item;
@@ -66,7 +67,7 @@ final class TransactionReads {
             reasons.add(Reason.NONE);
             byte[] storageKey = table.items().keyOf(read.key());
             if (!distinct.add(ByteBuffer.wrap(storageKey))) {
-                throw StoreException.validation("Transaction request cannot include multiple operations on one item");
+                throw StoreException.validation(RefusalTexts.ITEM_TWICE);
             }
             storageKeys.add(storageKey);
             int replicaSetId =

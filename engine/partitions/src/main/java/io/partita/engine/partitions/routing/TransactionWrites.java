@@ -1,6 +1,7 @@
 package io.partita.engine.partitions.routing;
 
 import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.error.StoreException.Reason;
 import io.partita.engine.api.item.Item;
@@ -96,7 +97,7 @@ final class TransactionWrites {
                 reason = new Reason(e);
             }
             if (write != null && !keys.add(ByteBuffer.wrap(write.command().storageKey()))) {
-                throw StoreException.validation("Transaction request cannot include multiple operations on one item");
+                throw StoreException.validation(RefusalTexts.ITEM_TWICE);
             }
             bytes += request instanceof WriteRequest.Put put ? put.item().sizeBytes() : 0;
             writes.add(write);

@@ -15,6 +15,7 @@ import io.partita.engine.partitions.command.TransactionCommand.ForgetDecision;
 import io.partita.engine.partitions.command.TransactionCommand.PrepareItems;
 import io.partita.engine.partitions.command.TransactionCommand.WriteTogether;
 import io.partita.engine.partitions.command.TransactionId;
+import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.partition.LedgerState;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
@@ -124,7 +125,7 @@ public final class Coordinator {
         int only = parts.get(0).replicaSetId();
         WriteTogether write =
                 new WriteTogether(id, parts.stream().map(Part::write).toList(), request);
-        return request == null || only == LedgerClient.SET
+        return request == null || only == ClusterState.METADATA_SET_ID
                 ? ledger.apply(only, write)
                 : claims.write(only, write, request);
     }
@@ -243,7 +244,7 @@ public final class Coordinator {
         /** Unlocks the items, and frees the token for the next attempt. What this misses, recovery does. */
         private void cancel() {
             finish(false);
-            succeeds(ledger.propose(LedgerClient.SET, DecideTransaction.cancel(id)));
+            succeeds(ledger.propose(ClusterState.METADATA_SET_ID, DecideTransaction.cancel(id)));
         }
 
         /** Whether all replica sets have finished their items. */

@@ -9,14 +9,13 @@ import io.partita.engine.partitions.command.TransactionCommand.AskDecision;
 import io.partita.engine.partitions.command.TransactionCommand.DecideTransaction;
 import io.partita.engine.partitions.command.TransactionCommand.FinishItems;
 import io.partita.engine.partitions.command.TransactionId;
+import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.replicaset.Decisions;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import java.util.List;
 
 /** Asks the ledger of transactions, which lies in the metadata set. Safe for any number of threads. */
 public final class LedgerClient implements Decisions {
-    /** The replica set that keeps the ledger. */
-    static final int SET = 0;
 
     private final ReplicaSets sets;
 
@@ -52,7 +51,7 @@ public final class LedgerClient implements Decisions {
     }
 
     Result apply(TransactionCommand command) {
-        return apply(SET, command);
+        return apply(ClusterState.METADATA_SET_ID, command);
     }
 
     Result apply(int replicaSetId, TransactionCommand command) {
@@ -74,7 +73,7 @@ public final class LedgerClient implements Decisions {
 
     /** Proposes a command whose loss does no harm, and does not wait. */
     void send(TransactionCommand command) {
-        propose(SET, command);
+        propose(ClusterState.METADATA_SET_ID, command);
     }
 
     /** Without a decision to commit a transaction has not happened, whatever came of its preparation. */

@@ -4,6 +4,7 @@ import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.PartitionPlace;
 import io.partita.engine.partitions.command.TransactionCommand.FinishItems;
 import io.partita.engine.partitions.command.TransactionCommand.ForgetDecision;
+import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.partition.LedgerState;
 import io.partita.engine.partitions.partition.OpenTransaction;
 import io.partita.engine.partitions.partition.Replica;
@@ -63,7 +64,7 @@ public final class Recovery {
         led.forEach(this::unlock);
         led.forEach(this::keepTime);
         led.stream()
-                .filter(replica -> replica.replicaSetId() == LedgerClient.SET)
+                .filter(replica -> replica.replicaSetId() == ClusterState.METADATA_SET_ID)
                 .forEach(this::tendLedger);
     }
 

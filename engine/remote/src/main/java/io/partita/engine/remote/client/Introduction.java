@@ -1,5 +1,6 @@
 package io.partita.engine.remote.client;
 
+import io.partita.engine.api.network.HostAndPort;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -19,12 +20,8 @@ record Introduction(@Nullable Place own, List<Place> others) {
     private static final Pattern LINE =
             Pattern.compile("([a-zA-Z][a-zA-Z0-9-]{0,63}) (-|[^\\s/@?#]{1,255}:[0-9]{1,5})");
 
-    /** @param address {@code host:port}, or a hyphen if it is not known */
-    record Place(String zone, String address) {
-        boolean isKnown() {
-            return !address.equals("-");
-        }
-    }
+    /** @param address null if it is not known */
+    record Place(String zone, @Nullable HostAndPort address) {}
 
     /** Lines that are something else are passed over. */
     static Introduction parse(String text) {
@@ -32,14 +29,17 @@ record Introduction(@Nullable Place own, List<Place> others) {
         for (String line : text.split("\n", MOST)) {
             Matcher matcher = LINE.matcher(line);
             if (matcher.matches()) {
-                places.add(new Place(matcher.group(1), matcher.group(2)));
+                places.add(new Place(matcher.group(1), HostAndPort.tryParse(matcher.group(2))));
             }
         }
         if (places.isEmpty()) {
             return NOTHING;
         }
-        List<Place> others =
-                places.stream().skip(1).filter(Place::isKnown).distinct().toList();
+        List<Place> others = places.stream()
+                .skip(1)
+                .filter(node -> node.address() != null)
+                .distinct()
+                .toList();
         return new Introduction(places.get(0), others);
     }
 }

@@ -1,5 +1,6 @@
 package io.partita.engine.remote.client;
 
+import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.remote.client.Introduction.Place;
 import java.net.URI;
 import java.util.ArrayList;
@@ -19,11 +20,11 @@ final class Neighbourhood {
 
     private final String zone;
     private final List<NodeClient> named;
-    private final Map<String, String> zones = new HashMap<>();
-    private final Map<String, NodeClient> found = new HashMap<>();
+    private final Map<NodeClient, String> zones = new HashMap<>();
+    private final Map<HostAndPort, NodeClient> found = new HashMap<>();
 
     /** What the named ones call themselves. */
-    private final Map<NodeClient, String> aliases = new HashMap<>();
+    private final Map<NodeClient, HostAndPort> aliases = new HashMap<>();
 
     private volatile List<NodeClient> order;
 
@@ -41,9 +42,9 @@ final class Neighbourhood {
         return named;
     }
 
-    private static String place(NodeClient node) {
-        URI address = Objects.requireNonNull(node.address(), "a node of a cluster has an address");
-        return address.getHost() + ":" + address.getPort();
+    private static boolean isAt(NodeClient node, HostAndPort address) {
+        URI own = Objects.requireNonNull(node.address(), "a node of a cluster has an address");
+        return address.host().equals(own.getHost()) && address.port() == own.getPort();
     }
 
     /**
@@ -52,13 +53,13 @@ final class Neighbourhood {
      * @param making makes a node of an address that nobody has named
      * @return those that are new
      */
-    List<NodeClient> learn(Map<NodeClient, Introduction> introductions, Function<String, NodeClient> making) {
+    List<NodeClient> learn(Map<NodeClient, Introduction> introductions, Function<HostAndPort, NodeClient> making) {
         Set<Place> others = new HashSet<>();
         introductions.forEach((node, introduction) -> {
             Place own = introduction.own();
             if (own != null) {
-                zones.put(place(node), own.zone());
-                if (own.isKnown()) {
+                zones.put(node, own.zone());
+                if (own.address() != null) {
                     aliases.put(node, own.address());
                 }
             }
@@ -66,33 +67,33 @@ final class Neighbourhood {
         });
         List<NodeClient> made = new ArrayList<>();
         for (Place other : others) {
-            zones.put(other.address(), other.zone());
-            if (!isNamed(other.address()) && !found.containsKey(other.address()) && found.size() < MOST_FOUND) {
-                NodeClient node = making.apply(other.address());
-                found.put(other.address(), node);
+            HostAndPort address = Objects.requireNonNull(other.address());
+            if (!isNamed(address) && !found.containsKey(address) && found.size() < MOST_FOUND) {
+                NodeClient node = making.apply(address);
+                found.put(address, node);
                 made.add(node);
             }
+            all().stream().filter(node -> isAt(node, address)).forEach(node -> zones.put(node, other.zone()));
         }
         order = sorted();
         return made;
     }
 
-    private boolean isNamed(String address) {
-        return aliases.containsValue(address)
-                || named.stream().anyMatch(node -> place(node).equals(address));
+    private boolean isNamed(HostAndPort address) {
+        return aliases.containsValue(address) || named.stream().anyMatch(node -> isAt(node, address));
     }
 
     private List<NodeClient> sorted() {
         List<NodeClient> all = new ArrayList<>(named);
         found.entrySet().stream()
-                .sorted(Map.Entry.comparingByKey())
+                .sorted(Map.Entry.comparingByKey(Comparator.comparing(HostAndPort::toString)))
                 .filter(entry -> !isNamed(entry.getKey()))
                 .forEach(entry -> all.add(entry.getValue()));
         if (zone.isEmpty()) {
             return List.copyOf(all);
         }
         // Stable: within a zone as they were named.
-        all.sort(Comparator.comparing(node -> !zone.equals(zones.getOrDefault(place(node), ""))));
+        all.sort(Comparator.comparing(node -> !zone.equals(zones.getOrDefault(node, ""))));
         return List.copyOf(all);
     }
 

@@ -2,6 +2,7 @@ package io.partita.engine.remote.client;
 
 import io.partita.engine.api.background.BackgroundLoop;
 import io.partita.engine.api.endpoint.Cluster;
+import io.partita.engine.api.network.HostAndPort;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +29,7 @@ final class NodeDiscovery implements AutoCloseable {
     private final Cluster cluster;
     private final Neighbourhood neighbourhood;
     private final Prober prober;
-    private final Function<String, NodeClient> making;
+    private final Function<HostAndPort, NodeClient> making;
     private final ScheduledExecutorService threads;
     private final BackgroundLoop loop;
     private final ExecutorService probes;
@@ -51,7 +52,7 @@ final class NodeDiscovery implements AutoCloseable {
             Cluster cluster,
             Neighbourhood neighbourhood,
             Prober prober,
-            Function<String, NodeClient> making,
+            Function<HostAndPort, NodeClient> making,
             ScheduledExecutorService threads,
             ExecutorService probes,
             LongSupplier nanoTime) {

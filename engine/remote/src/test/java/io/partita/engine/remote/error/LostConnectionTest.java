@@ -18,6 +18,7 @@ import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.remote.RemoteItemStoreProvider;
+import io.partita.tck.fixtures.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -90,10 +91,8 @@ final class LostConnectionTest {
         return failure;
     }
 
-    private static URI nobody() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return URI.create("http://127.0.0.1:" + socket.getLocalPort());
-        }
+    private static URI nobody() {
+        return URI.create("http://127.0.0.1:" + FreePorts.one());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.partita.engine.server.expression;
 
+import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Condition.Comparator;
 import io.partita.engine.api.expression.ConditionLimits;
@@ -158,8 +159,7 @@ final class ConditionReader {
 
     private void checkCandidates(int count) {
         if (count > ConditionLimits.MAX_CANDIDATES) {
-            faults.add(
-                    Kind.OPERAND, "The IN operator is provided with too many operands; number of operands: " + count);
+            faults.add(Kind.OPERAND, RefusalTexts.tooManyCandidates(count));
         }
     }
 

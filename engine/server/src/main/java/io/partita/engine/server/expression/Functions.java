@@ -1,5 +1,6 @@
 package io.partita.engine.server.expression;
 
+import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.item.AttributeType;
 import java.util.Map;
 
@@ -36,12 +37,10 @@ final class Functions {
     }
 
     static String wrongCount(String name, int count) {
-        return "Incorrect number of operands for operator or function; operator or function: " + name
-                + ", number of operands: " + count;
+        return RefusalTexts.operandCount(name, count);
     }
 
     static String wrongType(String name, AttributeType type) {
-        return "Incorrect operand type for operator or function; operator or function: " + name + ", operand type: "
-                + type;
+        return RefusalTexts.operandType(name, type.name());
     }
 }

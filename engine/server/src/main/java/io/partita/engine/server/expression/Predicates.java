@@ -1,5 +1,6 @@
 package io.partita.engine.server.expression;
 
+import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Operand;
 import io.partita.engine.api.expression.Path;
@@ -22,7 +23,7 @@ final class Predicates {
     @Nullable
     Condition existence(String name, Operand operand) {
         if (!(operand instanceof Path path)) {
-            faults.add(Kind.FUNCTION, "Operator or function requires a document path; operator or function: " + name);
+            faults.add(Kind.FUNCTION, RefusalTexts.pathRequired(name));
             return null;
         }
         return name.equals("attribute_exists") ? new Condition.Exists(path) : new Condition.NotExists(path);

@@ -1,5 +1,6 @@
 package io.partita.engine.server.item;
 
+import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.server.error.ServiceException;
 import java.util.HashSet;
@@ -14,7 +15,7 @@ final class DistinctItems {
     /** @throws ServiceException VALIDATION if the item is there already */
     void add(String table, PrimaryKey key) {
         if (!places.add(new Place(table, key))) {
-            throw ServiceException.validation("Transaction request cannot include multiple operations on one item");
+            throw ServiceException.validation(RefusalTexts.ITEM_TWICE);
         }
     }
 }

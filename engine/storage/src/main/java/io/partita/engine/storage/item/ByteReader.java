@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Reads a part of an array and never looks outside of it; whatever does not fit is CORRUPTION, and no length or count
@@ -195,5 +196,14 @@ public final class ByteReader {
     /** The error of bytes that are not what they should be; to be thrown. */
     public StoreException corrupt(String what) {
         return new StoreException(ErrorCode.CORRUPTION, subject + " is damaged: " + what);
+    }
+
+    /** Reads a count, and as many elements. */
+    public <T> List<T> readList(Function<ByteReader, T> element) {
+        List<T> list = new ArrayList<>();
+        for (int i = readCount(); i > 0; i--) {
+            list.add(element.apply(this));
+        }
+        return list;
     }
 }

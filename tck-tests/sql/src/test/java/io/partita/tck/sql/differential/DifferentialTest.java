@@ -7,7 +7,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /**
  * Each seed makes tables, and queries over them, which H2 and Partita must answer alike, with indexes and without. Each
- * seed is a test that is called after it; {@code -Ddifferential.seed=17} runs only that one,
+ * seed is a test that is called after it; {@code -Dpartita.seed=17} runs only that one,
  * {@code -Ddifferential.seeds=1000} as many from the first one on, and {@code -Ddifferential.queries=500} asks more
  * queries of each.
  */

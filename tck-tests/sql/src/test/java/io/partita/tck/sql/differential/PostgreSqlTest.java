@@ -10,7 +10,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /**
  * Each seed makes tables, and statements over them, which PostgreSQL and Partita must answer alike. Each seed is a test
- * that is called after it; {@code -Ddifferential.seed=17} runs only that one, {@code -Ddifferential.seeds=2000} as many
+ * that is called after it; {@code -Dpartita.seed=17} runs only that one, {@code -Ddifferential.seeds=2000} as many
  * from {@code -Ddifferential.first} on, and {@code -Ddifferential.queries=500} asks more statements of each.
  */
 @Tag("postgresql")

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.partita.tck.fixtures.Seeds;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,9 +32,9 @@ final class RandomStatements {
 
     /** A test for each seed, or for the one that was asked for. */
     Stream<DynamicTest> tests(long seeds) {
-        Long only = Long.getLong("differential.seed");
+
         long first = Long.getLong("differential.first", 1);
-        LongStream chosen = only == null ? LongStream.range(first, first + seeds) : LongStream.of(only);
+        LongStream chosen = Seeds.orElse(LongStream.range(first, first + seeds));
         return chosen.mapToObj(seed -> dynamicTest(test -> test.displayName("seed " + seed)
                 .executionMode(ExecutionMode.CONCURRENT)
                 .executable(() -> run(seed))));
@@ -78,7 +79,7 @@ final class RandomStatements {
             throws SQLException {
         Shrinking.Shrunk shrunk = new Shrinking(tables, statement, verdict, reference).shrink(choices.made());
         fail(
-                "seed %d, statement %d: %s (-Ddifferential.seed=%d)\n%s\n\n%s\n\n%s\n\nas it was generated: %s",
+                "seed %d, statement %d: %s (-Dpartita.seed=%d)\n%s\n\n%s\n\n%s\n\nas it was generated: %s",
                 seed,
                 number,
                 shrunk.verdict().kind(),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.partita.parser.syntax.Query;
+import io.partita.tck.fixtures.Seeds;
 import io.partita.tck.sql.oracle.Dialect;
 import io.partita.tck.sql.oracle.Expected;
 import io.partita.tck.sql.oracle.Oracle;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /**
  * Each seed makes a table, fills and changes it, and asks queries in both dialects with every hint that fits. Each seed is
- * a test that is called after it; {@code -Dmetamorphic.seed=17} runs only that one, and {@code -Dmetamorphic.seeds=1000}
+ * a test that is called after it; {@code -Dpartita.seed=17} runs only that one, and {@code -Dmetamorphic.seeds=1000}
  * runs as many from the first one on.
  */
 class MetamorphicTest {
@@ -37,14 +38,13 @@ class MetamorphicTest {
 
     @TestFactory
     Stream<DynamicTest> seeds() {
-        Long only = Long.getLong("metamorphic.seed");
-        LongStream seeds = only == null ? LongStream.rangeClosed(1, SEEDS) : LongStream.of(only);
-        return seeds.mapToObj(seed -> dynamicTest("seed " + seed, () -> run(seed)));
+        return Seeds.orElse(LongStream.rangeClosed(1, SEEDS))
+                .mapToObj(seed -> dynamicTest("seed " + seed, () -> run(seed)));
     }
 
     @AfterAll
     static void everyKindOfPathWasTaken() {
-        if (Long.getLong("metamorphic.seed") == null) {
+        if (!Seeds.isReplay()) {
             assertThat(PATHS)
                     .contains(
                             "KeyLookup",
