@@ -44,8 +44,7 @@ final class WarmUp {
             try {
                 run();
             } catch (LinkageError unloaded) {
-                // The application closed the class loader of the driver. With any other cause, the first statement
-                // reports it.
+                // The application closed the class loader. Any other cause also fails the first statement.
             }
         }
     }

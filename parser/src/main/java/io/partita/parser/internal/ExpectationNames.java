@@ -16,10 +16,10 @@ final class ExpectationNames {
     private static final IntervalSet OPERATOR = operators();
 
     /** @param rank what is named first has the lowest one */
-    private record Expectation(String name, int rank) {}
+    private record NamedExpectation(String name, int rank) {}
 
     private final IntervalSet rest;
-    private final List<Expectation> found = new ArrayList<>();
+    private final List<NamedExpectation> found = new ArrayList<>();
 
     private ExpectationNames(IntervalSet expected) {
         this.rest = new IntervalSet(expected);
@@ -106,7 +106,7 @@ final class ExpectationNames {
     }
 
     private void kind(String name, int rank, IntervalSet tokens) {
-        found.add(new Expectation(name, rank));
+        found.add(new NamedExpectation(name, rank));
         remove(tokens);
     }
 
@@ -115,7 +115,7 @@ final class ExpectationNames {
     }
 
     private void token(int type) {
-        Expectation expectation = new Expectation(nameHere(type), rankHere(type));
+        NamedExpectation expectation = new NamedExpectation(nameHere(type), rankHere(type));
         if (!found.contains(expectation)) {
             found.add(expectation);
         }
@@ -137,9 +137,9 @@ final class ExpectationNames {
     }
 
     private List<String> few() {
-        found.sort(Comparator.comparingInt(Expectation::rank));
+        found.sort(Comparator.comparingInt(NamedExpectation::rank));
         List<String> names = new ArrayList<>();
-        for (Expectation expectation : found.subList(0, Math.min(SHOWN, found.size()))) {
+        for (NamedExpectation expectation : found.subList(0, Math.min(SHOWN, found.size()))) {
             names.add(expectation.name());
         }
         if (found.size() > SHOWN) {

@@ -30,7 +30,7 @@ final class Expectations {
      */
     record Mistake(int at, IntervalSet types) {}
 
-    private record Place(ATNState state, Caller caller) {}
+    private record ParserState(ATNState state, Caller caller) {}
 
     /** Where to go on when the current rule has been matched; there is only one for one way there. */
     private static final class Caller {
@@ -48,8 +48,8 @@ final class Expectations {
         }
 
         @Nullable
-        Place back() {
-            return following == null || caller == null ? null : new Place(following, caller);
+        ParserState back() {
+            return following == null || caller == null ? null : new ParserState(following, caller);
         }
     }
 
@@ -61,9 +61,10 @@ final class Expectations {
 
     static Mistake after(ATN grammar, int state, RuleContext context, TokenList tokens, int from) {
         Expectations walk = new Expectations(grammar);
-        Collection<Place> places = walk.reach(List.of(new Place(grammar.states.get(state), walk.callers(context))));
+        Collection<ParserState> places =
+                walk.reach(List.of(new ParserState(grammar.states.get(state), walk.callers(context))));
         int at = from;
-        List<Place> next = walk.step(places, tokens.type(at));
+        List<ParserState> next = walk.step(places, tokens.type(at));
         while (!next.isEmpty() && at < tokens.size() - 1) {
             places = walk.reach(next);
             at++;
@@ -72,9 +73,9 @@ final class Expectations {
         return new Mistake(at, expected(places));
     }
 
-    private static IntervalSet expected(Collection<Place> places) {
+    private static IntervalSet expected(Collection<ParserState> places) {
         IntervalSet expected = new IntervalSet();
-        for (Place place : places) {
+        for (ParserState place : places) {
             for (Transition transition : place.state().getTransitions()) {
                 if (transition.label() != null) {
                     expected.addAll(transition.label());
@@ -98,12 +99,12 @@ final class Expectations {
         return caller;
     }
 
-    private List<Place> step(Collection<Place> places, int type) {
-        List<Place> next = new ArrayList<>();
-        for (Place place : places) {
+    private List<ParserState> step(Collection<ParserState> places, int type) {
+        List<ParserState> next = new ArrayList<>();
+        for (ParserState place : places) {
             for (Transition transition : place.state().getTransitions()) {
                 if (transition.label() != null && transition.label().contains(type)) {
-                    next.add(new Place(transition.target, place.caller()));
+                    next.add(new ParserState(transition.target, place.caller()));
                 }
             }
         }
@@ -111,16 +112,16 @@ final class Expectations {
     }
 
     /** All places that can be reached without taking a token. */
-    private Set<Place> reach(Collection<Place> from) {
-        Set<Place> reached = new HashSet<>();
-        Deque<Place> open = new ArrayDeque<>(from);
+    private Set<ParserState> reach(Collection<ParserState> from) {
+        Set<ParserState> reached = new HashSet<>();
+        Deque<ParserState> open = new ArrayDeque<>(from);
         while (!open.isEmpty()) {
-            Place place = open.pop();
+            ParserState place = open.pop();
             if (!reached.add(place)) {
                 continue;
             }
             if (place.state() instanceof RuleStopState) {
-                Place back = place.caller().back();
+                ParserState back = place.caller().back();
                 if (back != null) {
                     open.push(back);
                 }
@@ -131,12 +132,12 @@ final class Expectations {
         return reached;
     }
 
-    private static void follow(Place place, Deque<Place> open) {
+    private static void follow(ParserState place, Deque<ParserState> open) {
         for (Transition transition : place.state().getTransitions()) {
             if (transition instanceof RuleTransition call) {
-                open.push(new Place(call.target, place.caller().calls(call.followState)));
+                open.push(new ParserState(call.target, place.caller().calls(call.followState)));
             } else if (transition.isEpsilon()) {
-                open.push(new Place(transition.target, place.caller()));
+                open.push(new ParserState(transition.target, place.caller()));
             }
         }
     }

@@ -11,7 +11,7 @@ final class AheadPages implements PageStream {
     private final PageSequence sequence;
     private final Workers workers;
     private final boolean eager;
-    private @Nullable ReadAheadTask<Page> pending;
+    private @Nullable ReadAheadTask<Page> task;
     private boolean hasBegun;
     private boolean hasGiven;
 
@@ -25,7 +25,7 @@ final class AheadPages implements PageStream {
     void start() {
         if (!hasBegun) {
             hasBegun = true;
-            pending = ReadAheadTask.start(workers, sequence::next);
+            task = ReadAheadTask.start(workers, sequence::next);
         }
     }
 
@@ -35,24 +35,24 @@ final class AheadPages implements PageStream {
         boolean first = !hasGiven;
         hasBegun = true;
         hasGiven = true;
-        if (pending != null) {
-            page = pending.get();
-            pending = null;
+        if (task != null) {
+            page = task.get();
+            task = null;
         } else if (sequence.hasNext()) {
             page = sequence.next();
         } else {
             return null;
         }
         if (sequence.hasNext() && (eager || !first)) {
-            pending = ReadAheadTask.start(workers, sequence::next);
+            task = ReadAheadTask.start(workers, sequence::next);
         }
         return page;
     }
 
     @Override
     public void close() {
-        if (pending != null) {
-            pending.cancel();
+        if (task != null) {
+            task.cancel();
         }
     }
 }

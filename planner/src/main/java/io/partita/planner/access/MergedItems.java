@@ -19,7 +19,7 @@ final class MergedItems implements ItemCursor {
     private final String sortKey;
     private final int direction;
     private final UnaryOperator<AttributeValue> order;
-    private final PriorityQueue<Head> heads = new PriorityQueue<>();
+    private final PriorityQueue<NextItem> heads = new PriorityQueue<>();
     private int taken = -1;
 
     /**
@@ -52,7 +52,7 @@ final class MergedItems implements ItemCursor {
             push(taken);
             taken = -1;
         }
-        Head head = heads.poll();
+        NextItem head = heads.poll();
         if (head == null) {
             return null;
         }
@@ -74,7 +74,7 @@ final class MergedItems implements ItemCursor {
         if (sort == null) {
             throw new IllegalStateException("an item came back without its sort key " + sortKey);
         }
-        heads.add(new Head(item, order.apply(sort), branch, direction));
+        heads.add(new NextItem(item, order.apply(sort), branch, direction));
     }
 
     @Override
@@ -83,9 +83,9 @@ final class MergedItems implements ItemCursor {
     }
 
     /** The next item of a branch; of equal ones, that of the earlier branch comes first. */
-    private record Head(Item item, AttributeValue sort, int branch, int direction) implements Comparable<Head> {
+    private record NextItem(Item item, AttributeValue sort, int branch, int direction) implements Comparable<NextItem> {
         @Override
-        public int compareTo(Head other) {
+        public int compareTo(NextItem other) {
             int order = direction * Values.compare(sort, other.sort);
             return order != 0 ? order : Integer.compare(branch, other.branch);
         }

@@ -40,7 +40,7 @@ final class UnionConversion {
      * @param isOrdered whether its path delivers the order that is wanted
      * @param range where what it is sorted by lies, or null
      */
-    private record Branch(
+    private record UnionBranch(
             ConvertedRelation.Rows rows,
             boolean isOrdered,
             @Nullable LiteralRange range) {
@@ -57,12 +57,12 @@ final class UnionConversion {
 
     /** The rows of a union without an order. */
     ConvertedRelation.Rows convert(Union union) {
-        List<Branch> branches = new ArrayList<>();
+        List<UnionBranch> branches = new ArrayList<>();
         for (RelNode input : inputs(union)) {
             ConvertedRelation part = conversion.apply(input);
-            branches.add(new Branch(guarded(part, leaves.rows(part)), false, null));
+            branches.add(new UnionBranch(guarded(part, leaves.rows(part)), false, null));
         }
-        List<Branch> read = notEmpty(branches);
+        List<UnionBranch> read = notEmpty(branches);
         // A single branch stays a union where equal rows have to become one.
         return united(union, read, inputs -> new RowNode.SetOperation(SetKind.UNION, union.all, inputs));
     }
@@ -73,15 +73,15 @@ final class UnionConversion {
      * @param wanted terms over the columns of the union
      */
     ConvertedRelation.Rows ordered(Union union, Wanted wanted) {
-        List<Branch> branches = new ArrayList<>();
+        List<UnionBranch> branches = new ArrayList<>();
         for (RelNode input : inputs(union)) {
             branches.add(ordered(conversion.apply(input), wanted));
         }
-        List<Branch> read = notEmpty(branches);
-        if (read.stream().noneMatch(Branch::isOrdered)) {
+        List<UnionBranch> read = notEmpty(branches);
+        if (read.stream().noneMatch(UnionBranch::isOrdered)) {
             return sorted(convert(union), wanted);
         }
-        List<Branch> chain = chained(read, wanted.terms());
+        List<UnionBranch> chain = chained(read, wanted.terms());
         return chain == null
                 ? united(union, read, inputs -> new RowNode.Merge(inputs, wanted.terms()))
                 : united(union, chain, inputs -> new RowNode.SetOperation(SetKind.UNION, true, inputs));
@@ -93,11 +93,11 @@ final class UnionConversion {
     }
 
     private static ConvertedRelation.Rows united(
-            Union union, List<Branch> branches, Function<List<RowNode>, RowNode> combination) {
+            Union union, List<UnionBranch> branches, Function<List<RowNode>, RowNode> combination) {
         double rows = 0;
         double units = 0;
         List<RowNode> inputs = new ArrayList<>();
-        for (Branch branch : branches) {
+        for (UnionBranch branch : branches) {
             rows += branch.rows().rows();
             units += branch.rows().units();
             inputs.add(branch.rows().tuples().node());
@@ -121,8 +121,8 @@ final class UnionConversion {
     }
 
     /** All branches that may have rows; the first one if none has, because a union has the columns of its inputs. */
-    private static List<Branch> notEmpty(List<Branch> branches) {
-        List<Branch> read =
+    private static List<UnionBranch> notEmpty(List<UnionBranch> branches) {
+        List<UnionBranch> read =
                 branches.stream().filter(branch -> !branch.isEmpty()).toList();
         return read.isEmpty() ? branches.subList(0, 1) : read;
     }
@@ -156,7 +156,7 @@ final class UnionConversion {
                         new RowNode.OnlyIf(rows.node(), conditions), rows.fields(), rows.rows(), rows.units());
     }
 
-    private Branch ordered(ConvertedRelation part, Wanted wanted) {
+    private UnionBranch ordered(ConvertedRelation part, Wanted wanted) {
         List<SortTerm> terms = over(wanted.terms(), part.fields());
         ConvertedRelation.Rows rows;
         boolean isOrdered = false;
@@ -176,7 +176,8 @@ final class UnionConversion {
         if (wanted.kept() != null) {
             node = new RowNode.Limit(node, null, wanted.kept());
         }
-        return new Branch(new ConvertedRelation.Rows(node, rows.fields(), rows.rows(), rows.units()), isOrdered, range);
+        return new UnionBranch(
+                new ConvertedRelation.Rows(node, rows.fields(), rows.rows(), rows.units()), isOrdered, range);
     }
 
     private static List<SortTerm> over(List<SortTerm> terms, List<Scalar> fields) {
@@ -196,9 +197,9 @@ final class UnionConversion {
     // ---- branches that lie one behind the other ----
 
     /** The branches in their order, if each lies behind the one before; otherwise null. */
-    private static @Nullable List<Branch> chained(List<Branch> branches, List<SortTerm> terms) {
-        List<Branch> chain = new ArrayList<>(branches);
-        for (Branch branch : branches) {
+    private static @Nullable List<UnionBranch> chained(List<UnionBranch> branches, List<SortTerm> terms) {
+        List<UnionBranch> chain = new ArrayList<>(branches);
+        for (UnionBranch branch : branches) {
             if (branch.range() == null) {
                 return null;
             }
@@ -209,8 +210,8 @@ final class UnionConversion {
             Collections.reverse(chain);
         }
         for (int i = 0; i + 1 < chain.size(); i++) {
-            Branch first = terms.get(0).ascending() ? chain.get(i) : chain.get(i + 1);
-            Branch second = terms.get(0).ascending() ? chain.get(i + 1) : chain.get(i);
+            UnionBranch first = terms.get(0).ascending() ? chain.get(i) : chain.get(i + 1);
+            UnionBranch second = terms.get(0).ascending() ? chain.get(i + 1) : chain.get(i);
             if (!isBefore(first, second, mayTouch)) {
                 return null;
             }
@@ -219,13 +220,13 @@ final class UnionConversion {
     }
 
     /** How many branches lie before this one. */
-    private static int before(Branch branch, List<Branch> branches, boolean mayTouch) {
+    private static int before(UnionBranch branch, List<UnionBranch> branches, boolean mayTouch) {
         return (int) branches.stream()
                 .filter(other -> !other.equals(branch) && isBefore(other, branch, mayTouch))
                 .count();
     }
 
-    private static boolean isBefore(Branch one, Branch other, boolean mayTouch) {
+    private static boolean isBefore(UnionBranch one, UnionBranch other, boolean mayTouch) {
         return one.range() != null && other.range() != null && one.range().isBefore(other.range(), mayTouch);
     }
 }

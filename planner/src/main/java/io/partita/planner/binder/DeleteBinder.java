@@ -27,7 +27,7 @@ final class DeleteBinder {
         WriteConditions conditions = WriteConditions.of(binding, table, names, expressions, delete.where());
         WritePredicate predicate = conditions.predicate();
         Returned returned =
-                new ReturningBinder(binding, scope).bind(delete.returning(), ReturningBinder.Statement.DELETE);
+                new ReturningBinder(binding, scope).bind(delete.returning(), ReturningBinder.WriteKind.DELETE);
         if (conditions.needQuery()) {
             return conditions.found(null, returned);
         }

@@ -63,7 +63,7 @@ final class InsertBinder {
                 defaults,
                 conflict,
                 conflict == Conflict.UPDATE ? conflictUpdate() : null,
-                returning.bind(insert.returning(), ReturningBinder.Statement.INSERT));
+                returning.bind(insert.returning(), ReturningBinder.WriteKind.INSERT));
         return insert.source() instanceof InsertQuery query
                 ? new InsertQueryBinder(binding, query, scope, put).bind()
                 : new BoundStatement.Planned(new Plan.Writing(put));
@@ -116,19 +116,19 @@ final class InsertBinder {
             throw BindingRefusals.invalid(
                     "INSERT takes an item: VALUE {'name': value, ..} or VALUE ?", value.position());
         }
-        List<Column> columns = new ArrayList<>();
+        List<InsertedColumn> columns = new ArrayList<>();
         List<Expression> row = new ArrayList<>();
         map.entries().forEach(entry -> {
-            columns.add(new Column(entry.name(), entry.position()));
+            columns.add(new InsertedColumn(entry.name(), entry.position()));
             row.add(entry.value());
         });
         return item(columns, row, map.position());
     }
 
     /** An attribute to write, and where it is named. */
-    private record Column(String name, Position position) {}
+    private record InsertedColumn(String name, Position position) {}
 
-    private Scalar item(List<Column> columns, List<Expression> row, Position position) {
+    private Scalar item(List<InsertedColumn> columns, List<Expression> row, Position position) {
         checkOnce(columns);
         List<Scalar> operands = new ArrayList<>(columns.size() * 2);
         for (int i = 0; i < columns.size(); i++) {
@@ -146,16 +146,16 @@ final class InsertBinder {
         return new Scalar.Call(ScalarFunctions.MAP, operands);
     }
 
-    private static void checkOnce(List<Column> columns) {
+    private static void checkOnce(List<InsertedColumn> columns) {
         Set<String> names = new HashSet<>();
-        for (Column column : columns) {
+        for (InsertedColumn column : columns) {
             if (!names.add(column.name())) {
                 throw BindingRefusals.invalid("attribute " + column.name() + " is named twice", column.position());
             }
         }
     }
 
-    private void checkComplete(List<Column> columns, Position position) {
+    private void checkComplete(List<InsertedColumn> columns, Position position) {
         for (KeyAttribute key : table.description().definition().key().attributes()) {
             if (!defaults.fills(key.name())
                     && columns.stream().noneMatch(column -> column.name().equals(key.name()))) {
@@ -186,7 +186,7 @@ final class InsertBinder {
     // ---- (columns) VALUES (..), (..) ----
 
     private List<Scalar> rows(InsertRows rows) {
-        List<Column> columns = rows.columns().isEmpty() ? declared(rows) : named(rows.columns());
+        List<InsertedColumn> columns = rows.columns().isEmpty() ? declared(rows) : named(rows.columns());
         String advice = rows.columns().isEmpty() ? " that the table declares; name the columns before VALUES" : "";
         List<Scalar> items = new ArrayList<>(rows.rows().size());
         for (RowValue row : rows.rows()) {
@@ -200,13 +200,13 @@ final class InsertBinder {
         return items;
     }
 
-    private List<Column> named(List<Identifier> names) {
-        List<Column> columns = new ArrayList<>(names.size());
-        names.forEach(name -> columns.add(new Column(scope.attribute(name), name.position())));
+    private List<InsertedColumn> named(List<Identifier> names) {
+        List<InsertedColumn> columns = new ArrayList<>(names.size());
+        names.forEach(name -> columns.add(new InsertedColumn(scope.attribute(name), name.position())));
         return columns;
     }
 
-    private List<Column> declared(InsertRows rows) {
+    private List<InsertedColumn> declared(InsertRows rows) {
         List<ColumnDefinition> declared = table.description().definition().columns();
         if (declared.isEmpty()) {
             throw BindingRefusals.invalid(
@@ -215,7 +215,7 @@ final class InsertBinder {
                     rows.position());
         }
         return declared.stream()
-                .map(column -> new Column(column.name(), rows.position()))
+                .map(column -> new InsertedColumn(column.name(), rows.position()))
                 .toList();
     }
 }

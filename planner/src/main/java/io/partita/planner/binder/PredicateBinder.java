@@ -167,7 +167,8 @@ final class PredicateBinder {
                 written.position());
         Scalar low = operand(between.low(), constant);
         Scalar high = operand(between.high(), constant);
-        for (Bound bound : List.of(new Bound(between.low(), low), new Bound(between.high(), high))) {
+        for (BoundOperand bound :
+                List.of(new BoundOperand(between.low(), low), new BoundOperand(between.high(), high))) {
             expressions.expect(bound.expression(), operand);
             checkKey(operand, bound.expression(), bound.scalar());
             checkOrdered("BETWEEN", bound.expression(), bound.scalar());
@@ -184,7 +185,7 @@ final class PredicateBinder {
         return new Scalar.Call(ScalarFunctions.OR, List.of(ordered, reversed));
     }
 
-    private record Bound(Expression expression, Scalar scalar) {}
+    private record BoundOperand(Expression expression, Scalar scalar) {}
 
     private Scalar in(InList in) {
         if (in.candidates().isEmpty()) {

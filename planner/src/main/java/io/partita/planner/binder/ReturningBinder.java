@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** RETURNING. */
 final class ReturningBinder {
     /** Which statement returns. */
-    enum Statement {
+    enum WriteKind {
         INSERT,
         UPDATE,
         DELETE
@@ -28,7 +28,7 @@ final class ReturningBinder {
     }
 
     @Nullable
-    Returned bind(Optional<Returning> clause, Statement statement) {
+    Returned bind(Optional<Returning> clause, WriteKind statement) {
         if (clause.isEmpty()) {
             return null;
         }
@@ -47,8 +47,8 @@ final class ReturningBinder {
                 items.stream().map(SelectListBinder.Item::column).toList());
     }
 
-    private static Image defaultImage(Statement statement) {
-        return statement == Statement.DELETE ? Image.ALL_OLD : Image.ALL_NEW;
+    private static Image defaultImage(WriteKind statement) {
+        return statement == WriteKind.DELETE ? Image.ALL_OLD : Image.ALL_NEW;
     }
 
     private static Image image(ReturningImage image) {
@@ -60,12 +60,12 @@ final class ReturningBinder {
         };
     }
 
-    private void checkImage(Returning returning, Image image, Statement statement) {
-        if (statement == Statement.DELETE && image != Image.ALL_OLD) {
+    private void checkImage(Returning returning, Image image, WriteKind statement) {
+        if (statement == WriteKind.DELETE && image != Image.ALL_OLD) {
             throw BindingRefusals.invalid(RefusalTexts.returningOfDelete(words(image)), returning.position());
         }
         boolean modified = image == Image.MODIFIED_NEW || image == Image.MODIFIED_OLD;
-        if (statement == Statement.INSERT && modified) {
+        if (statement == WriteKind.INSERT && modified) {
             throw BindingRefusals.invalid(
                     "INSERT writes whole items: RETURNING ALL NEW * or RETURNING ALL OLD *", returning.position());
         }

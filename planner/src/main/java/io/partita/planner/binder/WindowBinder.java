@@ -31,7 +31,7 @@ final class WindowBinder {
     private record Gathered(List<Scalar> partition, List<SortTerm> order, List<WindowCall> calls) {}
 
     /** Where a call stands. */
-    private record Place(List<Scalar> partition, List<SortTerm> order, WindowCall call) {}
+    private record WindowKey(List<Scalar> partition, List<SortTerm> order, WindowCall call) {}
 
     WindowBinder(GroupBinder groups, RelationScope scope, ExpressionBinder expressions, List<NamedWindow> named) {
         this.groups = groups;
@@ -56,7 +56,7 @@ final class WindowBinder {
         SqlType type = function.function() instanceof AggregateFunction aggregate
                 ? groups.type(aggregate, operands)
                 : groups.type((RankingFunction) function.function(), operands);
-        return add(new Place(partition, order, bound), type, call);
+        return add(new WindowKey(partition, order, bound), type, call);
     }
 
     private static void checkFunction(FunctionCall call, AggregateNames.Named function) {
@@ -68,7 +68,7 @@ final class WindowBinder {
         }
     }
 
-    private Scalar add(Place place, SqlType type, FunctionCall call) {
+    private Scalar add(WindowKey place, SqlType type, FunctionCall call) {
         Gathered group = gathered.stream()
                 .filter(each -> each.partition().equals(place.partition())
                         && each.order().equals(place.order()))

@@ -30,7 +30,7 @@ final class ItemSorter {
     private final Arguments arguments;
     private final MemoryBound memory;
     private final Comparator<Row> order;
-    private final CancellationCheck pace;
+    private final CancellationCheck cancellationCheck;
 
     private ItemSorter(List<SortTerm> terms, ReadContext context) {
         this.terms = new RowOrder(terms);
@@ -38,7 +38,7 @@ final class ItemSorter {
         this.memory = new MemoryBound(
                 context.execution(), "to sort them", "add a LIMIT, or order by a key so that nothing need be sorted");
         this.order = this::compare;
-        this.pace = new CancellationCheck(context.execution());
+        this.cancellationCheck = new CancellationCheck(context.execution());
     }
 
     /** An item with the values that it is sorted by; equal ones keep the order of their numbers. */
@@ -77,7 +77,7 @@ final class ItemSorter {
     private List<Row> all(ItemCursor input) {
         List<Row> rows = new ArrayList<>();
         for (Item item = input.next(); item != null; item = input.next()) {
-            pace.step();
+            cancellationCheck.step();
             rows.add(held(terms.keys(item, arguments), rows.size(), item));
         }
         return rows;
@@ -88,7 +88,7 @@ final class ItemSorter {
         PriorityQueue<Row> heap = new PriorityQueue<>(Collections.reverseOrder(order));
         long number = 0;
         for (Item item = input.next(); item != null; item = input.next()) {
-            pace.step();
+            cancellationCheck.step();
             @Nullable AttributeValue[] keys = terms.keys(item, arguments);
             if (heap.size() == kept && terms.compare(keys, heap.element().keys) < 0) {
                 memory.remove(heap.remove().heapBytes());
@@ -107,7 +107,7 @@ final class ItemSorter {
     }
 
     private int compare(Row left, Row right) {
-        pace.step();
+        cancellationCheck.step();
         int order = terms.compare(left.keys, right.keys);
         return order != 0 ? order : Long.compare(left.number, right.number);
     }

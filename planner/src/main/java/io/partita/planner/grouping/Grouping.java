@@ -70,10 +70,10 @@ public final class Grouping {
 
     private GroupTable byRows(Supplier<ItemCursor> input) {
         GroupTable table = table();
-        CancellationCheck pace = new CancellationCheck(context.execution());
+        CancellationCheck cancellationCheck = new CancellationCheck(context.execution());
         try (ItemCursor rows = input.get()) {
             for (Item row = rows.next(); row != null; row = rows.next()) {
-                pace.step();
+                cancellationCheck.step();
                 table.add(row);
             }
             return table;

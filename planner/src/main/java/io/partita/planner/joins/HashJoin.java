@@ -21,17 +21,18 @@ public final class HashJoin implements ItemCursor {
     private final HeldRows right;
     private final ItemCursor left;
     private final MemoryBound memory;
-    private final CancellationCheck pace;
+    private final CancellationCheck cancellationCheck;
     private final Pairing pairing;
     private @Nullable Iterator<Tuple> rest;
 
-    private HashJoin(JoinSides sides, HeldRows right, ItemCursor left, MemoryBound memory, CancellationCheck pace) {
+    private HashJoin(
+            JoinSides sides, HeldRows right, ItemCursor left, MemoryBound memory, CancellationCheck cancellationCheck) {
         this.sides = sides;
         this.right = right;
         this.left = left;
         this.memory = memory;
-        this.pace = pace;
-        this.pairing = new Pairing(sides, pace);
+        this.cancellationCheck = cancellationCheck;
+        this.pairing = new Pairing(sides, cancellationCheck);
     }
 
     /**
@@ -50,13 +51,13 @@ public final class HashJoin implements ItemCursor {
                 context.arguments());
         MemoryBound memory = new MemoryBound(
                 context.execution(), "to join them", "put the smaller side to the right, or join on a key of it");
-        CancellationCheck pace = new CancellationCheck(context.execution());
+        CancellationCheck cancellationCheck = new CancellationCheck(context.execution());
         try (ItemCursor rows = right.get()) {
-            HeldRows held = new HeldRows(sides, memory).addAll(rows, pace);
+            HeldRows held = new HeldRows(sides, memory).addAll(rows, cancellationCheck);
             if (held.isEmpty() && sides.needsRight()) {
                 return EMPTY;
             }
-            return new HashJoin(sides, held, left.get(), memory, pace);
+            return new HashJoin(sides, held, left.get(), memory, cancellationCheck);
         } catch (RuntimeException failure) {
             memory.release();
             throw failure;
@@ -74,7 +75,7 @@ public final class HashJoin implements ItemCursor {
             if (next == null) {
                 rest = sides.keepsRight() ? right.withoutPartner() : Collections.emptyIterator();
             } else {
-                pace.step();
+                cancellationCheck.step();
                 pairing.start((Tuple) next, right);
             }
         }

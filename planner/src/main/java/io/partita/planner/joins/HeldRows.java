@@ -66,10 +66,10 @@ final class HeldRows {
     }
 
     /** Reads rows to their end. */
-    HeldRows addAll(ItemCursor rows, CancellationCheck pace) {
+    HeldRows addAll(ItemCursor rows, CancellationCheck cancellationCheck) {
         TupleKey key = sides.emptyKey();
         for (Item row = rows.next(); row != null; row = rows.next()) {
-            pace.step();
+            cancellationCheck.step();
             add((Tuple) row, key);
         }
         return this;

@@ -42,7 +42,7 @@ public final class LookupJoin implements ItemCursor {
     private final JoinSides sides;
     private final Columns lookedUp;
     private final MemoryBound memory;
-    private final CancellationCheck pace;
+    private final CancellationCheck cancellationCheck;
     private final Pairing pairing;
     private final Deque<Tuple> batch = new ArrayDeque<>();
     private final Set<TupleKey> keys = new LinkedHashSet<>();
@@ -77,8 +77,8 @@ public final class LookupJoin implements ItemCursor {
         this.lookedUp = new Columns(join.lookups(), context.arguments());
         this.memory = new MemoryBound(
                 context.execution(), "to join them", "join on more of the key, so that fewer items have it");
-        this.pace = new CancellationCheck(context.execution());
-        this.pairing = new Pairing(sides, pace);
+        this.cancellationCheck = new CancellationCheck(context.execution());
+        this.pairing = new Pairing(sides, cancellationCheck);
         this.found = new HeldRows(sides, memory);
         this.wantedKeys = (int) Math.max(1, Math.min(FIRST_KEYS, demand.items()));
     }
@@ -129,7 +129,7 @@ public final class LookupJoin implements ItemCursor {
     }
 
     private void take(@Nullable Item row, TupleKey key) {
-        pace.step();
+        cancellationCheck.step();
         if (row == null) {
             leftEnded = true;
             return;
@@ -147,7 +147,7 @@ public final class LookupJoin implements ItemCursor {
         List<List<AttributeValue>> rows = keys.stream().map(TupleKey::values).toList();
         Arguments arguments = context.arguments().withKeys(rows, join.lookups().size());
         try (ItemCursor items = right.apply(context.with(arguments))) {
-            found.addAll(items, pace);
+            found.addAll(items, cancellationCheck);
         }
     }
 

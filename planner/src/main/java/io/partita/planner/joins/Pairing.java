@@ -10,15 +10,15 @@ import org.jspecify.annotations.Nullable;
 /** The rows that one left row after another makes with the right rows that are held. */
 final class Pairing {
     private final JoinSides sides;
-    private final CancellationCheck pace;
+    private final CancellationCheck cancellationCheck;
     private final TupleKey key;
     private Tuple left = new Tuple();
     private @Nullable Held candidate;
     private boolean isOpen;
 
-    Pairing(JoinSides sides, CancellationCheck pace) {
+    Pairing(JoinSides sides, CancellationCheck cancellationCheck) {
         this.sides = sides;
-        this.pace = pace;
+        this.cancellationCheck = cancellationCheck;
         this.key = sides.emptyKey();
     }
 
@@ -36,7 +36,7 @@ final class Pairing {
         while (candidate != null) {
             Held partner = candidate;
             candidate = partner.next();
-            pace.step();
+            cancellationCheck.step();
             Tuple pair = sides.pair(left, partner.tuple());
             if (pair != null) {
                 isOpen = false;

@@ -72,22 +72,22 @@ final class KeyMatcher {
                         > 1;
     }
 
-    private static Optional<Term<Equality>> fewestValues(KeyAttributeTerms stated) {
-        return stated.of(Equality.class).stream()
+    private static Optional<Term<Equality>> fewestValues(KeyAttributeTerms attributeTerms) {
+        return attributeTerms.of(Equality.class).stream()
                 .min(Comparator.comparingInt(each -> KeyMatch.count(each.term().values())));
     }
 
-    private static KeyMatch.@Nullable Sort sort(KeyAttributeTerms stated, Set<Scalar> consumed) {
-        Optional<Term<Equality>> equality = fewestValues(stated);
+    private static KeyMatch.@Nullable Sort sort(KeyAttributeTerms attributeTerms, Set<Scalar> consumed) {
+        Optional<Term<Equality>> equality = fewestValues(attributeTerms);
         if (equality.isPresent()) {
             consume(equality.get(), consumed);
             return new KeyMatch.Values(values(equality.get()));
         }
-        QueryRange.Times times = times(stated);
+        QueryRange.Times times = times(attributeTerms);
         if (times != null) {
             return new KeyMatch.Range(times);
         }
-        QueryRange.SortRange range = bounds(stated, consumed);
+        QueryRange.SortRange range = bounds(attributeTerms, consumed);
         return range == null ? null : new KeyMatch.Range(range);
     }
 
@@ -108,18 +108,18 @@ final class KeyMatcher {
     }
 
     /** The narrowest range of dates or times, or null if the attribute is not compared as one. */
-    private static QueryRange.@Nullable Times times(KeyAttributeTerms stated) {
+    private static QueryRange.@Nullable Times times(KeyAttributeTerms attributeTerms) {
         List<Scalar> low = new ArrayList<>();
         List<Scalar> high = new ArrayList<>();
         SqlType type = null;
-        for (Term<Bound> bound : stated.of(Bound.class)) {
+        for (Term<Bound> bound : attributeTerms.of(Bound.class)) {
             SqlType time = KeyTerm.time(bound.conjunct());
             if (time != null) {
                 type = time;
                 (bound.term().isLower() ? low : high).add(bound.term().value());
             }
         }
-        for (Term<Interval> interval : stated.of(Interval.class)) {
+        for (Term<Interval> interval : attributeTerms.of(Interval.class)) {
             SqlType time = KeyTerm.time(interval.conjunct());
             if (time != null) {
                 type = time;
@@ -136,14 +136,14 @@ final class KeyMatcher {
     }
 
     /** Two bounds are narrower than a prefix, and a prefix is narrower than one bound. */
-    private static QueryRange.@Nullable SortRange bounds(KeyAttributeTerms stated, Set<Scalar> consumed) {
-        List<Term<Bound>> lower = bounds(stated, true);
-        List<Term<Bound>> upper = bounds(stated, false);
-        List<Term<Interval>> intervals = stated.of(Interval.class);
+    private static QueryRange.@Nullable SortRange bounds(KeyAttributeTerms attributeTerms, Set<Scalar> consumed) {
+        List<Term<Bound>> lower = bounds(attributeTerms, true);
+        List<Term<Bound>> upper = bounds(attributeTerms, false);
+        List<Term<Interval>> intervals = attributeTerms.of(Interval.class);
         if (!intervals.isEmpty() || (!lower.isEmpty() && !upper.isEmpty())) {
             return between(lower, upper, intervals, consumed);
         }
-        List<Term<Prefix>> prefixes = stated.of(Prefix.class);
+        List<Term<Prefix>> prefixes = attributeTerms.of(Prefix.class);
         if (!prefixes.isEmpty()) {
             Prefix prefix = prefixes.get(0).term();
             if (prefix.exact()) {
@@ -178,8 +178,8 @@ final class KeyMatcher {
         return new QueryRange.Between(BoundFunction.GREATEST.of(low), BoundFunction.LEAST.of(high));
     }
 
-    private static List<Term<Bound>> bounds(KeyAttributeTerms stated, boolean lower) {
-        return stated.of(Bound.class).stream()
+    private static List<Term<Bound>> bounds(KeyAttributeTerms attributeTerms, boolean lower) {
+        return attributeTerms.of(Bound.class).stream()
                 .filter(each -> each.term().isLower() == lower)
                 .toList();
     }

@@ -15,19 +15,19 @@ import org.jspecify.annotations.Nullable;
 public final class DistinctTuples implements ItemCursor {
     private final ItemCursor input;
     private final MemoryBound memory;
-    private final CancellationCheck pace;
+    private final CancellationCheck cancellationCheck;
     private final Set<TupleKey> seen = new HashSet<>();
 
     public DistinctTuples(ItemCursor input, Execution execution) {
         this.input = input;
         this.memory = new MemoryBound(execution, "to find distinct rows", "ask for fewer columns or fewer rows");
-        this.pace = new CancellationCheck(execution);
+        this.cancellationCheck = new CancellationCheck(execution);
     }
 
     @Override
     public @Nullable Item next() {
         for (Item row = input.next(); row != null; row = input.next()) {
-            pace.step();
+            cancellationCheck.step();
             TupleKey key = TupleKey.of((Tuple) row);
             if (seen.add(key)) {
                 memory.add(key.heapBytes());

@@ -23,14 +23,14 @@ final class MatchedTuples implements ItemCursor {
     private final boolean all;
     private final Map<TupleKey, Uses> right = new HashMap<>();
     private final MemoryBound memory;
-    private final CancellationCheck pace;
+    private final CancellationCheck cancellationCheck;
     private ItemCursor left = EMPTY;
 
     private MatchedTuples(SetKind kind, boolean all, Execution execution) {
         this.wantsMatches = kind == SetKind.INTERSECT;
         this.all = all;
         this.memory = new MemoryBound(execution, "to compare them with others", "ask for fewer columns or fewer rows");
-        this.pace = new CancellationCheck(execution);
+        this.cancellationCheck = new CancellationCheck(execution);
     }
 
     /** How many left rows a right row still stands for. */
@@ -57,7 +57,7 @@ final class MatchedTuples implements ItemCursor {
 
     private void count(ItemCursor rows) {
         for (Item row = rows.next(); row != null; row = rows.next()) {
-            pace.step();
+            cancellationCheck.step();
             uses(TupleKey.of((Tuple) row)).left++;
         }
     }
@@ -75,7 +75,7 @@ final class MatchedTuples implements ItemCursor {
     @Override
     public @Nullable Item next() {
         for (Item row = left.next(); row != null; row = left.next()) {
-            pace.step();
+            cancellationCheck.step();
             if (passes(TupleKey.of((Tuple) row))) {
                 return row;
             }

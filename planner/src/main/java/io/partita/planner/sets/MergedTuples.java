@@ -17,7 +17,7 @@ public final class MergedTuples implements ItemCursor {
     private final RowOrder order;
     private final Arguments arguments;
     private final List<ItemCursor> inputs = new ArrayList<>();
-    private final PriorityQueue<Head> heads;
+    private final PriorityQueue<NextTuple> heads;
 
     private MergedTuples(RowNode.Merge merge, Arguments arguments) {
         this.order = new RowOrder(merge.terms());
@@ -43,19 +43,19 @@ public final class MergedTuples implements ItemCursor {
     }
 
     /** The next row of an input; of rows that are sorted alike, that of the earlier input comes first. */
-    private static final class Head {
+    private static final class NextTuple {
         private final Item row;
         private final @Nullable AttributeValue[] keys;
         private final int input;
 
-        Head(Item row, @Nullable AttributeValue[] keys, int input) {
+        NextTuple(Item row, @Nullable AttributeValue[] keys, int input) {
             this.row = row;
             this.keys = keys;
             this.input = input;
         }
     }
 
-    private int compare(Head one, Head other) {
+    private int compare(NextTuple one, NextTuple other) {
         int compared = order.compare(one.keys, other.keys);
         return compared != 0 ? compared : Integer.compare(one.input, other.input);
     }
@@ -63,13 +63,13 @@ public final class MergedTuples implements ItemCursor {
     private void push(int input) {
         Item row = inputs.get(input).next();
         if (row != null) {
-            heads.add(new Head(row, order.keys(row, arguments), input));
+            heads.add(new NextTuple(row, order.keys(row, arguments), input));
         }
     }
 
     @Override
     public @Nullable Item next() {
-        Head head = heads.poll();
+        NextTuple head = heads.poll();
         if (head == null) {
             return null;
         }
@@ -79,7 +79,7 @@ public final class MergedTuples implements ItemCursor {
 
     @Override
     public boolean isReady() {
-        Head head = heads.peek();
+        NextTuple head = heads.peek();
         return head != null && inputs.get(head.input).isReady();
     }
 

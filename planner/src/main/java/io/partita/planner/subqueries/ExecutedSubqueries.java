@@ -26,7 +26,7 @@ public final class ExecutedSubqueries implements Subqueries, AutoCloseable {
     private final Map<Asked, FoundRows> remembered = new HashMap<>();
     private final ReadContext context;
     private final Opener opener;
-    private final CancellationCheck pace;
+    private final CancellationCheck cancellationCheck;
     private final HeldTables tables;
     private long held;
 
@@ -48,7 +48,7 @@ public final class ExecutedSubqueries implements Subqueries, AutoCloseable {
         subqueries.forEach(subquery -> this.subqueries.put(subquery.number(), subquery));
         this.context = context;
         this.opener = opener;
-        this.pace = new CancellationCheck(context.execution());
+        this.cancellationCheck = new CancellationCheck(context.execution());
         this.tables = new HeldTables(context.execution());
     }
 
@@ -59,7 +59,7 @@ public final class ExecutedSubqueries implements Subqueries, AutoCloseable {
 
     @Override
     public Found find(int number, Tuple outer) {
-        pace.step();
+        cancellationCheck.step();
         Asked asked = new Asked(number, TupleKey.of(outer));
         FoundRows found = remembered.get(asked);
         if (found == null) {
@@ -79,7 +79,7 @@ public final class ExecutedSubqueries implements Subqueries, AutoCloseable {
         ReadContext inside = context.with(context.arguments().with(this).ofSubquery(outer));
         try (ItemCursor rows = opener.open(subquery.query(), inside, tables, demand(subquery))) {
             for (Item row = rows.next(); row != null; row = rows.next()) {
-                pace.step();
+                cancellationCheck.step();
                 if (!found.add((Tuple) row, subquery.form())) {
                     break;
                 }

@@ -30,14 +30,14 @@ public final class HeldTables implements AutoCloseable {
 
     private final Execution execution;
     private final MemoryBound memory;
-    private final IdentityHashMap<RowNode.Held, Table> tables = new IdentityHashMap<>();
+    private final IdentityHashMap<RowNode.Held, HeldTable> tables = new IdentityHashMap<>();
 
     /**
      * The items of a table.
      *
      * @param byKey null if they are too much
      */
-    private record Table(@Nullable Map<TupleKey, List<Item>> byKey) {}
+    private record HeldTable(@Nullable Map<TupleKey, List<Item>> byKey) {}
 
     HeldTables(Execution execution) {
         this.execution = execution;
@@ -52,9 +52,9 @@ public final class HeldTables implements AutoCloseable {
      * @param context of the subquery
      */
     public ItemCursor open(RowNode.Held node, Supplier<ItemCursor> input, ReadContext context) {
-        Table table = tables.get(node);
+        HeldTable table = tables.get(node);
         if (table == null) {
-            table = new Table(read(new Columns(node.keys(), context.arguments()), input));
+            table = new HeldTable(read(new Columns(node.keys(), context.arguments()), input));
             tables.put(node, table);
         }
         TupleKey sought =
@@ -74,11 +74,11 @@ public final class HeldTables implements AutoCloseable {
         long most = execution.options().maxIntermediateBytes() / SHARE;
         Map<TupleKey, List<Item>> byKey = new HashMap<>();
         TupleKey key = new TupleKey(keys.width());
-        CancellationCheck pace = new CancellationCheck(execution);
+        CancellationCheck cancellationCheck = new CancellationCheck(execution);
         long held = 0;
         try (ItemCursor items = input.get()) {
             for (Item item = items.next(); item != null; item = items.next()) {
-                pace.step();
+                cancellationCheck.step();
                 Item kept = memory.compact(item);
                 boolean isNewKey = !byKey.containsKey(key.fill(keys, item));
                 long bytes = HeapSize.of(kept) + (isNewKey ? key.heapBytesBeside(kept) + MemoryBound.OVERHEAD : 0);

@@ -31,7 +31,7 @@ final class Candidates {
         int[] before = new int[size + 1];
         int count = 0;
         for (int row = 0; row < size; row++) {
-            partition.pace().step();
+            partition.cancellationCheck().step();
             AttributeValue value = operand.evaluate(partition.row(row), partition.arguments());
             memory.grow(HeapSize.beside(partition.row(row), value));
             values[row] = value == null ? NullValue.NULL : value;

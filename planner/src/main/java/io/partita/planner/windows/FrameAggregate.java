@@ -65,7 +65,7 @@ final class FrameAggregate implements WindowColumn {
     private AttributeValue[] results(WindowPartition partition, FrameRows frames, Sliding sliding) {
         AttributeValue[] results = new AttributeValue[partition.size()];
         for (int row = 0; row < results.length; row++) {
-            partition.pace().step();
+            partition.cancellationCheck().step();
             int from = frames.from(row);
             int to = frames.to(row);
             boolean same = row > 0 && from == frames.from(row - 1) && to == frames.to(row - 1);
@@ -82,7 +82,7 @@ final class FrameAggregate implements WindowColumn {
             memory.release();
             Accumulator accumulator = aggregation.start(memory);
             for (int other = frames.from(row); other < frames.to(row); other++) {
-                partition.pace().step();
+                partition.cancellationCheck().step();
                 AttributeValue value = values[other];
                 if (value != null && !frames.leavesOut(row, other)) {
                     accumulator.add(value, partition.row(other));
@@ -121,7 +121,7 @@ final class FrameAggregate implements WindowColumn {
             }
             for (; behind < to; behind++) {
                 AttributeValue value = values[behind];
-                partition.pace().step();
+                partition.cancellationCheck().step();
                 if (value != null) {
                     accumulator.add(value, partition.row(behind));
                 }

@@ -43,7 +43,7 @@ record FrameValues(WindowCall call, MemoryBound memory) implements WindowColumn 
         int step = last ? -1 : 1;
         int other = last ? frames.to(row) - 1 : frames.from(row);
         for (; other >= frames.from(row) && other < frames.to(row); other += step) {
-            partition.pace().step();
+            partition.cancellationCheck().step();
             boolean isCandidate = candidates.before(other + 1) > candidates.before(other);
             if (isCandidate && !frames.leavesOut(row, other) && --wanted == 0) {
                 return candidates.value(candidates.before(other));

@@ -21,7 +21,7 @@ record Ranks(RankingFunction function, List<Scalar> operands) implements WindowC
                 : OptionalInt.empty();
         AttributeValue[] results = new AttributeValue[partition.size()];
         for (int row = 0; row < results.length; row++) {
-            partition.pace().step();
+            partition.cancellationCheck().step();
             results[row] = rank(partition, row, buckets);
         }
         return results;

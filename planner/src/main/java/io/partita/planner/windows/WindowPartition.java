@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class WindowPartition {
     private final List<SortTerm> order;
     private final Arguments arguments;
-    private final CancellationCheck pace;
+    private final CancellationCheck cancellationCheck;
     private final Row[] rows;
     private final int[] groupOf;
     private final int[] groupStarts;
@@ -27,10 +27,11 @@ final class WindowPartition {
      *
      * @param unsorted in the order in which they came, which peers keep
      */
-    WindowPartition(List<Row> unsorted, List<SortTerm> order, Arguments arguments, CancellationCheck pace) {
+    WindowPartition(
+            List<Row> unsorted, List<SortTerm> order, Arguments arguments, CancellationCheck cancellationCheck) {
         this.order = order;
         this.arguments = arguments;
-        this.pace = pace;
+        this.cancellationCheck = cancellationCheck;
         RowOrder comparator = new RowOrder(order);
         unsorted.sort((left, right) -> comparator.compare(left.keys(), right.keys()));
         this.rows = unsorted.toArray(Row[]::new);
@@ -55,8 +56,8 @@ final class WindowPartition {
         return arguments;
     }
 
-    CancellationCheck pace() {
-        return pace;
+    CancellationCheck cancellationCheck() {
+        return cancellationCheck;
     }
 
     List<SortTerm> order() {

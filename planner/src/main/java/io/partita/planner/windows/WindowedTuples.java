@@ -30,7 +30,7 @@ public final class WindowedTuples implements ItemCursor {
 
     private final RowNode.Window window;
     private final ReadContext context;
-    private final CancellationCheck pace;
+    private final CancellationCheck cancellationCheck;
     private final MemoryBound rowMemory;
     private final MemoryBound resultMemory;
     private final Map<TupleKey, List<WindowPartition.Row>> unread = new LinkedHashMap<>();
@@ -43,7 +43,7 @@ public final class WindowedTuples implements ItemCursor {
     private WindowedTuples(RowNode.Window window, ReadContext context) {
         this.window = window;
         this.context = context;
-        this.pace = new CancellationCheck(context.execution());
+        this.cancellationCheck = new CancellationCheck(context.execution());
         this.rowMemory = new MemoryBound(context.execution(), "for window functions", CURE);
         this.resultMemory = new MemoryBound(context.execution(), "for the results of window functions", CURE);
     }
@@ -65,7 +65,7 @@ public final class WindowedTuples implements ItemCursor {
         RowOrder order = new RowOrder(window.order());
         TupleKey key = new TupleKey(columns.width());
         for (Item next = input.next(); next != null; next = input.next()) {
-            pace.step();
+            cancellationCheck.step();
             @Nullable AttributeValue[] keys = order.keys(next, context.arguments());
             rowMemory.add(HeapSize.of(next) + HeapSize.beside(next, keys));
             List<WindowPartition.Row> rows = unread.get(key.fill(columns, next));
@@ -100,7 +100,7 @@ public final class WindowedTuples implements ItemCursor {
     private void turn(List<WindowPartition.Row> rows) {
         context.execution().checkRunning();
         resultMemory.release();
-        partition = new WindowPartition(rows, window.order(), context.arguments(), pace);
+        partition = new WindowPartition(rows, window.order(), context.arguments(), cancellationCheck);
         row = 0;
         results = new ArrayList<>();
         for (WindowCall call : window.calls()) {

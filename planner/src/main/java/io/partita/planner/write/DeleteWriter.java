@@ -50,7 +50,7 @@ final class DeleteWriter {
             return null;
         }
         WriteOptions options = delete.failsOnCondition() ? strict(condition) : lenient(condition);
-        return new Pending(new WriteRequest.Delete(delete.table().name(), key, options));
+        return new PendingDelete(new WriteRequest.Delete(delete.table().name(), key, options));
     }
 
     private WriteOptions lenient(@Nullable Condition condition) {
@@ -70,10 +70,10 @@ final class DeleteWriter {
         return options.returning(ReturnValues.ALL_OLD);
     }
 
-    private final class Pending implements PendingWrite {
+    private final class PendingDelete implements PendingWrite {
         private final WriteRequest request;
 
-        Pending(WriteRequest request) {
+        PendingDelete(WriteRequest request) {
             this.request = request;
         }
 

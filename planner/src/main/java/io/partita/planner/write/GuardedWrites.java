@@ -74,7 +74,7 @@ final class GuardedWrites {
         if (condition != null && ConditionTranslator.isNever(condition)) {
             return null;
         }
-        return new Pending(item, false, 1, () -> PendingWrite.Step.over(Written.NOTHING));
+        return new GuardedItem(item, false, 1, () -> PendingWrite.Step.over(Written.NOTHING));
     }
 
     /**
@@ -92,17 +92,17 @@ final class GuardedWrites {
                     "the item " + WriteKeys.text(table, KeyValues.of(WriteKeys.schema(table), item))
                             + " was changed by others each of the " + MOST_ATTEMPTS + " times it was to be written");
         }
-        return PendingWrite.Step.on(new Pending(item, true, attempt, ifGone));
+        return PendingWrite.Step.on(new GuardedItem(item, true, attempt, ifGone));
     }
 
-    private final class Pending implements PendingWrite {
+    private final class GuardedItem implements PendingWrite {
         private final Item item;
         private final int attempt;
         private final Supplier<Step> ifGone;
         private final WriteRequest request;
 
         /** @param isWhole whether all of the item was read, not only what the guard needs */
-        Pending(Item item, boolean isWhole, int attempt, Supplier<Step> ifGone) {
+        GuardedItem(Item item, boolean isWhole, int attempt, Supplier<Step> ifGone) {
             this.item = item;
             this.attempt = attempt;
             this.ifGone = ifGone;

@@ -57,7 +57,7 @@ final class UpdateWriter {
         Change change = new UpdateTranslator(Item.EMPTY, false, arguments).translate(update.assignments());
         conditions.addAll(change.conditions());
         boolean mayNeedItem = !change.conditions().isEmpty();
-        return key == null ? nothingToDo() : new Pending(request(key, change.update(), conditions, mayNeedItem));
+        return key == null ? nothingToDo() : new PendingUpdate(request(key, change.update(), conditions, mayNeedItem));
     }
 
     private @Nullable PendingWrite nothingToDo() {
@@ -78,10 +78,10 @@ final class UpdateWriter {
         return new WriteRequest.UpdateItem(update.table().name(), key, changes, options);
     }
 
-    private final class Pending implements PendingWrite {
+    private final class PendingUpdate implements PendingWrite {
         private final WriteRequest request;
 
-        Pending(WriteRequest request) {
+        PendingUpdate(WriteRequest request) {
             this.request = request;
         }
 

@@ -100,12 +100,12 @@ final class WriteSender {
      */
     List<WriteResult> executeChunk(List<? extends @Nullable PendingWrite> writes) {
         List<WriteResult> results = new ArrayList<>(writes.size());
-        List<Place> open = new ArrayList<>(writes.size());
+        List<IndexedWrite> open = new ArrayList<>(writes.size());
         for (int i = 0; i < writes.size(); i++) {
             PendingWrite write = writes.get(i);
             results.add(new WriteResult.Success(Written.NOTHING));
             if (write != null) {
-                open.add(new Place(i, write));
+                open.add(new IndexedWrite(i, write));
             }
         }
         while (!open.isEmpty()) {
@@ -115,10 +115,10 @@ final class WriteSender {
     }
 
     /** A write, and where its result belongs. */
-    private record Place(int index, PendingWrite write) {}
+    private record IndexedWrite(int index, PendingWrite write) {}
 
     /** Sends one request of each write, and returns those that are not over. */
-    private List<Place> advance(List<Place> open, List<WriteResult> results) {
+    private List<IndexedWrite> advance(List<IndexedWrite> open, List<WriteResult> results) {
         List<WriteOutcome> outcomes;
         try {
             outcomes = backpressure.writeEach(
@@ -127,14 +127,14 @@ final class WriteSender {
             open.forEach(place -> results.set(place.index(), new WriteResult.Failure(stopped)));
             return List.of();
         }
-        List<Place> left = new ArrayList<>();
+        List<IndexedWrite> left = new ArrayList<>();
         for (int i = 0; i < open.size(); i++) {
             int index = open.get(i).index();
             try {
                 PendingWrite.Step step = open.get(i).write().answered(outcomes.get(i));
                 results.set(index, new WriteResult.Success(step.written()));
                 if (step.next() != null) {
-                    left.add(new Place(index, step.next()));
+                    left.add(new IndexedWrite(index, step.next()));
                 }
             } catch (QueryException failure) {
                 results.set(index, new WriteResult.Failure(failure));

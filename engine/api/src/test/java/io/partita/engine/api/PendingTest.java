@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class PendingTest {
-    private static final StoreException FAILURE = StoreException.validation("refused");
+    private final StoreException refusal = StoreException.validation("refused");
 
     private final CompletableFuture<String> future = new CompletableFuture<>();
     private final Pending<Integer> length = Pending.from(future).map(String::length);
@@ -29,8 +29,8 @@ class PendingTest {
     void aFailureIsThrownUnwrappedOrReplaced() {
         Pending<Integer> recovered = length.recover(failure -> -1);
         recovered.onEnd(() -> heard.add(recovered.get()));
-        future.completeExceptionally(FAILURE);
-        assertThatThrownBy(length::get).isSameAs(FAILURE);
+        future.completeExceptionally(refusal);
+        assertThatThrownBy(length::get).isSameAs(refusal);
         assertThat(heard).containsExactly(-1);
     }
 

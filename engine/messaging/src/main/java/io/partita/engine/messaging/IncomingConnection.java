@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class IncomingConnection extends ChannelInboundHandlerAdapter {
     private final Channel channel;
-    private final ListenerState reception;
+    private final ListenerState listenerState;
     private final MessagingLimits limits;
     private final MessagingTimes times;
     private final MessageCounters counters;
@@ -41,13 +41,13 @@ final class IncomingConnection extends ChannelInboundHandlerAdapter {
     private long alive;
     private long unsent;
 
-    IncomingConnection(Channel channel, ListenerState reception) {
+    IncomingConnection(Channel channel, ListenerState listenerState) {
         this.channel = channel;
-        this.reception = reception;
-        this.limits = reception.options().limits();
-        this.times = reception.options().times();
-        this.counters = reception.counters();
-        this.decoder = new FrameDecoder(limits, reception.budget(), counters);
+        this.listenerState = listenerState;
+        this.limits = listenerState.options().limits();
+        this.times = listenerState.options().times();
+        this.counters = listenerState.counters();
+        this.decoder = new FrameDecoder(limits, listenerState.budget(), counters);
         this.batch = new FrameBatch(channel, counters);
     }
 
@@ -58,7 +58,7 @@ final class IncomingConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelActive(ChannelHandlerContext context) {
         counters.connections.increment();
-        alive = reception.nanoTime();
+        alive = listenerState.nanoTime();
         ticked = alive;
         long period = times.heartbeat().toNanos();
         ticks = channel.eventLoop().scheduleWithFixedDelay(this::tick, period, period, TimeUnit.NANOSECONDS);
@@ -79,7 +79,7 @@ final class IncomingConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void greet(Frame frame) {
-        String cluster = reception.options().cluster();
+        String cluster = listenerState.options().cluster();
         if (frame.kind() != FrameKind.HELLO) {
             turnAway();
         } else if (!frame.text().equals(cluster)) {
@@ -102,14 +102,14 @@ final class IncomingConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void receive(Frame frame) {
-        IncomingRequest request = new IncomingRequest(this, reception, frame);
+        IncomingRequest request = new IncomingRequest(this, listenerState, frame);
         counters.requests.increment();
         int bytes = request.bytes();
         boolean others = requests.getAndIncrement() > 0;
         long allBytes = requestBytes.addAndGet(bytes);
-        if (!reception.budget().take(bytes)) {
+        if (!listenerState.budget().take(bytes)) {
             // Given back with the answer, so it is taken nevertheless.
-            reception.budget().force(bytes);
+            listenerState.budget().force(bytes);
             request.refuse("all its connections together have too many bytes to handle");
         } else if (closing) {
             request.refuse("it is closing");
@@ -129,7 +129,7 @@ final class IncomingConnection extends ChannelInboundHandlerAdapter {
     void answer(IncomingRequest request, Frame answer) {
         requests.decrementAndGet();
         requestBytes.addAndGet(-request.bytes());
-        reception.budget().give(request.bytes());
+        listenerState.budget().give(request.bytes());
         send(answer);
     }
 
@@ -160,17 +160,17 @@ final class IncomingConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
-        alive = reception.nanoTime();
+        alive = listenerState.nanoTime();
         channel.config().setAutoRead(channel.isWritable());
     }
 
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
-        alive = reception.nanoTime();
+        alive = listenerState.nanoTime();
     }
 
     private void tick() {
-        long now = reception.nanoTime();
+        long now = listenerState.nanoTime();
         long unsentNow = channel.isWritable() ? 0 : channel.bytesBeforeWritable();
         if (unsentNow != unsent || now - ticked > times.silence().toNanos() / 2) {
             // It takes its answers, slowly; or it was this process that paused.

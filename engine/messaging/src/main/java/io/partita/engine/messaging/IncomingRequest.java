@@ -7,15 +7,15 @@ import org.jspecify.annotations.Nullable;
 /** A request of another process, from when it was taken until it is answered or refused, which happens once. */
 final class IncomingRequest implements Runnable {
     private final IncomingConnection connection;
-    private final ListenerState reception;
+    private final ListenerState listenerState;
     private final Frame request;
     private final long deadline;
 
-    IncomingRequest(IncomingConnection connection, ListenerState reception, Frame request) {
+    IncomingRequest(IncomingConnection connection, ListenerState listenerState, Frame request) {
         this.connection = connection;
-        this.reception = reception;
+        this.listenerState = listenerState;
         this.request = request;
-        this.deadline = reception.nanoTime() + request.millis() * 1_000_000L;
+        this.deadline = listenerState.nanoTime() + request.millis() * 1_000_000L;
     }
 
     int bytes() {
@@ -24,20 +24,20 @@ final class IncomingRequest implements Runnable {
 
     /** Hands it to a thread of the executor. */
     void submit() {
-        reception.counters().waiting.increment();
+        listenerState.counters().waiting.increment();
         try {
-            reception.executor().execute(this);
+            listenerState.executor().execute(this);
         } catch (RejectedExecutionException full) {
-            reception.counters().waiting.decrement();
+            listenerState.counters().waiting.decrement();
             refuse("it has too many requests");
         }
     }
 
     @Override
     public void run() {
-        MessageCounters counters = reception.counters();
+        MessageCounters counters = listenerState.counters();
         counters.waiting.decrement();
-        if (reception.nanoTime() - deadline >= 0) {
+        if (listenerState.nanoTime() - deadline >= 0) {
             refuse("it had no time for the request before the sender gave up");
             return;
         } else if (!connection.takesAnswers()) {
@@ -46,7 +46,7 @@ final class IncomingRequest implements Runnable {
         }
         counters.underWay.increment();
         try {
-            Pending<byte[]> answer = reception.handler().handle(request.content());
+            Pending<byte[]> answer = listenerState.handler().handle(request.content());
             answer.onEnd(() -> end(answer));
         } catch (RuntimeException | Error defect) {
             end(null, defect);
@@ -65,23 +65,23 @@ final class IncomingRequest implements Runnable {
     }
 
     private void end(byte @Nullable [] answer, @Nullable Throwable failure) {
-        reception.counters().underWay.decrement();
+        listenerState.counters().underWay.decrement();
         if (answer == null) {
-            reception.counters().unknown.increment();
+            listenerState.counters().unknown.increment();
             String reason = failure == null ? "there is no answer" : String.valueOf(failure.getMessage());
             connection.answer(this, Frame.of(FrameKind.FAILURE, request.number(), "it failed on that node: " + reason));
-        } else if (answer.length > reception.options().limits().frameBytes()) {
-            reception.counters().unknown.increment();
+        } else if (answer.length > listenerState.options().limits().frameBytes()) {
+            listenerState.counters().unknown.increment();
             String size = "the answer has " + answer.length + " bytes, which are too many to be sent";
             connection.answer(this, Frame.of(FrameKind.FAILURE, request.number(), size));
         } else {
-            reception.counters().answers.increment();
+            listenerState.counters().answers.increment();
             connection.answer(this, new Frame(FrameKind.ANSWER, request.number(), 0, answer));
         }
     }
 
     void refuse(String reason) {
-        reception.counters().refusals.increment();
+        listenerState.counters().refusals.increment();
         connection.answer(this, Frame.of(FrameKind.REFUSAL, request.number(), reason));
     }
 }

@@ -24,13 +24,14 @@ import java.util.function.LongSupplier;
 
 /** Takes requests of other processes over a socket, and has them answered by a handler. Safe for any number of threads. */
 public final class MessageListener implements AutoCloseable {
-    private final ListenerState reception;
+    private final ListenerState listenerState;
     private final EventLoopGroup loops;
     private final ChannelGroup connections;
     private final Channel socket;
 
-    private MessageListener(ListenerState reception, EventLoopGroup loops, ChannelGroup connections, Channel socket) {
-        this.reception = reception;
+    private MessageListener(
+            ListenerState listenerState, EventLoopGroup loops, ChannelGroup connections, Channel socket) {
+        this.listenerState = listenerState;
         this.loops = loops;
         this.connections = connections;
         this.socket = socket;
@@ -53,7 +54,7 @@ public final class MessageListener implements AutoCloseable {
         EventLoopGroup loops =
                 new NioEventLoopGroup(SocketMessenger.threads(), new DefaultThreadFactory("partita-listener", true));
         ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
-        ListenerState reception = new ListenerState(handler, executor, options, nanoTime);
+        ListenerState listenerState = new ListenerState(handler, executor, options, nanoTime);
         ChannelFuture bound = new ServerBootstrap()
                 .group(loops)
                 .channel(NioServerSocketChannel.class)
@@ -63,7 +64,7 @@ public final class MessageListener implements AutoCloseable {
                 .childHandler(new ChannelInitializer<SocketChannel>() {
                     @Override
                     protected void initChannel(SocketChannel channel) {
-                        accept(channel, reception, connections);
+                        accept(channel, listenerState, connections);
                     }
                 })
                 .bind(address)
@@ -76,22 +77,22 @@ public final class MessageListener implements AutoCloseable {
                             + ": another program uses the port, or the address does not belong to this machine",
                     bound.cause());
         }
-        return new MessageListener(reception, loops, connections, bound.channel());
+        return new MessageListener(listenerState, loops, connections, bound.channel());
     }
 
     private static WriteBufferWaterMark unsent(MessagingLimits limits) {
         return new WriteBufferWaterMark(limits.requestBytes() / 2, limits.requestBytes());
     }
 
-    private static void accept(SocketChannel channel, ListenerState reception, ChannelGroup connections) {
-        if (connections.size() >= reception.options().limits().connections()) {
-            reception.counters().turnedAway.increment();
+    private static void accept(SocketChannel channel, ListenerState listenerState, ChannelGroup connections) {
+        if (connections.size() >= listenerState.options().limits().connections()) {
+            listenerState.counters().turnedAway.increment();
             ChannelFuture unused = channel.close();
             return;
         }
         connections.add(channel);
-        IncomingConnection connection = new IncomingConnection(channel, reception);
-        MutualTls tls = reception.options().tls();
+        IncomingConnection connection = new IncomingConnection(channel, listenerState);
+        MutualTls tls = listenerState.options().tls();
         if (tls != null) {
             channel.pipeline().addLast(tls.accepting(channel));
         }
@@ -105,7 +106,7 @@ public final class MessageListener implements AutoCloseable {
 
     /** What this has done, and is at. */
     public MessageCounters counters() {
-        return reception.counters();
+        return listenerState.counters();
     }
 
     /**
@@ -118,7 +119,7 @@ public final class MessageListener implements AutoCloseable {
         connections.forEach(channel -> channel.pipeline().fireUserEventTriggered(FrameKind.CLOSING));
         connections
                 .newCloseFuture()
-                .awaitUninterruptibly(reception.options().times().drain().toMillis());
+                .awaitUninterruptibly(listenerState.options().times().drain().toMillis());
         connections.close().awaitUninterruptibly();
         loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class OutgoingConnection extends ChannelInboundHandlerAdapter {
     private final PeerLink link;
-    private final Connector connecting;
+    private final Connector connector;
     private final MessagingTimes times;
     private final MessageCounters counters;
     private final FrameDecoder decoder;
@@ -37,13 +37,13 @@ final class OutgoingConnection extends ChannelInboundHandlerAdapter {
     private long pinged;
     private long used;
 
-    OutgoingConnection(PeerLink link, Connector connecting) {
+    OutgoingConnection(PeerLink link, Connector connector) {
         this.link = link;
-        this.connecting = connecting;
-        this.times = connecting.options().times();
-        this.counters = connecting.counters();
-        this.decoder = connecting.decoder();
-        this.begun = connecting.nanoTime();
+        this.connector = connector;
+        this.times = connector.options().times();
+        this.counters = connector.counters();
+        this.decoder = connector.decoder();
+        this.begun = connector.nanoTime();
         this.ticked = begun;
     }
 
@@ -55,7 +55,7 @@ final class OutgoingConnection extends ChannelInboundHandlerAdapter {
         // Every second one has a heartbeat; in between, requests are looked for whose time is up.
         long period = times.heartbeat().toNanos() / 2;
         ticks = link.loop().scheduleWithFixedDelay(this::tick, period, period, TimeUnit.NANOSECONDS);
-        connecting.connect(link, this);
+        connector.connect(link, this);
     }
 
     /** There is a channel, or none can be had. */
@@ -76,15 +76,13 @@ final class OutgoingConnection extends ChannelInboundHandlerAdapter {
         counters.connections.increment();
         channel = context.channel();
         batch = new FrameBatch(context.channel(), counters);
-        batch.add(Frame.of(FrameKind.HELLO, 0, connecting.options().cluster()));
+        batch.add(Frame.of(FrameKind.HELLO, 0, connector.options().cluster()));
         batch.flush();
     }
 
     /** To be followed by {@link #flush}. */
     void add(PendingRequest request, long now) {
-        if (request.isDone()) {
-            request.fail(MessageFailures.notHandled(link.peer(), "the caller has given up"));
-        } else if (now - request.deadline() >= 0 || batch == null) {
+        if (now - request.deadline() >= 0 || batch == null) {
             counters.refusals.increment();
             request.fail(MessageFailures.notHandled(link.peer(), "there was no time to send it"));
         } else {
@@ -124,15 +122,15 @@ final class OutgoingConnection extends ChannelInboundHandlerAdapter {
 
     private void welcome(Frame frame) {
         String cluster = frame.text();
-        if (!cluster.equals(connecting.options().cluster())) {
+        if (!cluster.equals(connector.options().cluster())) {
             end(
                     "it belongs to the cluster " + cluster + ", and this node to "
-                            + connecting.options().cluster(),
+                            + connector.options().cluster(),
                     true);
         } else if (!welcome) {
             welcome = true;
             decoder.trust();
-            heard = connecting.nanoTime();
+            heard = connector.nanoTime();
             used = heard;
             pinged = heard;
             link.opened();
@@ -167,7 +165,7 @@ final class OutgoingConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
-        heard = connecting.nanoTime();
+        heard = connector.nanoTime();
     }
 
     @Override
@@ -182,7 +180,7 @@ final class OutgoingConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void tick() {
-        long now = connecting.nanoTime();
+        long now = connector.nanoTime();
         if (now - ticked > times.silence().toNanos() / 2) {
             // It was this process that paused: what the others said meanwhile has yet to be read.
             heard = now;

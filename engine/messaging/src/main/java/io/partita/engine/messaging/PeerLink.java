@@ -34,7 +34,7 @@ final class PeerLink {
 
     private final HostAndPort peer;
     private final EventLoop loop;
-    private final Connector connecting;
+    private final Connector connector;
     private final MessagingLimits limits;
     private final MessageCounters counters;
     private final Queue<PendingRequest> waiting = new ConcurrentLinkedQueue<>();
@@ -53,12 +53,12 @@ final class PeerLink {
      */
     private record Trouble(String reason, long pause, long until) {}
 
-    PeerLink(HostAndPort peer, EventLoop loop, Connector connecting) {
+    PeerLink(HostAndPort peer, EventLoop loop, Connector connector) {
         this.peer = peer;
         this.loop = loop;
-        this.connecting = connecting;
-        this.limits = connecting.options().limits();
-        this.counters = connecting.counters();
+        this.connector = connector;
+        this.limits = connector.options().limits();
+        this.counters = connector.counters();
     }
 
     HostAndPort peer() {
@@ -76,7 +76,7 @@ final class PeerLink {
      */
     @Nullable
     PendingRequest send(byte[] content, Duration time) {
-        long now = connecting.nanoTime();
+        long now = connector.nanoTime();
         Trouble known = trouble;
         if (known != null && now - known.until() < 0) {
             throw MessageFailures.notHandled(peer, known.reason());
@@ -137,7 +137,7 @@ final class PeerLink {
         } else if (connection == null) {
             connect();
         } else if (connection.isOpen()) {
-            long now = connecting.nanoTime();
+            long now = connector.nanoTime();
             for (PendingRequest request = waiting.poll(); request != null; request = waiting.poll()) {
                 counters.waiting.decrement();
                 connection.add(request, now);
@@ -148,10 +148,10 @@ final class PeerLink {
 
     private void connect() {
         Trouble known = trouble;
-        if (known != null && connecting.nanoTime() - known.until() < 0) {
+        if (known != null && connector.nanoTime() - known.until() < 0) {
             failWaiting(known.reason());
         } else if (!waiting.isEmpty()) {
-            OutgoingConnection connection = new OutgoingConnection(this, connecting);
+            OutgoingConnection connection = new OutgoingConnection(this, connector);
             current = connection;
             connections.add(connection);
             connection.open();
@@ -217,7 +217,7 @@ final class PeerLink {
         if (unreachable) {
             Trouble before = trouble;
             long pause = before == null ? FIRST_PAUSE_NANOS : Math.min(LONGEST_PAUSE_NANOS, 2 * before.pause());
-            trouble = new Trouble(reason, pause, connecting.nanoTime() + pause);
+            trouble = new Trouble(reason, pause, connector.nanoTime() + pause);
             if (before == null || !before.reason().equals(reason)) {
                 LOG.log(Level.WARNING, "This node cannot reach the node at {0}: {1}", peer, reason);
             }
@@ -231,7 +231,7 @@ final class PeerLink {
     boolean retire() {
         boolean retired = requests.compareAndSet(0, RETIRED);
         if (retired) {
-            connecting.retired(this);
+            connector.retired(this);
         }
         return retired;
     }

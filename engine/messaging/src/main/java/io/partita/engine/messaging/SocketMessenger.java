@@ -32,7 +32,7 @@ public final class SocketMessenger implements Messenger, AutoCloseable {
     private final MessagingLimits limits;
     private final EventLoopGroup loops;
     private final ThreadPoolExecutor names;
-    private final Connector connecting;
+    private final Connector connector;
     private final Map<HostAndPort, PeerLink> links = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
@@ -47,7 +47,7 @@ public final class SocketMessenger implements Messenger, AutoCloseable {
                 new LinkedBlockingQueue<>(MAX_NAMES),
                 new DefaultThreadFactory("partita-names", true));
         this.names.allowCoreThreadTimeOut(true);
-        this.connecting = new Connector(options, nanoTime, names, link -> links.remove(link.peer(), link));
+        this.connector = new Connector(options, nanoTime, names, link -> links.remove(link.peer(), link));
     }
 
     /**
@@ -80,7 +80,7 @@ public final class SocketMessenger implements Messenger, AutoCloseable {
             }
             return Pending.from(taken);
         } catch (StoreException refused) {
-            connecting.counters().refusals.increment();
+            connector.counters().refusals.increment();
             return Pending.failed(refused);
         }
     }
@@ -99,12 +99,12 @@ public final class SocketMessenger implements Messenger, AutoCloseable {
         if (links.size() >= limits.connections()) {
             throw MessageFailures.notHandled(to, "this node sends to " + links.size() + " other nodes already");
         }
-        return links.computeIfAbsent(to, peer -> new PeerLink(peer, loops.next(), connecting));
+        return links.computeIfAbsent(to, peer -> new PeerLink(peer, loops.next(), connector));
     }
 
     /** What this has done, and is at. */
     public MessageCounters counters() {
-        return connecting.counters();
+        return connector.counters();
     }
 
     /** Closes all connections. What is under way has an unknown outcome. */

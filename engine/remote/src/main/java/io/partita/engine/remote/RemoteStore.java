@@ -68,16 +68,16 @@ final class RemoteStore implements ItemStore {
         this.nodes = nodes;
         this.workers = workers;
         this.probe = new EndpointProbe(nodes);
-        KnownKeys shapes = new KnownKeys(RemoteTableControl.definitions(nodes));
-        this.items = new RemoteItemReads(nodes, shapes);
-        this.pages = new RemotePageReads(nodes, shapes);
+        KnownKeys knownKeys = new KnownKeys(RemoteTableControl.definitions(nodes));
+        this.items = new RemoteItemReads(nodes, knownKeys);
+        this.pages = new RemotePageReads(nodes, knownKeys);
         this.counts = new ExactCounts(nodes, probe);
-        this.writes = new RemoteItemWrites(nodes, shapes, new FailedConditions(items, shapes, probe));
-        this.batches = new BatchWrites(nodes, shapes);
-        this.independent =
-                new WritePages(nodes, shapes, probe, new ConcurrentWrites(writes, shapes, workers, WRITE_PARALLELISM));
-        this.transactions = new RemoteTransactions(nodes, shapes, probe);
-        this.tables = new RemoteTableControl(nodes, shapes, probe, backoff, nanoTime);
+        this.writes = new RemoteItemWrites(nodes, knownKeys, new FailedConditions(items, knownKeys, probe));
+        this.batches = new BatchWrites(nodes, knownKeys);
+        this.independent = new WritePages(
+                nodes, knownKeys, probe, new ConcurrentWrites(writes, knownKeys, workers, WRITE_PARALLELISM));
+        this.transactions = new RemoteTransactions(nodes, knownKeys, probe);
+        this.tables = new RemoteTableControl(nodes, knownKeys, probe, backoff, nanoTime);
     }
 
     @Override

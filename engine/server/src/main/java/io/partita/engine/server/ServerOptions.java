@@ -47,7 +47,7 @@ public record ServerOptions(
                 "us-east-1",
                 ACCOUNT,
                 authentication,
-                Observer.NOBODY,
+                Observer.NONE,
                 Delays.NONE,
                 List::of,
                 authentication == Authentication.NONE ? AllowedOrigins.LOCAL : AllowedOrigins.ALL);

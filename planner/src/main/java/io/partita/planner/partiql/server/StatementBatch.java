@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Statements that have nothing to do with each other; one that fails does so alone. */
 final class StatementBatch {
     private final ItemStore store;
-    private final List<Member> members;
+    private final List<BatchMember> members;
     private final StatementGate gate;
 
     /**
@@ -24,7 +24,7 @@ final class StatementBatch {
      * @param parsed null if it could not be
      * @param failure why not, or null
      */
-    private record Member(
+    private record BatchMember(
             StatementRequest request,
             RequestBinder binder,
             @Nullable ParsedStatement parsed,
@@ -36,16 +36,16 @@ final class StatementBatch {
         this.gate = gate;
     }
 
-    private Member parsed(StatementRequest request) {
+    private BatchMember parsed(StatementRequest request) {
         RequestBinder binder = new RequestBinder(store, request);
         try {
             ParsedStatement parsed = binder.parse();
             if (parsed.isCheck()) {
                 throw StoreException.validation("EXISTS is only supported in ExecuteTransaction");
             }
-            return new Member(request, binder, parsed, null);
+            return new BatchMember(request, binder, parsed, null);
         } catch (StoreException failure) {
-            return new Member(request, binder, null, failure);
+            return new BatchMember(request, binder, null, failure);
         }
     }
 
@@ -59,13 +59,13 @@ final class StatementBatch {
                     "BatchExecuteStatement API does not support both read and write operations in the same request.");
         }
         List<StatementOutcome> outcomes = new ArrayList<>(members.size());
-        for (Member member : members) {
+        for (BatchMember member : members) {
             outcomes.add(outcome(member));
         }
         return outcomes;
     }
 
-    private StatementOutcome outcome(Member member) {
+    private StatementOutcome outcome(BatchMember member) {
         ParsedStatement parsed = member.parsed();
         if (parsed == null || member.failure() != null) {
             return new StatementOutcome.Failed(null, member.failure());

@@ -34,7 +34,7 @@ final class StatementTransaction {
     private final StatementGate gate;
 
     /** An item of a table. */
-    private record Place(String table, PrimaryKey key) {}
+    private record AddressedItem(String table, PrimaryKey key) {}
 
     StatementTransaction(
             ItemStore store, List<StatementRequest> requests, @Nullable RequestToken token, StatementGate gate) {
@@ -106,10 +106,10 @@ final class StatementTransaction {
     }
 
     private static void checkDistinct(List<BoundRequest> statements) {
-        Set<Place> places = new HashSet<>();
+        Set<AddressedItem> places = new HashSet<>();
         for (BoundRequest statement : statements) {
             PrimaryKey key = statement.key();
-            if (key != null && !places.add(new Place(statement.table(), key))) {
+            if (key != null && !places.add(new AddressedItem(statement.table(), key))) {
                 throw StoreException.validation(RefusalTexts.ITEM_TWICE);
             }
         }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.Source;
 import io.partita.planner.session.SessionOptions.Dialect;
 import java.util.Arrays;
@@ -69,6 +70,20 @@ class HouseTest {
                 .map(dependency -> dependency.getOriginClass().getPackageName())
                 .filteredOn(name -> name.startsWith("io.partita.planner"))
                 .containsOnly("io.partita.planner.compile", "io.partita.planner.session");
+    }
+
+    /** Other nested classes are known by the name of their outer class, but no reader sees that beside a private one. */
+    @Test
+    void noPrivateClassRepeatsTheNameOfATopLevelOne() {
+        List<String> topLevel = house.stream()
+                .filter(JavaClass::isTopLevelClass)
+                .map(JavaClass::getSimpleName)
+                .toList();
+        assertThat(house)
+                .filteredOn(type -> type.getModifiers().contains(JavaModifier.PRIVATE))
+                .isNotEmpty()
+                .filteredOn(type -> topLevel.contains(type.getSimpleName()))
+                .isEmpty();
     }
 
     @Test

@@ -2,7 +2,7 @@ package io.partita.faults.defect;
 
 import io.partita.engine.api.Pending;
 import io.partita.engine.partitions.command.Command;
-import io.partita.engine.partitions.command.MoveCommand.TransferEntries;
+import io.partita.engine.partitions.command.MoveCommand.MoveEntries;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.replication.ReplicationGroup;
@@ -24,8 +24,8 @@ public final class ForgottenInMove implements Defect {
     }
 
     private static Command forgetting(Command command) {
-        return command instanceof TransferEntries transfer && transfer.cursor() == null
-                ? new TransferEntries(transfer.arrival(), transfer.attempt(), List.of(), null)
+        return command instanceof MoveEntries move && move.cursor() == null
+                ? new MoveEntries(move.arrival(), move.attempt(), List.of(), null)
                 : command;
     }
 }

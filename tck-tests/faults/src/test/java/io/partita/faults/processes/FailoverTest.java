@@ -28,7 +28,7 @@ class FailoverTest {
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void everyKillOfTheLeaderIsFollowedByAnotherLeader() throws Exception {
         List<Long> pauses = new ArrayList<>();
-        try (Cluster cluster = new Cluster(directory, 3)) {
+        try (ProcessCluster cluster = new ProcessCluster(directory, 3)) {
             cluster.start();
             List<Request> history;
             try (Load load = new Load(cluster, CLIENTS, 1)) {
@@ -53,7 +53,7 @@ class FailoverTest {
                 pauses.stream().map(pause -> "%.2f".formatted(pause / 1e9)).toList());
     }
 
-    private static long kill(Cluster cluster, Load load) throws Exception {
+    private static long kill(ProcessCluster cluster, Load load) throws Exception {
         LockSupport.parkNanos(SETTLE_NANOS);
         int leader = cluster.leader();
         assertThat(leader).as("somebody leads").isNotNegative();
@@ -63,7 +63,7 @@ class FailoverTest {
         load.awaitWrites(50);
         long pause = acknowledgements.longestPause();
         cluster.node(leader).start();
-        new Recovery(cluster).await();
+        new RecoveryProbe(cluster).await();
         return pause;
     }
 }

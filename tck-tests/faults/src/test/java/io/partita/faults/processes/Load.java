@@ -25,7 +25,7 @@ final class Load implements AutoCloseable {
     private final Acknowledgements acknowledgements = new Acknowledgements();
 
     /** Makes what the clients use, and starts them. */
-    Load(Cluster cluster, int count, long seed) throws SQLException {
+    Load(ProcessCluster cluster, int count, long seed) throws SQLException {
         prepare(cluster.urlFrom(0));
         for (int i = 0; i < count; i++) {
             int first = i % cluster.size();

@@ -25,7 +25,7 @@ class NoMajorityTest {
     @Test
     @Timeout(value = 5, unit = TimeUnit.MINUTES)
     void theDriverSaysNoMajority() throws Exception {
-        try (Cluster cluster = new Cluster(directory, 3)) {
+        try (ProcessCluster cluster = new ProcessCluster(directory, 3)) {
             cluster.start();
             String patient = "&requestTimeout=60";
             try (Connection connection = DriverManager.getConnection(cluster.url(0, 1, 2) + patient);

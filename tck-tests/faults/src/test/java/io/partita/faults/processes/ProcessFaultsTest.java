@@ -53,7 +53,7 @@ class ProcessFaultsTest {
     void nothingIsLostOrDoneTwiceOrOld(int count) throws Exception {
         long seed = Seeds.fresh();
         List<Fault> faults = new ArrayList<>(Arrays.asList(Fault.values()));
-        try (Cluster cluster = new Cluster(directory, count, SPLITS)) {
+        try (ProcessCluster cluster = new ProcessCluster(directory, count, SPLITS)) {
             faults.removeIf(fault -> !fault.isPossible(cluster));
             cluster.node(0).clock().set(Duration.ZERO);
             check(cluster, faults, seed);
@@ -71,12 +71,12 @@ class ProcessFaultsTest {
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void leasesShowNothingOldAfterAPause() throws Exception {
         long seed = Seeds.fresh();
-        try (Cluster cluster = new Cluster(directory, 3, "lease-reads = true\nclock-drift = 20\n")) {
+        try (ProcessCluster cluster = new ProcessCluster(directory, 3, "lease-reads = true\nclock-drift = 20\n")) {
             check(cluster, List.of(Fault.FREEZE, Fault.ISOLATE, Fault.DEAFEN), seed);
         }
     }
 
-    private static void check(Cluster cluster, List<Fault> faults, long seed) throws Exception {
+    private static void check(ProcessCluster cluster, List<Fault> faults, long seed) throws Exception {
         int count = cluster.size();
         cluster.start();
         List<Request> history;
@@ -100,7 +100,7 @@ class ProcessFaultsTest {
         }
     }
 
-    private static void awaitIndex(Cluster cluster, Map<String, Long> items) throws Exception {
+    private static void awaitIndex(ProcessCluster cluster, Map<String, Long> items) throws Exception {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         Map<String, Long> indexed = FinalState.readIndex(cluster.urlFrom(0));
         while (!indexed.equals(items) && System.nanoTime() < deadline) {
@@ -109,7 +109,8 @@ class ProcessFaultsTest {
         assertThat(indexed).as("what the index has").isEqualTo(items);
     }
 
-    private static void happen(List<Fault> possible, Cluster cluster, Load load, Random random) throws Exception {
+    private static void happen(List<Fault> possible, ProcessCluster cluster, Load load, Random random)
+            throws Exception {
         long start = System.nanoTime();
         List<Fault> order = new ArrayList<>();
         while (System.nanoTime() - start < TIME.toNanos() / 2) {
@@ -122,7 +123,8 @@ class ProcessFaultsTest {
         }
     }
 
-    private static void happen(Fault fault, Cluster cluster, Load load, Random random, long start) throws Exception {
+    private static void happen(Fault fault, ProcessCluster cluster, Load load, Random random, long start)
+            throws Exception {
         int anybody = random.nextInt(cluster.size());
         boolean ofLeader = random.nextInt(3) < 2;
         int millis = SHORTEST_MILLIS + random.nextInt(LONGEST_MILLIS - SHORTEST_MILLIS);
@@ -135,7 +137,7 @@ class ProcessFaultsTest {
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
         fault.end(cluster, victim);
         long ended = System.nanoTime();
-        new Recovery(cluster).await();
+        new RecoveryProbe(cluster).await();
         long well = System.nanoTime();
         load.check();
         System.out.printf(

@@ -30,7 +30,7 @@ class RollingRestartTest {
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void nobodyNotices() throws Exception {
-        try (Cluster cluster = new Cluster(directory, 3)) {
+        try (ProcessCluster cluster = new ProcessCluster(directory, 3)) {
             restartAll(cluster, () -> {});
         }
     }
@@ -40,7 +40,7 @@ class RollingRestartTest {
     @EnabledIfSystemProperty(named = "released.jar", matches = ".+")
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void transactionsBeginWhenTheLastNodeIsUpgraded() throws Exception {
-        try (Cluster cluster = new Cluster(directory, 3)) {
+        try (ProcessCluster cluster = new ProcessCluster(directory, 3)) {
             for (int node = 0; node < cluster.size(); node++) {
                 cluster.node(node).install(System.getProperty("released.jar"));
             }
@@ -56,7 +56,7 @@ class RollingRestartTest {
         }
     }
 
-    private static void commitTwoItems(Cluster cluster) throws SQLException {
+    private static void commitTwoItems(ProcessCluster cluster) throws SQLException {
         try (Connection connection = DriverManager.getConnection(cluster.patientUrl(0));
                 Statement statement = connection.createStatement()) {
             connection.setAutoCommit(false);
@@ -65,7 +65,7 @@ class RollingRestartTest {
         }
     }
 
-    private static void restartAll(Cluster cluster, Runnable beforeTheLast) throws Exception {
+    private static void restartAll(ProcessCluster cluster, Runnable beforeTheLast) throws Exception {
         cluster.start();
         List<Request> history;
         try (Load load = new Load(cluster, CLIENTS, 1)) {
@@ -82,7 +82,7 @@ class RollingRestartTest {
         assertThat(new HistoryCheck(history, end).violations()).isEmpty();
     }
 
-    private static void restart(Cluster cluster, Load load, int node) throws Exception {
+    private static void restart(ProcessCluster cluster, Load load, int node) throws Exception {
         Acknowledgements acknowledgements = load.acknowledgements();
         acknowledgements.begin();
         cluster.node(node).stop();

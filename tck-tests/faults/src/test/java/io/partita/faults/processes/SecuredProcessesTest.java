@@ -39,7 +39,7 @@ class SecuredProcessesTest {
 
     @Test
     void aProcessOfAnotherAuthorityStaysOutUntilItHasACertificate() throws Exception {
-        try (Cluster cluster = new Cluster(directory, 3)) {
+        try (ProcessCluster cluster = new ProcessCluster(directory, 3)) {
             ClusterCertificates member = authority.sign("member-2");
             cluster.configure(0, authority.sign("member-0"));
             cluster.configure(1, authority.sign("member-1"));
@@ -86,7 +86,7 @@ class SecuredProcessesTest {
 
     /** What a process prints that ends by itself. */
     private String ended(ClusterCertificates certificates) throws Exception {
-        try (Cluster cluster = new Cluster(directory, 1)) {
+        try (ProcessCluster cluster = new ProcessCluster(directory, 1)) {
             cluster.configure(0, certificates);
             cluster.node(0).start();
             cluster.node(0).awaitEnd();

@@ -23,19 +23,19 @@ final class TransactionLoad implements AutoCloseable {
     /** Enough to split the partitions of the lists, and then to move them. */
     private static final int PADDING_ITEMS = 600;
 
-    private final Cluster cluster;
+    private final ProcessCluster cluster;
     private final ListHistory history = new ListHistory();
     private final List<CompletableFuture<Void>> ends = new ArrayList<>();
     private final AtomicInteger padded = new AtomicInteger();
     private volatile boolean stopped;
 
-    TransactionLoad(Cluster cluster, long seed) throws SQLException {
+    TransactionLoad(ProcessCluster cluster, long seed) throws SQLException {
         this.cluster = cluster;
         try (Connection connection = DriverManager.getConnection(cluster.urlFrom(0));
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE TABLE lists (id STRING PARTITION KEY)");
             statement.execute("CREATE TABLE accounts (id STRING PARTITION KEY, n NUMBER)");
-            for (int i = 0; i < TransactionClient.ITEMS; i++) {
+            for (int i = 0; i < JdbcTransactionClient.ITEMS; i++) {
                 statement.execute("INSERT INTO lists VALUE {'id': '" + i + "', 'l': []}");
                 statement.execute("INSERT INTO accounts VALUE {'id': '" + i + "', 'n': 0}");
             }
@@ -47,7 +47,7 @@ final class TransactionLoad implements AutoCloseable {
 
     private void run(int node, long seed) {
         try (Connection connection = DriverManager.getConnection(cluster.urlFrom(node))) {
-            TransactionClient client = new TransactionClient(connection, history, seed);
+            JdbcTransactionClient client = new JdbcTransactionClient(connection, history, seed);
             while (!stopped) {
                 client.step();
                 pad(connection);
@@ -95,7 +95,7 @@ final class TransactionLoad implements AutoCloseable {
         stopped = true;
         ends.forEach(CompletableFuture::join);
         try (Connection connection = DriverManager.getConnection(cluster.urlFrom(0))) {
-            TransactionClient reader = new TransactionClient(connection, history, 0);
+            JdbcTransactionClient reader = new JdbcTransactionClient(connection, history, 0);
             long deadline = System.nanoTime() + PATIENCE.toNanos();
             Map<String, List<Integer>> last = reader.readAll();
             while (last == null || !reader.audit()) {

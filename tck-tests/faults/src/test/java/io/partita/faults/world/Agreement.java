@@ -28,9 +28,9 @@ final class Agreement {
     private static final int MOST_GLANCES = 1_200;
     private static final byte[] START = {};
 
-    private final Cluster cluster;
+    private final WorldCluster cluster;
 
-    Agreement(Cluster cluster) {
+    Agreement(WorldCluster cluster) {
         this.cluster = cluster;
     }
 
@@ -81,7 +81,7 @@ final class Agreement {
                 byte[] key = entries.key();
                 boolean belongs = switch (Space.of(key[0])) {
                     case ITEMS, LOCAL_INDEX, GLOBAL_INDEX, COLLECTIONS -> replica.hosts(key);
-                    case CHANGES, TOUCHES, PREPARED -> false;
+                    case CHANGES, DIRTY_KEYS, PREPARED -> false;
                     case SYSTEM -> true;
                 };
                 if (!belongs) {

@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 final class Asking<T> {
     private static final Duration GLANCE = Duration.ofMillis(200);
 
-    private final Cluster cluster;
+    private final WorldCluster cluster;
     private final Site site;
     private final Function<NodeProcess, T> operation;
     private final CompletableFuture<T> outcome = new CompletableFuture<>();
     private @Nullable StoreException failure;
 
-    Asking(Cluster cluster, Site site, Function<NodeProcess, T> operation) {
+    Asking(WorldCluster cluster, Site site, Function<NodeProcess, T> operation) {
         this.cluster = cluster;
         this.site = site;
         this.operation = operation;

@@ -12,11 +12,11 @@ final class Faults {
     private static final Duration LULL = Duration.ofMillis(250);
     private static final int STEPS_PER_STOP = 60;
 
-    private final Cluster cluster;
+    private final WorldCluster cluster;
     private final Random random;
     private boolean over;
 
-    Faults(Cluster cluster) {
+    Faults(WorldCluster cluster) {
         this.cluster = cluster;
         this.random = cluster.network().scheduler().random();
     }

@@ -13,10 +13,10 @@ import java.util.Random;
 final class IndexMaker {
     private static final Duration LULL = Duration.ofMillis(300);
 
-    private final Cluster cluster;
+    private final WorldCluster cluster;
     private final Random random;
 
-    IndexMaker(Cluster cluster) {
+    IndexMaker(WorldCluster cluster) {
         this.cluster = cluster;
         this.random = cluster.network().scheduler().random();
     }

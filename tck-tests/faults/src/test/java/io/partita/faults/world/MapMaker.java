@@ -28,10 +28,10 @@ final class MapMaker {
     private static final Duration LULL = Duration.ofMillis(200);
     private static final int MOST_PARTITIONS = 24;
 
-    private final Cluster cluster;
+    private final WorldCluster cluster;
     private final Random random;
 
-    MapMaker(Cluster cluster) {
+    MapMaker(WorldCluster cluster) {
         this.cluster = cluster;
         this.random = cluster.network().scheduler().random();
     }

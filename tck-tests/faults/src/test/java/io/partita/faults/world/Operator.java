@@ -12,9 +12,9 @@ import java.util.List;
 
 /** Removes a node from the cluster while clients use it. */
 final class Operator {
-    private final Cluster cluster;
+    private final WorldCluster cluster;
 
-    Operator(Cluster cluster) {
+    Operator(WorldCluster cluster) {
         this.cluster = cluster;
     }
 

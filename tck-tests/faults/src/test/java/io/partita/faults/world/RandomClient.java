@@ -36,13 +36,13 @@ final class RandomClient {
     private static final int SORT_KEYS = 2;
     private static final int GROUPS = 2;
 
-    private final Cluster cluster;
+    private final WorldCluster cluster;
     private final Histories histories;
     private final Random random;
     private final int partitionKeys;
     private @Nullable String seen;
 
-    RandomClient(Cluster cluster, Histories histories, int partitionKeys) {
+    RandomClient(WorldCluster cluster, Histories histories, int partitionKeys) {
         this.cluster = cluster;
         this.histories = histories;
         this.random = cluster.network().scheduler().random();

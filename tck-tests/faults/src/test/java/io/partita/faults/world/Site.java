@@ -25,7 +25,7 @@ final class Site {
     private static final Instant FIRST_DATE = Instant.parse("2026-01-01T00:00:00Z");
 
     private final int number;
-    private final Cluster cluster;
+    private final WorldCluster cluster;
     private final Network network;
     private final Scheduler scheduler;
     private final SimulatedStorage storage;
@@ -33,7 +33,7 @@ final class Site {
     private @Nullable NodeProcess node;
     private boolean removed;
 
-    Site(int number, Cluster cluster, SimulatedSets sets) {
+    Site(int number, WorldCluster cluster, SimulatedSets sets) {
         this.number = number;
         this.cluster = cluster;
         this.network = cluster.network();
@@ -73,7 +73,8 @@ final class Site {
         scheduler.note("start", name());
         Group activities = new Group(name());
         network.started(number, activities);
-        NodeIdentity identity = new NodeIdentity(Cluster.NAME, name(), "zone" + number % 3, Network.address(number));
+        NodeIdentity identity =
+                new NodeIdentity(WorldCluster.NAME, name(), "zone" + number % 3, Network.address(number));
         scheduler.start(activities, "start", () -> {
             node = NodeProcess.start(identity, environment(activities), cluster.founders(), cluster.options());
             Pending<StoreException> refusal = node.refusal();

@@ -52,11 +52,11 @@ final class TransactionClient {
 
     private static final Path ELEMENTS = Path.of("l");
 
-    private final Cluster cluster;
+    private final WorldCluster cluster;
     private final ListHistory listHistory;
     private final Random random;
 
-    TransactionClient(Cluster cluster, ListHistory listHistory) {
+    TransactionClient(WorldCluster cluster, ListHistory listHistory) {
         this.cluster = cluster;
         this.listHistory = listHistory;
         this.random = cluster.network().scheduler().random();
@@ -122,7 +122,7 @@ final class TransactionClient {
                                 cluster,
                                 cluster.anySite(),
                                 process -> process.store().transactWrite(request))
-                        .answerIn(Cluster.COORDINATOR);
+                        .answerIn(WorldCluster.COORDINATOR);
                 if (token != null && random.nextInt(ANSWERS_PER_LOSS) == 0) {
                     throw new StoreException(ErrorCode.UNKNOWN_OUTCOME, "The answer was lost on its way to the client");
                 }

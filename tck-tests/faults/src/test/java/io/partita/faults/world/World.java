@@ -28,7 +28,7 @@ public final class World {
     private static final int ATTEMPTS = 300;
 
     private final Scheduler scheduler;
-    private final Cluster cluster;
+    private final WorldCluster cluster;
     private final Histories histories = new Histories();
     private final ListHistory listHistory = new ListHistory();
     private final Random random;
@@ -47,7 +47,7 @@ public final class World {
         this.focus = focus;
         this.scheduler = scheduler;
         this.random = scheduler.random();
-        this.cluster = new Cluster(scheduler, defect, focus);
+        this.cluster = new WorldCluster(scheduler, defect, focus);
     }
 
     /**

@@ -43,11 +43,11 @@ public final class ClusterCommand extends CommandGroup {
 
     /** Something that is done with a cluster. */
     @FunctionalInterface
-    private interface Operation {
+    private interface ConsoleOperation {
         int run(ClusterConsole console) throws IOException, InterruptedException;
     }
 
-    private int with(ClusterContactOptions contact, Operation operation) {
+    private int with(ClusterContactOptions contact, ConsoleOperation operation) {
         PrintWriter errors = specification().commandLine().getErr();
         try (ClusterConsole console = contact.connect()) {
             return operation.run(console);

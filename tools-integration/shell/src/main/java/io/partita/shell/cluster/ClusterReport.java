@@ -128,13 +128,13 @@ record ClusterReport(ClusterKnowledge knowledge, Map<String, List<ReplicaStatus>
                     set.state().toString(),
                     leader == null ? "none" : leader,
                     set.nodes().stream().map(node -> lag(set.id(), node)).collect(Collectors.joining(", ")),
-                    set.id() == 0 ? "metadata" + hostedBySetZero() : String.valueOf(partitions(set.id())),
+                    set.id() == 0 ? "metadata" + inMetadataSet() : String.valueOf(partitions(set.id())),
                     leading == null ? "?" : String.valueOf(leading.waiting()));
         }
         return table;
     }
 
-    private String hostedBySetZero() {
+    private String inMetadataSet() {
         int hosted = partitions(0);
         return hosted == 0 ? "" : " and " + hosted;
     }
@@ -240,7 +240,7 @@ record ClusterReport(ClusterKnowledge knowledge, Map<String, List<ReplicaStatus>
     }
 
     private int partitions(int replicaSetId) {
-        return PlacementPolicy.partitionsBySet(knowledge.catalog()).getOrDefault(replicaSetId, 0);
+        return PlacementPolicy.partitionsByReplicaSet(knowledge.catalog()).getOrDefault(replicaSetId, 0);
     }
 
     private static String what(Task task) {

@@ -30,10 +30,10 @@ import picocli.CommandLine.Option;
         })
 public final class ServerCommand extends ServingCommand {
     @ArgGroup(multiplicity = "1", order = -1)
-    private Place place = new Place();
+    private StorageChoice place = new StorageChoice();
 
     /** One of the two. */
-    private static final class Place {
+    private static final class StorageChoice {
         @Option(names = "--data", paramLabel = "DIR", description = "The data directory, created if missing.")
         private @Nullable Path data;
 

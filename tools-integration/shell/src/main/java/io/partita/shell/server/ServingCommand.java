@@ -287,7 +287,7 @@ abstract class ServingCommand implements Callable<Integer> {
     }
 
     private Observer observer(PrintWriter output) {
-        Observer counting = managementPort == null ? Observer.NOBODY : new RequestMetrics(metrics, this::connections);
+        Observer counting = managementPort == null ? Observer.NONE : new RequestMetrics(metrics, this::connections);
         if (!requestLog) {
             return counting;
         }

@@ -56,11 +56,11 @@ public final class CatalogNames {
         columns.clear();
     }
 
-    private interface Listing {
+    private interface NameListing {
         ResultSet of(DatabaseMetaData metadata) throws SQLException;
     }
 
-    private List<String> read(Listing listing, String column) {
+    private List<String> read(NameListing listing, String column) {
         List<String> found = new ArrayList<>();
         try (ResultSet rows = listing.of(connection.getMetaData())) {
             while (rows.next()) {

@@ -25,8 +25,8 @@ final class ColumnEvidence {
     private long texts;
     private long documents;
     private long booleans;
-    private final Numbers points = new Numbers();
-    private final Numbers commas = new Numbers();
+    private final NumberEvidence points = new NumberEvidence();
+    private final NumberEvidence commas = new NumberEvidence();
 
     private long wholeNumbers;
     private long measures;
@@ -96,7 +96,7 @@ final class ColumnEvidence {
     }
 
     /** How many fields are numbers in one of the styles. */
-    private static final class Numbers {
+    private static final class NumberEvidence {
         private long all;
         /** The first that is none in the other style. */
         private @Nullable Sighting proof;
@@ -109,7 +109,7 @@ final class ColumnEvidence {
         }
     }
 
-    private Numbers numbers(DecimalStyle style) {
+    private NumberEvidence numbers(DecimalStyle style) {
         return style == DecimalStyle.POINT ? points : commas;
     }
 

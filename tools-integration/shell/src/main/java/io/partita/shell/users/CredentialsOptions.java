@@ -12,13 +12,13 @@ import picocli.CommandLine.Option;
 /** Where the credentials are; the same options for every command that needs them. */
 public final class CredentialsOptions {
     @ArgGroup(multiplicity = "1")
-    private Place place = new Place();
+    private FileChoice place = new FileChoice();
 
     @Mixin
     private KeyOption key = new KeyOption();
 
     /** One of the two. */
-    private static final class Place {
+    private static final class FileChoice {
         @Option(
                 names = "--data",
                 paramLabel = "DIR",

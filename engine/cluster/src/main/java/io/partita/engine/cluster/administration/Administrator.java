@@ -79,8 +79,8 @@ public final class Administrator {
                 Map.of(
                         Work.CreateSet.class, formation,
                         Work.CompleteSet.class, completion,
-                        Work.ReplaceMember.class, new MemberReplacement(metadata, groups),
-                        Work.RebuildMember.class, new MemberRebuilding(groups, watch),
+                        Work.ReplaceMember.class, new ReplicaReplacement(metadata, groups),
+                        Work.RebuildMember.class, new ReplicaRebuilding(groups, watch),
                         Work.DecommissionNode.class, new NodeRemoval(metadata),
                         Work.RetireSet.class, retirement,
                         Work.MovePartition.class, new PartitionMove(metadata)));
@@ -101,7 +101,7 @@ public final class Administrator {
         }
         done |= attempt(completion::begin);
         done |= attempt(repair::begin);
-        done |= attempt(repair::beginAnew);
+        done |= attempt(repair::rebuild);
         done |= attempt(retirement::begin);
         done |= attempt(rebalance::begin);
         if (round % ROUNDS_BETWEEN_LOOKS == 0) {

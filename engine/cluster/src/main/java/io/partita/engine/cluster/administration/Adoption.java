@@ -63,7 +63,7 @@ public final class Adoption {
         Set<Integer> concerned = new TreeSet<>();
         for (Table table : new @Nullable Table[] {old, now}) {
             if (table != null) {
-                concerned.addAll(table.allSets());
+                concerned.addAll(table.allReplicaSetIds());
             }
         }
         concerned.remove(ClusterState.METADATA_SET_ID);
@@ -71,7 +71,7 @@ public final class Adoption {
     }
 
     private static Command command(int id, @Nullable Table table, Catalog catalog, int replicaSetId) {
-        return table != null && table.allSets().contains(replicaSetId)
+        return table != null && table.allReplicaSetIds().contains(replicaSetId)
                 ? new AdoptTable(table)
                 : new ForgetTable(id, catalog.version());
     }
@@ -144,7 +144,7 @@ public final class Adoption {
         for (Table table : catalog.tables()) {
             Long version = copies.versions().get(table.id());
             boolean lacking = version == null || version < table.version();
-            if (lacking && table.allSets().contains(replicaSetId)) {
+            if (lacking && table.allReplicaSetIds().contains(replicaSetId)) {
                 if (version == null && table.version() <= copies.floor()) {
                     // As it is it comes too late for this set.
                     send(ClusterState.METADATA_SET_ID, new RenewTable(table.id()));
@@ -155,7 +155,7 @@ public final class Adoption {
         }
         for (Map.Entry<Integer, Long> copy : copies.versions().entrySet()) {
             Table table = catalog.table(copy.getKey());
-            boolean unknown = table == null || !table.allSets().contains(replicaSetId);
+            boolean unknown = table == null || !table.allReplicaSetIds().contains(replicaSetId);
             if (unknown && copy.getValue() <= catalog.version()) {
                 commands.add(new ForgetTable(copy.getKey(), catalog.version()));
             }

@@ -32,12 +32,12 @@ final class Repair {
      * @throws io.partita.engine.api.error.StoreException UNAVAILABLE if the replica cannot be rebuilt on its node, and
      *     no other node can replace it
      */
-    boolean beginAnew() {
+    boolean rebuild() {
         ClusterState state = metadata.state();
         List<ReplicaDamage> damages = watch.damages();
         for (ReplicaDamage damage : damages) {
             ReplicaSetMembers set = state.set(damage.replicaSetId());
-            if (set != null && isToBeMadeAnew(state, set, damage)) {
+            if (set != null && needsRebuild(state, set, damage)) {
                 checkOthers(set, damage, damages);
                 Work work = damage.promises()
                         ? new Work.ReplaceMember(
@@ -67,7 +67,7 @@ final class Repair {
         }
     }
 
-    private static boolean isToBeMadeAnew(ClusterState state, ReplicaSetMembers set, ReplicaDamage damage) {
+    private static boolean needsRebuild(ClusterState state, ReplicaSetMembers set, ReplicaDamage damage) {
         ClusterNode node = state.node(damage.node());
         return node != null
                 && node.state() != ClusterNode.State.LEFT

@@ -40,7 +40,8 @@ final class ReplicaSetFormation implements Worker {
         if (state.identity() == null || state.set(0) == null || present >= PlacementPolicy.dataSets(state)) {
             return false;
         }
-        metadata.change(new MetadataCommand.CreateSet(state.nextSet(), PlacementPolicy.membersOfNewSet(state)));
+        metadata.change(
+                new MetadataCommand.CreateSet(state.nextReplicaSetId(), PlacementPolicy.membersOfNewSet(state)));
         return true;
     }
 

@@ -6,13 +6,13 @@ import io.partita.engine.partitions.catalog.Relocation;
 import io.partita.engine.partitions.command.CatalogCommand.AdvanceMove;
 import io.partita.engine.partitions.command.CatalogCommand.MoveStep;
 import io.partita.engine.partitions.command.MoveCommand.Arrival;
-import io.partita.engine.partitions.command.MoveCommand.BeginTransfer;
-import io.partita.engine.partitions.command.MoveCommand.CompleteTransfer;
+import io.partita.engine.partitions.command.MoveCommand.BeginMove;
+import io.partita.engine.partitions.command.MoveCommand.ClearDirtyKeys;
+import io.partita.engine.partitions.command.MoveCommand.CompleteMove;
+import io.partita.engine.partitions.command.MoveCommand.DirtyKey;
 import io.partita.engine.partitions.command.MoveCommand.Entry;
-import io.partita.engine.partitions.command.MoveCommand.ForgetTouches;
+import io.partita.engine.partitions.command.MoveCommand.MoveEntries;
 import io.partita.engine.partitions.command.MoveCommand.Progress;
-import io.partita.engine.partitions.command.MoveCommand.Touch;
-import io.partita.engine.partitions.command.MoveCommand.TransferEntries;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.SystemKeys;
@@ -52,7 +52,7 @@ final class OutgoingMove {
     private final Arrival arrival;
     private final int to;
 
-    private @Nullable Attempt attempt;
+    private @Nullable MoveAttempt attempt;
 
     /** When this transfer first saw the partition frozen, and at which version. */
     private long frozenAt;
@@ -70,7 +70,7 @@ final class OutgoingMove {
      * @param cursor the key up to which the partition has been read, or null at its beginning
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Attempt(long number, byte @Nullable [] cursor) {}
+    private record MoveAttempt(long number, byte @Nullable [] cursor) {}
 
     OutgoingMove(
             MoveSource source,
@@ -108,7 +108,7 @@ final class OutgoingMove {
      * @param place of the partition, as this replica knew it before the call
      */
     boolean step(PartitionPlace place) {
-        Attempt now = attempt == null ? begin() : attempt;
+        MoveAttempt now = attempt == null ? begin() : attempt;
         attempt = now;
         KeyRange rest = rest(place, now);
         if (!rest.isEmpty() && !rate.isFree()) {
@@ -119,11 +119,11 @@ final class OutgoingMove {
         }
         // Before the keys are read that were written: what transactions finish is written, too.
         boolean locked = hasLocked();
-        List<Touch> touches = DirtyKeys.read(source.replica().store(), arrival.partition(), MAX_ENTRIES);
-        sendAgain(now, touches);
+        List<DirtyKey> dirtyKeys = DirtyKeys.read(source.replica().store(), arrival.partition(), MAX_ENTRIES);
+        sendAgain(now, dirtyKeys);
         return relocation(place).frozen()
-                ? finishIfDone(place, now, touches.isEmpty(), locked)
-                : freezeIfCalm(place, touches.size());
+                ? finishIfDone(place, now, dirtyKeys.isEmpty(), locked)
+                : freezeIfCalm(place, dirtyKeys.size());
     }
 
     /** Whether transactions have locked items of the partition, which are finished here. */
@@ -135,19 +135,19 @@ final class OutgoingMove {
         });
     }
 
-    private Attempt begin() {
-        Result.Begun begun = (Result.Begun) source.apply(to, new BeginTransfer(arrival));
+    private MoveAttempt begin() {
+        Result.MoveStarted begun = (Result.MoveStarted) source.apply(to, new BeginMove(arrival));
         source.readBarrier().run();
-        return new Attempt(begun.attempt(), begun.cursor());
+        return new MoveAttempt(begun.attempt(), begun.cursor());
     }
 
-    private static KeyRange rest(PartitionPlace place, Attempt attempt) {
+    private static KeyRange rest(PartitionPlace place, MoveAttempt attempt) {
         KeyRange all = place.keyspace().range(place.partition().range());
         byte[] cursor = attempt.cursor();
         return cursor == null ? all : all.behind(cursor, false);
     }
 
-    private Attempt sendSome(Attempt now, KeyRange rest) {
+    private MoveAttempt sendSome(MoveAttempt now, KeyRange rest) {
         List<Entry> entries = new ArrayList<>();
         byte[] cursor = rest.to();
         int bytes = 0;
@@ -163,8 +163,8 @@ final class OutgoingMove {
             }
         }
         rate.count(bytes);
-        source.apply(to, new TransferEntries(arrival, now.number(), entries, cursor));
-        return new Attempt(now.number(), cursor);
+        source.apply(to, new MoveEntries(arrival, now.number(), entries, cursor));
+        return new MoveAttempt(now.number(), cursor);
     }
 
     private static int size(Entry entry) {
@@ -176,37 +176,38 @@ final class OutgoingMove {
      * Sends as many dirty keys as fit into a command. It reads the list of dirty keys first and their values after it,
      * so no write is missed.
      */
-    private void sendAgain(Attempt now, List<Touch> touches) {
+    private void sendAgain(MoveAttempt now, List<DirtyKey> dirtyKeys) {
         List<Entry> entries = new ArrayList<>();
         int bytes = 0;
-        for (int i = 0; i < touches.size() && bytes <= MAX_BYTES; i++) {
-            byte[] key = touches.get(i).storageKey();
+        for (int i = 0; i < dirtyKeys.size() && bytes <= MAX_BYTES; i++) {
+            byte[] key = dirtyKeys.get(i).storageKey();
             Entry entry = new Entry(key, source.replica().store().get(key));
             entries.add(entry);
             bytes += size(entry);
         }
         if (!entries.isEmpty()) {
             rate.count(bytes);
-            source.apply(to, new TransferEntries(arrival, now.number(), entries, null));
+            source.apply(to, new MoveEntries(arrival, now.number(), entries, null));
             source.apply(
-                    source.replicaSetId(), new ForgetTouches(arrival.partition(), touches.subList(0, entries.size())));
+                    source.replicaSetId(),
+                    new ClearDirtyKeys(arrival.partition(), dirtyKeys.subList(0, entries.size())));
         }
     }
 
-    private boolean freezeIfCalm(PartitionPlace place, int touches) {
+    private boolean freezeIfCalm(PartitionPlace place, int dirtyKeys) {
         ChangeLog changes = source.replica().changes();
-        boolean calm = touches <= FEW
+        boolean calm = dirtyKeys <= FEW
                 && changes.backlog(arrival.partition()) <= FEW
                 && changes.origin(arrival.partition()) == null
                 && (notBefore == null || nanoTime.getAsLong() - notBefore >= 0);
         if (calm) {
             advance(place, MoveStep.FREEZE);
         }
-        return calm || touches > FEW;
+        return calm || dirtyKeys > FEW;
     }
 
     /** Once this replica knows that the partition is frozen, no further dirty keys appear. */
-    private boolean finishIfDone(PartitionPlace place, Attempt now, boolean sent, boolean locked) {
+    private boolean finishIfDone(PartitionPlace place, MoveAttempt now, boolean sent, boolean locked) {
         if (frozenVersion != relocation(place).version()) {
             frozenVersion = relocation(place).version();
             frozenAt = nanoTime.getAsLong();
@@ -232,7 +233,7 @@ final class OutgoingMove {
         return changes.backlog(arrival.partition()) == 0 && changes.origin(arrival.partition()) == null;
     }
 
-    private CompleteTransfer completion(PartitionPlace place, Attempt now) {
+    private CompleteMove completion(PartitionPlace place, MoveAttempt now) {
         Replica replica = source.replica();
         List<Progress> progress = new ArrayList<>();
         if (place.index() != null) {
@@ -246,7 +247,7 @@ final class OutgoingMove {
                 }
             }
         }
-        return new CompleteTransfer(arrival, now.number(), replica.appliedIndex(), progress);
+        return new CompleteMove(arrival, now.number(), replica.appliedIndex(), progress);
     }
 
     private void advance(PartitionPlace place, MoveStep step) {

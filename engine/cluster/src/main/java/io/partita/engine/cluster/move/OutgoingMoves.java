@@ -35,7 +35,7 @@ public final class OutgoingMoves implements AutoCloseable {
     private final MoveRate rate;
 
     /** By the ids that the partitions are going to have; only for the executor. */
-    private final Map<Integer, OutgoingMove> transfers = new HashMap<>();
+    private final Map<Integer, OutgoingMove> underWay = new HashMap<>();
 
     /** The last one; only for the executor. */
     private String complaint = "";
@@ -92,17 +92,17 @@ public final class OutgoingMoves implements AutoCloseable {
             List<PartitionPlace> leaving = source.leaving();
             if (leaving.isEmpty()) {
                 idle = catalog;
-                transfers.clear();
+                underWay.clear();
                 return null;
             }
             forgetOthers(leaving);
             more = false;
             for (PartitionPlace place : leaving) {
-                OutgoingMove transfer = transfer(place);
+                OutgoingMove move = move(place);
                 try {
-                    more |= transfer.step(place);
+                    more |= move.step(place);
                 } catch (RuntimeException e) {
-                    transfer.interrupt();
+                    move.interrupt();
                     failed = true;
                     complain(place, e);
                 }
@@ -114,7 +114,7 @@ public final class OutgoingMoves implements AutoCloseable {
 
     /** Logs a failure once while it repeats. */
     private void complain(PartitionPlace place, RuntimeException failure) {
-        String text = "The transfer of partition " + place.partition().id() + " failed and continues later: "
+        String text = "The move of partition " + place.partition().id() + " failed and continues later: "
                 + failure.getMessage();
         if (!text.equals(complaint)) {
             complaint = text;
@@ -125,8 +125,8 @@ public final class OutgoingMoves implements AutoCloseable {
         }
     }
 
-    private OutgoingMove transfer(PartitionPlace place) {
-        return transfers.computeIfAbsent(id(place), id -> new OutgoingMove(source, place, moves, nanoTime, rate));
+    private OutgoingMove move(PartitionPlace place) {
+        return underWay.computeIfAbsent(id(place), id -> new OutgoingMove(source, place, moves, nanoTime, rate));
     }
 
     private static int id(PartitionPlace place) {
@@ -137,7 +137,7 @@ public final class OutgoingMoves implements AutoCloseable {
     private void forgetOthers(List<PartitionPlace> leaving) {
         Set<Integer> ids = new HashSet<>();
         leaving.forEach(place -> ids.add(id(place)));
-        transfers.keySet().retainAll(ids);
+        underWay.keySet().retainAll(ids);
     }
 
     /** Starts nothing new. */

@@ -22,17 +22,17 @@ import java.util.function.Supplier;
 final class ClusterReplicaSets implements ReplicaSets {
     private final Supplier<ClusterState> state;
     private final List<ReplicaLocation> contacts;
-    private final CallerContext outlook;
+    private final CallerContext caller;
     private final Map<Integer, RemoteReplicaSet> sets = new ConcurrentHashMap<>();
 
     /** Members, and the state from which they were taken. */
     private record Members(ClusterState state, List<ReplicaLocation> members) {}
 
     /** @param contacts who is asked for the metadata set as long as nothing is known of the cluster */
-    ClusterReplicaSets(Supplier<ClusterState> state, List<ReplicaLocation> contacts, CallerContext outlook) {
+    ClusterReplicaSets(Supplier<ClusterState> state, List<ReplicaLocation> contacts, CallerContext caller) {
         this.state = state;
         this.contacts = contacts;
-        this.outlook = outlook;
+        this.caller = caller;
     }
 
     @Override
@@ -47,7 +47,7 @@ final class ClusterReplicaSets implements ReplicaSets {
         } else if (id != ClusterState.METADATA_SET_ID && state.get().set(id) == null) {
             throw new StoreException(ErrorCode.UNAVAILABLE, "This node knows no replica set " + id);
         }
-        return sets.computeIfAbsent(id, added -> new RemoteReplicaSet(added, members(added), outlook));
+        return sets.computeIfAbsent(id, added -> new RemoteReplicaSet(added, members(added), caller));
     }
 
     /** The members of a set; of another state they are taken anew. */

@@ -37,7 +37,7 @@ final class ClusterView implements CatalogSource, Metadata {
 
     private static final Duration PAUSE = Duration.ofMillis(50);
 
-    private final HostedGroups hosted;
+    private final HostedReplicas hosted;
     private final RemoteReplicaSet metadata;
     private final ClusterClient client;
     private final Supplier<List<HostAndPort>> others;
@@ -51,7 +51,7 @@ final class ClusterView implements CatalogSource, Metadata {
      * @param others the other processes that have a replica of it, or may know who has
      */
     ClusterView(
-            HostedGroups hosted,
+            HostedReplicas hosted,
             RemoteReplicaSet metadata,
             ClusterClient client,
             Supplier<List<HostAndPort>> others,
@@ -64,7 +64,7 @@ final class ClusterView implements CatalogSource, Metadata {
     }
 
     private @Nullable ConsensusGroup own() {
-        HostedGroup group = hosted.group(ClusterState.METADATA_SET_ID);
+        HostedReplica group = hosted.group(ClusterState.METADATA_SET_ID);
         return group == null ? null : group.group();
     }
 

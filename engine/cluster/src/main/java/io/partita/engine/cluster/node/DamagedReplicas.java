@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class DamagedReplicas {
     private final String node;
-    private final HostedGroups hosted;
+    private final HostedReplicas hosted;
 
     /** Of replicas of this process that are not open, by set. */
     private final Map<Integer, Unopened> unopened = new ConcurrentHashMap<>();
@@ -28,7 +28,7 @@ final class DamagedReplicas {
     /** Why a replica could not be opened. */
     private record Unopened(StoreException cause, boolean promises) {}
 
-    DamagedReplicas(String node, HostedGroups hosted) {
+    DamagedReplicas(String node, HostedReplicas hosted) {
         this.node = node;
         this.hosted = hosted;
     }
@@ -65,7 +65,7 @@ final class DamagedReplicas {
         List<ReplicaDamage> all = new ArrayList<>(found);
         unopened.forEach((replicaSetId, why) -> all.add(new ReplicaDamage(replicaSetId, node, why.promises())));
         for (int replicaSetId : hosted.ids()) {
-            HostedGroup group = hosted.group(replicaSetId);
+            HostedReplica group = hosted.group(replicaSetId);
             StoreException failure = group == null ? null : group.group().failure();
             if (failure != null && failure.code() == ErrorCode.CORRUPTION) {
                 all.add(new ReplicaDamage(replicaSetId, node, false));

@@ -19,7 +19,7 @@ final class Heartbeats {
     private final ClusterClient client;
     private final Supplier<List<HostAndPort>> others;
     private final HeartbeatWatch watch;
-    private final DamagedReplicas damages;
+    private final DamagedReplicas damagedReplicas;
 
     /** Those that have not answered yet, who are not asked again before. */
     private final Set<HostAndPort> asked = ConcurrentHashMap.newKeySet();
@@ -30,18 +30,18 @@ final class Heartbeats {
             ClusterClient client,
             Supplier<List<HostAndPort>> others,
             HeartbeatWatch watch,
-            DamagedReplicas damages) {
+            DamagedReplicas damagedReplicas) {
         this.node = node;
         this.view = view;
         this.client = client;
         this.others = others;
         this.watch = watch;
-        this.damages = damages;
+        this.damagedReplicas = damagedReplicas;
     }
 
     /** Waits for nobody. */
     void give() {
-        List<ReplicaDamage> damaged = damages.all(view.state());
+        List<ReplicaDamage> damaged = damagedReplicas.all(view.state());
         watch.heard(node, damaged);
         for (HostAndPort other : others.get()) {
             if (asked.add(other)) {

@@ -18,11 +18,11 @@ final class LeadershipBalance {
     private static final long MOST_BEHIND = 1_000;
 
     private final NodeIdentity identity;
-    private final HostedGroups hosted;
+    private final HostedReplicas hosted;
     private final ClusterView view;
     private final ClusterClient client;
 
-    LeadershipBalance(NodeIdentity identity, HostedGroups hosted, ClusterView view, ClusterClient client) {
+    LeadershipBalance(NodeIdentity identity, HostedReplicas hosted, ClusterView view, ClusterClient client) {
         this.identity = identity;
         this.hosted = hosted;
         this.view = view;
@@ -33,7 +33,7 @@ final class LeadershipBalance {
     boolean step() {
         ClusterState state = view.state();
         for (Map.Entry<Integer, String> each : PlacementPolicy.leaders(state).entrySet()) {
-            HostedGroup group = hosted.group(each.getKey());
+            HostedReplica group = hosted.group(each.getKey());
             ClusterNode successor = state.node(each.getValue());
             boolean elsewhere = successor != null && !successor.id().equals(identity.name());
             if (group != null && elsewhere && group.group().isLeader() && handOver(each.getKey(), group, successor)) {
@@ -43,7 +43,7 @@ final class LeadershipBalance {
         return false;
     }
 
-    private boolean handOver(int replicaSetId, HostedGroup group, ClusterNode successor) {
+    private boolean handOver(int replicaSetId, HostedReplica group, ClusterNode successor) {
         try {
             HostAndPort address = HostAndPort.parse(successor.registration().messages());
             long applied = view.await(client.applied(address, replicaSetId));

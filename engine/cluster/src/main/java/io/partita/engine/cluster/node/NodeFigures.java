@@ -12,22 +12,22 @@ import java.util.concurrent.TimeUnit;
 /** A process in numbers; of replica sets by their ids, in order. Safe for any number of threads. */
 public final class NodeFigures {
     private final ClusterView view;
-    private final HostedGroups hosted;
-    private final DamagedReplicas damages;
+    private final HostedReplicas hosted;
+    private final DamagedReplicas damagedReplicas;
     private final Scrubbing scrubbing;
     private final Administrator administrator;
     private final NodeNetwork network;
 
     NodeFigures(
             ClusterView view,
-            HostedGroups hosted,
-            DamagedReplicas damages,
+            HostedReplicas hosted,
+            DamagedReplicas damagedReplicas,
             Scrubbing scrubbing,
             Administrator administrator,
             NodeNetwork network) {
         this.view = view;
         this.hosted = hosted;
-        this.damages = damages;
+        this.damagedReplicas = damagedReplicas;
         this.scrubbing = scrubbing;
         this.administrator = administrator;
         this.network = network;
@@ -35,7 +35,7 @@ public final class NodeFigures {
 
     /** How often this process has begun to lead each of its sets since it was started. */
     public Map<Integer, Long> leaderships() {
-        return hosted.each(HostedGroup::leaderships);
+        return hosted.each(HostedReplica::leaderships);
     }
 
     /** How many bytes of commands are under way in each of its sets. */
@@ -75,7 +75,7 @@ public final class NodeFigures {
 
     /** How many replicas it knows to be damaged. */
     public int damagedReplicas() {
-        return damages.all(view.state()).size();
+        return damagedReplicas.all(view.state()).size();
     }
 
     /** How many bytes of each set it has compared between replicas since it was started. */

@@ -37,13 +37,13 @@ public record NodeOptions(
      *
      * @param listen where it listens, if that is not where the others reach it
      * @param certificates what secures all that they say to each other, or null for nothing
-     * @param transferBytesPerSecond how fast it sends what partitions hold that move to other replica sets, at most
+     * @param moveBytesPerSecond how fast it sends what partitions hold that move to other replica sets, at most
      */
     public record Network(
             MessagingOptions messaging,
             @Nullable HostAndPort listen,
             @Nullable ClusterCertificates certificates,
-            long transferBytesPerSecond) {}
+            long moveBytesPerSecond) {}
 
     /**
      * What a process does in the cluster.
@@ -134,7 +134,7 @@ public record NodeOptions(
 
     public NodeOptions withMessaging(MessagingOptions options) {
         return withNetwork(
-                new Network(options, network.listen(), network.certificates(), network.transferBytesPerSecond()));
+                new Network(options, network.listen(), network.certificates(), network.moveBytesPerSecond()));
     }
 
     public NodeOptions withNetwork(Network newNetwork) {

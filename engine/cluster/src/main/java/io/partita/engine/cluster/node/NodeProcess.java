@@ -72,8 +72,8 @@ public final class NodeProcess implements AutoCloseable {
 
     private final NodeIdentity identity;
     private final OpenedParts opened;
-    private final HostedGroups hosted;
-    private final DamagedReplicas damages;
+    private final HostedReplicas hosted;
+    private final DamagedReplicas damagedReplicas;
     private final NodeScheduler scheduler;
     private final HeartbeatWatch watch;
     private final CompletableFuture<StoreException> refusal = new CompletableFuture<>();
@@ -105,8 +105,8 @@ public final class NodeProcess implements AutoCloseable {
         this.opened = opened;
         this.scheduler = environment.scheduler();
         this.network = environment.network();
-        this.hosted = new HostedGroups(nanoTime);
-        this.damages = new DamagedReplicas(identity.name(), hosted);
+        this.hosted = new HostedReplicas(nanoTime);
+        this.damagedReplicas = new DamagedReplicas(identity.name(), hosted);
         this.watch = new HeartbeatWatch(nanoTime, options.part().lostAfter());
         this.client = new ClusterClient(network, identity.name(), REQUEST);
         this.sets = new ClusterReplicaSets(this::state, contacts(join), callerContext(nanoTime));
@@ -115,13 +115,13 @@ public final class NodeProcess implements AutoCloseable {
         this.view = new ClusterView(hosted, metadata, client, others, scheduler);
         this.changes = new AdoptedChanges(
                 new MetadataChanges(metadata, view, scheduler), view, view::formed, new Adoption(sets));
-        MoveRate rate = new MoveRate(options.network().transferBytesPerSecond(), nanoTime);
-        GroupKeeper keeper = new GroupKeeper(
+        MoveRate rate = new MoveRate(options.network().moveBytesPerSecond(), nanoTime);
+        ReplicaKeeper keeper = new ReplicaKeeper(
                 identity,
                 directory,
                 hosted,
-                damages,
-                new GroupKeeper.Parts(sets, changes::make, view, options, rate, environment));
+                damagedReplicas,
+                new ReplicaKeeper.Parts(sets, changes::make, view, options, rate, environment));
         opened.add(hosted);
         listen();
         List<HostAndPort> founders = founders(join);
@@ -130,7 +130,7 @@ public final class NodeProcess implements AutoCloseable {
                 identity.name(),
                 view,
                 hosted,
-                damages,
+                damagedReplicas,
                 new Scrubbing.Others(client, scheduler),
                 options.part().scrubEvery(),
                 nanoTime);
@@ -222,7 +222,7 @@ public final class NodeProcess implements AutoCloseable {
     }
 
     private void listen() {
-        NodeSource source = new NodeSource(view, hosted, watch, damages);
+        NodeSource source = new NodeSource(view, hosted, watch, damagedReplicas);
         MessageHandler aboutCluster = new ClusterHandler(source);
         MessageHandler aboutSets = new ReplicaSetHandler(hosted, identity.address(), network.messageBytes());
         opened.add(
@@ -232,7 +232,7 @@ public final class NodeProcess implements AutoCloseable {
         opened.add(source::stop);
     }
 
-    private void openMetadata(NodeDirectory directory, GroupKeeper keeper, List<HostAndPort> founders) {
+    private void openMetadata(NodeDirectory directory, ReplicaKeeper keeper, List<HostAndPort> founders) {
         boolean known = directory.hasSet(ClusterState.METADATA_SET_ID);
         if (known || (founders.contains(identity.address()) && !isFounded(founders))) {
             keeper.open(
@@ -261,14 +261,14 @@ public final class NodeProcess implements AutoCloseable {
         }
     }
 
-    private void begin(Enrollment enrollment, GroupKeeper keeper) {
-        Heartbeats signs = new Heartbeats(identity.name(), view, client, others, watch, damages);
+    private void begin(Enrollment enrollment, ReplicaKeeper keeper) {
+        Heartbeats heartbeats = new Heartbeats(identity.name(), view, client, others, watch, damagedReplicas);
         LeadershipBalance balance = new LeadershipBalance(identity, hosted, view, client);
         opened.add(() -> {
             stopping = true;
             scheduler.stop();
         });
-        scheduler.repeat("sending heartbeats", LIFE, signs::give);
+        scheduler.repeat("sending heartbeats", LIFE, heartbeats::give);
         scheduler.repeat("joining the cluster", OFTEN, () -> {
             if (enrollment.step()) {
                 keeper.keep(state());
@@ -338,12 +338,12 @@ public final class NodeProcess implements AutoCloseable {
 
     /** How its replicas are, in the order of their sets. */
     public List<ReplicaStatus> replicas() {
-        return hosted.statuses(damages.causes());
+        return hosted.statuses(damagedReplicas.causes());
     }
 
     /** What operators are told of this process in numbers. */
     public NodeFigures figures() {
-        return new NodeFigures(view, hosted, damages, scrubbing, administrator, network);
+        return new NodeFigures(view, hosted, damagedReplicas, scrubbing, administrator, network);
     }
 
     /** Whether this process takes part in a cluster that has been formed, and all its replicas know of a leader. */

@@ -15,16 +15,16 @@ import org.jspecify.annotations.Nullable;
 /** What this process tells others of the cluster, and does when they ask for it. */
 final class NodeSource implements ClusterSource {
     private final ClusterView view;
-    private final HostedGroups hosted;
+    private final HostedReplicas hosted;
     private final HeartbeatWatch watch;
-    private final DamagedReplicas damages;
+    private final DamagedReplicas damagedReplicas;
     private volatile boolean stopping;
 
-    NodeSource(ClusterView view, HostedGroups hosted, HeartbeatWatch watch, DamagedReplicas damages) {
+    NodeSource(ClusterView view, HostedReplicas hosted, HeartbeatWatch watch, DamagedReplicas damagedReplicas) {
         this.view = view;
         this.hosted = hosted;
         this.watch = watch;
-        this.damages = damages;
+        this.damagedReplicas = damagedReplicas;
     }
 
     /** From here on nobody hands leadership to this process. */
@@ -67,11 +67,11 @@ final class NodeSource implements ClusterSource {
 
     @Override
     public List<ReplicaStatus> replicas() {
-        return hosted.statuses(damages.causes());
+        return hosted.statuses(damagedReplicas.causes());
     }
 
-    private HostedGroup group(int replicaSetId) {
-        HostedGroup group = hosted.group(replicaSetId);
+    private HostedReplica group(int replicaSetId) {
+        HostedReplica group = hosted.group(replicaSetId);
         if (group == null) {
             throw new StoreException(ErrorCode.UNAVAILABLE, "This node has no replica of set " + replicaSetId);
         }

@@ -39,8 +39,8 @@ final class Scrubbing {
 
     private final String node;
     private final ClusterView view;
-    private final HostedGroups hosted;
-    private final DamagedReplicas damages;
+    private final HostedReplicas hosted;
+    private final DamagedReplicas damagedReplicas;
     private final Others others;
     private final long every;
     private final LongSupplier nanoTime;
@@ -65,15 +65,15 @@ final class Scrubbing {
     Scrubbing(
             String node,
             ClusterView view,
-            HostedGroups hosted,
-            DamagedReplicas damages,
+            HostedReplicas hosted,
+            DamagedReplicas damagedReplicas,
             Others others,
             Duration every,
             LongSupplier nanoTime) {
         this.node = node;
         this.view = view;
         this.hosted = hosted;
-        this.damages = damages;
+        this.damagedReplicas = damagedReplicas;
         this.others = others;
         this.every = every.toNanos();
         this.nanoTime = nanoTime;
@@ -112,7 +112,7 @@ final class Scrubbing {
     }
 
     private void compare(ReplicaSetMembers set, Pass pass) {
-        HostedGroup group = hosted.group(set.id());
+        HostedReplica group = hosted.group(set.id());
         if (group == null) {
             return;
         }
@@ -131,7 +131,7 @@ final class Scrubbing {
                             System.Logger.Level.WARNING,
                             "The replica of set " + set.id() + " on node " + damaged
                                     + " differs from the others; the node rebuilds it from them");
-            damages.found(set.id(), damaged);
+            damagedReplicas.found(set.id(), damaged);
         }
         pass.suspects = Set.of();
         advance(set.id(), pass, measured);

@@ -49,9 +49,9 @@ public final class ClusterConsole implements AutoCloseable {
         this.messenger = SocketMessenger.start(options, nanoTime);
         this.client = new ClusterClient(messenger, "", PATIENCE);
         // Somebody who takes no requests has no address; this one is nobody's.
-        ReplicaLocation nobody = new ReplicaLocation(new HostAndPort("0.0.0.0", 1), "");
-        CallerContext outlook = new CallerContext(
-                nobody,
+        ReplicaLocation unreachable = new ReplicaLocation(new HostAndPort("0.0.0.0", 1), "");
+        CallerContext caller = new CallerContext(
+                unreachable,
                 HostedReplicaSets.NONE,
                 messenger,
                 new CallerContext.Patience(PATIENCE, SEARCH, nanoTime, Waiting.THREAD));
@@ -60,7 +60,7 @@ public final class ClusterConsole implements AutoCloseable {
                 () -> metadataMembers().stream()
                         .map(address -> new ReplicaLocation(address, ""))
                         .toList(),
-                outlook);
+                caller);
     }
 
     /**

@@ -25,15 +25,15 @@ final class MajorityCheck {
 
     private final int replicaSetId;
     private final Supplier<List<HostAndPort>> members;
-    private final CallerContext outlook;
-    private volatile @Nullable Count last;
+    private final CallerContext caller;
+    private volatile @Nullable MajorityCount last;
 
-    private record Count(long time, boolean hasMajority) {}
+    private record MajorityCount(long time, boolean hasMajority) {}
 
-    MajorityCheck(int replicaSetId, Supplier<List<HostAndPort>> members, CallerContext outlook) {
+    MajorityCheck(int replicaSetId, Supplier<List<HostAndPort>> members, CallerContext caller) {
         this.replicaSetId = replicaSetId;
         this.members = members;
-        this.outlook = outlook;
+        this.caller = caller;
     }
 
     /**
@@ -44,7 +44,7 @@ final class MajorityCheck {
      */
     void require(long begun) {
         long now = now();
-        Count known = last;
+        MajorityCount known = last;
         boolean isDue = (known != null && now - known.time() < PERIOD_NANOS)
                 ? !known.hasMajority()
                 : now - begun >= PERIOD_NANOS;
@@ -54,7 +54,7 @@ final class MajorityCheck {
         }
         List<String> gone = unreachable(all);
         boolean hasMajority = 2 * gone.size() < all.size();
-        last = new Count(now(), hasMajority);
+        last = new MajorityCount(now(), hasMajority);
         if (!hasMajority) {
             throw new StoreException(
                     ErrorCode.UNAVAILABLE,
@@ -66,7 +66,7 @@ final class MajorityCheck {
     }
 
     long now() {
-        return outlook.patience().nanoTime().getAsLong();
+        return caller.patience().nanoTime().getAsLong();
     }
 
     /** Greets all members at once, until their answers decide. The messenger tells a slow node from a silent one. */
@@ -76,10 +76,10 @@ final class MajorityCheck {
         AtomicInteger reached = new AtomicInteger();
         CompletableFuture<Boolean> decided = new CompletableFuture<>();
         for (HostAndPort member : all) {
-            Pending<Boolean> answered = member.equals(outlook.address())
+            Pending<Boolean> answered = member.equals(caller.address())
                     ? Pending.of(true)
-                    : outlook.messenger()
-                            .send(member, greeting, outlook.patience().request())
+                    : caller.messenger()
+                            .send(member, greeting, caller.patience().request())
                             .map(answer -> true)
                             .recover(failure -> false);
             answered.onEnd(() -> {
@@ -93,7 +93,7 @@ final class MajorityCheck {
                 }
             });
         }
-        outlook.patience().waiting().await(Pending.from(decided));
+        caller.patience().waiting().await(Pending.from(decided));
         return gone.stream().sorted().toList();
     }
 }

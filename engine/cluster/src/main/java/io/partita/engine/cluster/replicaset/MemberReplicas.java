@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 final class MemberReplicas {
     private final int replicaSetId;
     private final Supplier<List<ReplicaLocation>> members;
-    private final CallerContext outlook;
+    private final CallerContext caller;
     private final MajorityCheck majority;
-    private final KnownLeader leadership = new KnownLeader();
+    private final KnownLeader knownLeader = new KnownLeader();
     private final SeenIndex seen = new SeenIndex();
     private final Map<HostAndPort, RemoteReplica> remote = new ConcurrentHashMap<>();
     private volatile Ordered ordered = new Ordered(List.of(), List.of());
@@ -26,22 +26,22 @@ final class MemberReplicas {
     /** Members, and their addresses with the nearest first. */
     private record Ordered(List<ReplicaLocation> members, List<HostAndPort> nearestFirst) {}
 
-    MemberReplicas(int replicaSetId, Supplier<List<ReplicaLocation>> members, CallerContext outlook) {
+    MemberReplicas(int replicaSetId, Supplier<List<ReplicaLocation>> members, CallerContext caller) {
         this.replicaSetId = replicaSetId;
         this.members = members;
-        this.outlook = outlook;
-        this.majority = new MajorityCheck(replicaSetId, this::nearestFirst, outlook);
+        this.caller = caller;
+        this.majority = new MajorityCheck(replicaSetId, this::nearestFirst, caller);
     }
 
     /** The replica of this process, or null if it has none. */
     @Nullable
     ReplicaSet own() {
-        return outlook.hosted().set(replicaSetId);
+        return caller.hosted().set(replicaSetId);
     }
 
     /** The replica of a process. */
     ReplicaSet replica(HostAndPort address) {
-        ReplicaSet own = address.equals(outlook.address()) ? own() : null;
+        ReplicaSet own = address.equals(caller.address()) ? own() : null;
         return own != null ? own : remote(address);
     }
 
@@ -51,8 +51,7 @@ final class MemberReplicas {
      * @throws StoreException UNAVAILABLE if this process does not lead
      */
     ReplicaSet leading(HostAndPort address) {
-        if (address.equals(outlook.address())
-                && !address.equals(outlook.hosted().leader(replicaSetId))) {
+        if (address.equals(caller.address()) && !address.equals(caller.hosted().leader(replicaSetId))) {
             throw new StoreException(ErrorCode.UNAVAILABLE, "This node does not lead the replica set " + replicaSetId);
         }
         return replica(address);
@@ -63,34 +62,34 @@ final class MemberReplicas {
         return known != null
                 ? known
                 : remote.computeIfAbsent(
-                        address, other -> new RemoteReplica(replicaSetId, other, outlook, leadership, seen));
+                        address, other -> new RemoteReplica(replicaSetId, other, caller, knownLeader, seen));
     }
 
     /** Something was read of a member, or acknowledged by it; other processes say themselves how far they are. */
     void saw(HostAndPort member) {
-        if (member.equals(outlook.address())) {
-            seen.see(outlook.hosted().appliedIndex(replicaSetId));
+        if (member.equals(caller.address())) {
+            seen.see(caller.hosted().appliedIndex(replicaSetId));
         }
     }
 
     /** Whether a member is this process and would show it less than it has seen. */
     boolean isBehind(HostAndPort member) {
-        return member.equals(outlook.address()) && outlook.hosted().appliedIndex(replicaSetId) < seen.index();
+        return member.equals(caller.address()) && caller.hosted().appliedIndex(replicaSetId) < seen.index();
     }
 
     /** Who leads, as far as is known. */
     @Nullable
     HostAndPort leader() {
-        HostAndPort heard = leadership.leader();
-        return heard != null ? heard : outlook.hosted().leader(replicaSetId);
+        HostAndPort heard = knownLeader.leader();
+        return heard != null ? heard : caller.hosted().leader(replicaSetId);
     }
 
     /** A member did not do what a leader does. */
     void refused(HostAndPort address) {
-        if (address.equals(outlook.address())) {
-            leadership.hear(address, outlook.hosted().leader(replicaSetId));
+        if (address.equals(caller.address())) {
+            knownLeader.hear(address, caller.hosted().leader(replicaSetId));
         }
-        leadership.notLeading(address);
+        knownLeader.notLeading(address);
     }
 
     /** For a request that begins now: {@link MajorityCheck#require}. */
@@ -100,7 +99,7 @@ final class MemberReplicas {
     }
 
     ReplicaSearch search() {
-        return new ReplicaSearch(this::nearestFirst, outlook.patience());
+        return new ReplicaSearch(this::nearestFirst, caller.patience());
     }
 
     /** Whom to ask for a read that need not be strong; null if nobody is known. */
@@ -125,9 +124,9 @@ final class MemberReplicas {
     }
 
     private int distance(ReplicaLocation member) {
-        if (member.address().equals(outlook.address())) {
+        if (member.address().equals(caller.address())) {
             return 0;
         }
-        return member.zone().equals(outlook.self().zone()) ? 1 : 2;
+        return member.zone().equals(caller.self().zone()) ? 1 : 2;
     }
 }

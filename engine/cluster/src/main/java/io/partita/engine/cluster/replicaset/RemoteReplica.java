@@ -31,17 +31,17 @@ import org.jspecify.annotations.Nullable;
 final class RemoteReplica implements ReplicaSet {
     private final int replicaSetId;
     private final HostAndPort address;
-    private final CallerContext outlook;
-    private final KnownLeader leadership;
+    private final CallerContext caller;
+    private final KnownLeader knownLeader;
     private final SeenIndex seen;
     private final SharedRequests shared = new SharedRequests(this);
 
     RemoteReplica(
-            int replicaSetId, HostAndPort address, CallerContext outlook, KnownLeader leadership, SeenIndex seen) {
+            int replicaSetId, HostAndPort address, CallerContext caller, KnownLeader knownLeader, SeenIndex seen) {
         this.replicaSetId = replicaSetId;
         this.address = address;
-        this.outlook = outlook;
-        this.leadership = leadership;
+        this.caller = caller;
+        this.knownLeader = knownLeader;
         this.seen = seen;
     }
 
@@ -154,7 +154,7 @@ final class RemoteReplica implements ReplicaSet {
     }
 
     private Pending<byte[]> send(byte[] request) {
-        return outlook.messenger().send(address, request, outlook.patience().request());
+        return caller.messenger().send(address, request, caller.patience().request());
     }
 
     /**
@@ -163,7 +163,7 @@ final class RemoteReplica implements ReplicaSet {
      * @throws StoreException why there is none
      */
     private byte[] await(Pending<byte[]> sent) {
-        return content(outlook.patience().waiting().await(sent));
+        return content(caller.patience().waiting().await(sent));
     }
 
     /** What is read of an answer that is there. */
@@ -174,7 +174,7 @@ final class RemoteReplica implements ReplicaSet {
 
     private byte[] content(byte[] bytes) {
         ReplicaSetAnswer answer = readable(() -> ReplicaSetAnswer.decode(bytes));
-        leadership.hear(address, answer.leader());
+        knownLeader.hear(address, answer.leader());
         seen.see(answer.applied());
         return answer.content().get();
     }

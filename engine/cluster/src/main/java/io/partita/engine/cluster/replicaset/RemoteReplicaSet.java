@@ -35,16 +35,16 @@ public final class RemoteReplicaSet implements ReplicaSet {
      *
      * @param members who has a replica, as far as is known now; asked often
      */
-    public RemoteReplicaSet(int id, Supplier<List<ReplicaLocation>> members, CallerContext outlook) {
-        this.members = new MemberReplicas(id, members, outlook);
+    public RemoteReplicaSet(int id, Supplier<List<ReplicaLocation>> members, CallerContext caller) {
+        this.members = new MemberReplicas(id, members, caller);
     }
 
     @Override
     public List<Pending<Result>> propose(List<Command> commands) {
         try {
             return FollowedProposals.of(members, commands);
-        } catch (StoreException nobody) {
-            return Collections.nCopies(commands.size(), Pending.failed(nobody));
+        } catch (StoreException noLeader) {
+            return Collections.nCopies(commands.size(), Pending.failed(noLeader));
         }
     }
 

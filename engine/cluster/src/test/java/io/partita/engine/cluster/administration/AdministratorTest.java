@@ -282,8 +282,9 @@ final class AdministratorTest {
         run(cluster, 120, 0);
         assertThat(lasting(cluster)).as("one has come").hasSize(NODES);
         assertSound(cluster);
-        assertThat(PlacementPolicy.partitionsBySet(cluster.catalog()).values()).allMatch(count -> count >= 2);
-        assertThat(PlacementPolicy.partitionsBySet(cluster.catalog())).hasSize(NODES - 1);
+        assertThat(PlacementPolicy.partitionsByReplicaSet(cluster.catalog()).values())
+                .allMatch(count -> count >= 2);
+        assertThat(PlacementPolicy.partitionsByReplicaSet(cluster.catalog())).hasSize(NODES - 1);
     }
 
     private void assertSound(SimulatedCluster cluster) {

@@ -93,7 +93,7 @@ final class AdoptionTest {
         // Whoever made it was told that it is done, so all whom it concerns know.
         for (Table now : cluster.catalog().tables()) {
             Table old = before.table(now.id());
-            for (int replicaSetId : now.allSets()) {
+            for (int replicaSetId : now.allReplicaSetIds()) {
                 if (old == null || old.version() != now.version()) {
                     assertThat(cluster.actual(replicaSetId)).containsEntry(now.id(), now.version());
                 }
@@ -101,7 +101,7 @@ final class AdoptionTest {
         }
         for (Table old : before.tables()) {
             if (cluster.catalog().table(old.id()) == null) {
-                old.allSets()
+                old.allReplicaSetIds()
                         .forEach(replicaSetId ->
                                 assertThat(cluster.actual(replicaSetId)).doesNotContainKey(old.id()));
             }
@@ -227,7 +227,7 @@ final class AdoptionTest {
         }
         changes.make(new CatalogCommand.CreateTable(definition("a"), Instant.EPOCH, 1, changes.placement()));
         changes.make(new CatalogCommand.CreateTable(definition("b"), Instant.EPOCH, 3, changes.placement()));
-        assertThat(PlacementPolicy.partitionsBySet(cluster.catalog())).isEqualTo(Map.of(1, 4, 2, 4));
+        assertThat(PlacementPolicy.partitionsByReplicaSet(cluster.catalog())).isEqualTo(Map.of(1, 4, 2, 4));
         assertThat(cluster.actual(1)).isEqualTo(cluster.expected(1)).hasSize(2);
     }
 }

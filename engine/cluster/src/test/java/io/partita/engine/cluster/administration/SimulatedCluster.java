@@ -107,7 +107,7 @@ final class SimulatedCluster implements ReplicaSets, CatalogChanges {
     /** The versions of tables that a set should have copies of. */
     Map<Integer, Long> expected(int replicaSetId) {
         return catalog().tables().stream()
-                .filter(table -> table.allSets().contains(replicaSetId))
+                .filter(table -> table.allReplicaSetIds().contains(replicaSetId))
                 .collect(Collectors.toMap(Table::id, Table::version));
     }
 

@@ -61,13 +61,13 @@ final class ThreadedCluster implements ReplicaSets, AutoCloseable {
             Replica replica,
             SingleReplicaGroup group,
             ReplicaSet unhindered,
-            IndexMaintenance propagator,
-            OutgoingMoves transfers,
+            IndexMaintenance maintenance,
+            OutgoingMoves moves,
             DemandMeter meter,
             List<ScheduledExecutorService> background) {
 
         ReplicaSet hindered(ReplicaSets all) {
-            return new LocalReplicaSet(group, () -> replica, propagator, meter, new LedgerClient(all));
+            return new LocalReplicaSet(group, () -> replica, maintenance, meter, new LedgerClient(all));
         }
     }
 
@@ -79,7 +79,7 @@ final class ThreadedCluster implements ReplicaSets, AutoCloseable {
             SingleReplicaGroup group = new SingleReplicaGroup(replica, GroupLimits.DEFAULT);
             ScheduledExecutorService background = Executors.newSingleThreadScheduledExecutor();
             ScheduledExecutorService sending = Executors.newSingleThreadScheduledExecutor();
-            IndexMaintenance propagator = new IndexMaintenance(
+            IndexMaintenance maintenance = new IndexMaintenance(
                     new IndexSource(
                             id,
                             () -> replica,
@@ -88,7 +88,7 @@ final class ThreadedCluster implements ReplicaSets, AutoCloseable {
                     background,
                     BOUNDS,
                     new IndexMaintenance.Waits(System::nanoTime, ReentrantLock::new));
-            OutgoingMoves transfers = new OutgoingMoves(
+            OutgoingMoves moves = new OutgoingMoves(
                     new MoveSource(
                             id,
                             () -> replica,
@@ -99,15 +99,15 @@ final class ThreadedCluster implements ReplicaSets, AutoCloseable {
                     System::nanoTime,
                     new MoveRate(MoveRate.DEFAULT, System::nanoTime));
             replica.onChanges(() -> {
-                propagator.wake();
-                transfers.wake();
+                maintenance.wake();
+                moves.wake();
             });
             opened.add(new Part(
                     replica,
                     group,
                     new LocalReplicaSet(group, () -> replica, IndexBacklog.IGNORED),
-                    propagator,
-                    transfers,
+                    maintenance,
+                    moves,
                     new DemandMeter(
                             System::nanoTime,
                             bound -> ThreadLocalRandom.current().nextInt(bound)),
@@ -115,8 +115,8 @@ final class ThreadedCluster implements ReplicaSets, AutoCloseable {
         }
         parts = List.copyOf(opened);
         parts.forEach(part -> {
-            part.propagator().resume();
-            part.transfers().resume();
+            part.maintenance().resume();
+            part.moves().resume();
         });
     }
 
@@ -210,8 +210,8 @@ final class ThreadedCluster implements ReplicaSets, AutoCloseable {
 
     private void closeParts() {
         for (Part part : parts) {
-            part.transfers().close();
-            part.propagator().close();
+            part.moves().close();
+            part.maintenance().close();
             part.background().forEach(ScheduledExecutorService::shutdownNow);
         }
         await(() -> parts.stream()

@@ -82,18 +82,18 @@ final class OutgoingMoveTest {
         return Objects.requireNonNull(replicas.get(1).catalog().place(partition));
     }
 
-    private OutgoingMove transfer(PartitionPlace place) {
+    private OutgoingMove move(PartitionPlace place) {
         MoveSource source = new MoveSource(1, () -> replicas.get(1), groups.get(1)::readBarrier, this::set);
         return new OutgoingMove(source, place, this::make, () -> now, rate);
     }
 
-    private void finish(OutgoingMove transfer, int partition) {
+    private void finish(OutgoingMove move, int partition) {
         for (int step = 0; step < MOST_STEPS; step++) {
             PartitionPlace place = replicas.get(1).catalog().place(partition);
             if (place == null) {
                 return;
             }
-            if (!transfer.step(place)) {
+            if (!move.step(place)) {
                 now += GLANCE;
             }
         }
@@ -112,7 +112,7 @@ final class OutgoingMoveTest {
             put(1, i, 50_000);
         }
         PartitionPlace place = beginMove();
-        finish(transfer(place), place.partition().id());
+        finish(move(place), place.partition().id());
         assertThat(items()).isEqualTo(80);
         assertThat(now).isBetween(TimeUnit.SECONDS.toNanos(3), TimeUnit.SECONDS.toNanos(5));
     }
@@ -121,11 +121,11 @@ final class OutgoingMoveTest {
     void whatIsWrittenMeanwhileDoesNotWait() {
         put(1, 0, 10);
         PartitionPlace place = beginMove();
-        OutgoingMove transfer = transfer(place);
-        assertThat(transfer.step(place)).isTrue();
+        OutgoingMove move = move(place);
+        assertThat(move.step(place)).isTrue();
         rate.count(Integer.MAX_VALUE);
         put(1, 1, 50_000);
-        finish(transfer, place.partition().id());
+        finish(move, place.partition().id());
         assertThat(items()).isEqualTo(2);
         assertThat(now).isZero();
     }

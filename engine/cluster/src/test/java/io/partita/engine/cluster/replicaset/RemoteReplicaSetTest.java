@@ -193,10 +193,10 @@ class RemoteReplicaSetTest {
     @Test
     void whoHasNoReplicaSaysSo() {
         ReplicaLocation nowhere = new ReplicaLocation(new HostAndPort("127.0.0.1", 1), "nowhere");
-        CallerContext outlook =
+        CallerContext caller =
                 new CallerContext(nowhere, HostedReplicaSets.NONE, cluster.messenger(), ScriptedMembers.brief());
         RemoteReplicaSet another = new RemoteReplicaSet(
-                LocalCluster.SET + 1, () -> List.of(new ReplicaLocation(cluster.address(0), "zone-0")), outlook);
+                LocalCluster.SET + 1, () -> List.of(new ReplicaLocation(cluster.address(0), "zone-0")), caller);
         StoreException failure = catchThrowableOfType(StoreException.class, () -> another.get(key("near"), true));
         assertThat(failure.code()).isEqualTo(ErrorCode.UNAVAILABLE);
         assertThat(failure).hasMessageContaining("no replica of set " + (LocalCluster.SET + 1));

@@ -42,10 +42,10 @@ public final class CommandEncoding {
             return ENVELOPE.seal(ItemCommandEncoding.write(item));
         } else if (command instanceof TransactionCommand transaction) {
             return TRANSACTION.seal(TransactionCommandEncoding.write(transaction));
-        } else if (command instanceof IndexCommand propagation) {
-            return ENVELOPE.seal(IndexCommandEncoding.write(propagation));
-        } else if (command instanceof MoveCommand transfer) {
-            return ENVELOPE.seal(MoveCommandEncoding.write(transfer));
+        } else if (command instanceof IndexCommand indexCommand) {
+            return ENVELOPE.seal(IndexCommandEncoding.write(indexCommand));
+        } else if (command instanceof MoveCommand move) {
+            return ENVELOPE.seal(MoveCommandEncoding.write(move));
         } else if (command instanceof MeasureRows measure) {
             return ENVELOPE.seal(MeasureEncoding.write(measure));
         } else if (command instanceof CatalogCommand change) {

@@ -2,13 +2,13 @@ package io.partita.engine.consensus.encoding;
 
 import io.partita.engine.partitions.command.MoveCommand;
 import io.partita.engine.partitions.command.MoveCommand.Arrival;
-import io.partita.engine.partitions.command.MoveCommand.BeginTransfer;
-import io.partita.engine.partitions.command.MoveCommand.CompleteTransfer;
+import io.partita.engine.partitions.command.MoveCommand.BeginMove;
+import io.partita.engine.partitions.command.MoveCommand.ClearDirtyKeys;
+import io.partita.engine.partitions.command.MoveCommand.CompleteMove;
+import io.partita.engine.partitions.command.MoveCommand.DirtyKey;
 import io.partita.engine.partitions.command.MoveCommand.Entry;
-import io.partita.engine.partitions.command.MoveCommand.ForgetTouches;
+import io.partita.engine.partitions.command.MoveCommand.MoveEntries;
 import io.partita.engine.partitions.command.MoveCommand.Progress;
-import io.partita.engine.partitions.command.MoveCommand.Touch;
-import io.partita.engine.partitions.command.MoveCommand.TransferEntries;
 import io.partita.engine.partitions.command.encoding.Envelope;
 import io.partita.engine.storage.item.ByteReader;
 import io.partita.engine.storage.item.ByteWriter;
@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  * that may be missing 0x01, length and bytes, or 0x00 for none.
  */
 final class MoveCommandEncoding {
-    private static final int BEGIN_TRANSFER = 40;
-    private static final int TRANSFER_ENTRIES = 41;
-    private static final int COMPLETE_TRANSFER = 42;
-    private static final int FORGET_TOUCHES = 43;
+    private static final int BEGIN_MOVE = 40;
+    private static final int MOVE_ENTRIES = 41;
+    private static final int COMPLETE_MOVE = 42;
+    private static final int CLEAR_DIRTY_KEYS = 43;
 
     private static final int MISSING = 0;
     private static final int THERE = 1;
@@ -31,27 +31,27 @@ final class MoveCommandEncoding {
     private MoveCommandEncoding() {}
 
     static boolean hasKind(int kind) {
-        return kind >= BEGIN_TRANSFER && kind <= FORGET_TOUCHES;
+        return kind >= BEGIN_MOVE && kind <= CLEAR_DIRTY_KEYS;
     }
 
     static ByteWriter write(MoveCommand command) {
         int capacity = ROOM + Math.min(command.weight(), CommandEncoding.MAX_BYTES);
         ByteWriter writer;
-        if (command instanceof BeginTransfer begin) {
-            writer = Envelope.begin(BEGIN_TRANSFER, ROOM);
+        if (command instanceof BeginMove begin) {
+            writer = Envelope.begin(BEGIN_MOVE, ROOM);
             write(writer, begin.arrival());
-        } else if (command instanceof TransferEntries transfer) {
-            writer = Envelope.begin(TRANSFER_ENTRIES, capacity);
-            write(writer, transfer.arrival());
-            writer.writeSigned(transfer.attempt());
-            writer.writeVariable(transfer.entries().size());
-            for (Entry entry : transfer.entries()) {
+        } else if (command instanceof MoveEntries move) {
+            writer = Envelope.begin(MOVE_ENTRIES, capacity);
+            write(writer, move.arrival());
+            writer.writeSigned(move.attempt());
+            writer.writeVariable(move.entries().size());
+            for (Entry entry : move.entries()) {
                 writer.writeBytes(entry.storageKey());
                 writeOptional(writer, entry.value());
             }
-            writeOptional(writer, transfer.cursor());
-        } else if (command instanceof CompleteTransfer complete) {
-            writer = Envelope.begin(COMPLETE_TRANSFER, capacity);
+            writeOptional(writer, move.cursor());
+        } else if (command instanceof CompleteMove complete) {
+            writer = Envelope.begin(COMPLETE_MOVE, capacity);
             write(writer, complete.arrival());
             writer.writeSigned(complete.attempt());
             writer.writeSigned(complete.sequence());
@@ -60,13 +60,13 @@ final class MoveCommandEncoding {
                 writer.writeSigned(progress.source());
                 writer.writeSigned(progress.sequence());
             }
-        } else if (command instanceof ForgetTouches forget) {
-            writer = Envelope.begin(FORGET_TOUCHES, capacity);
+        } else if (command instanceof ClearDirtyKeys forget) {
+            writer = Envelope.begin(CLEAR_DIRTY_KEYS, capacity);
             writer.writeSigned(forget.partition());
-            writer.writeVariable(forget.touches().size());
-            for (Touch touch : forget.touches()) {
-                writer.writeBytes(touch.storageKey());
-                writer.writeSigned(touch.sequence());
+            writer.writeVariable(forget.dirtyKeys().size());
+            for (DirtyKey dirtyKey : forget.dirtyKeys()) {
+                writer.writeBytes(dirtyKey.storageKey());
+                writer.writeSigned(dirtyKey.sequence());
             }
         } else {
             throw new IllegalStateException("a step of a transfer without an encoding: " + command);
@@ -99,23 +99,23 @@ final class MoveCommandEncoding {
 
     static MoveCommand read(int kind, ByteReader reader) {
         return switch (kind) {
-            case BEGIN_TRANSFER -> new BeginTransfer(readArrival(reader));
-            case TRANSFER_ENTRIES ->
-                new TransferEntries(
+            case BEGIN_MOVE -> new BeginMove(readArrival(reader));
+            case MOVE_ENTRIES ->
+                new MoveEntries(
                         readArrival(reader),
                         reader.readSignedLong(),
                         reader.readList(each -> new Entry(each.readBytes(), readOptional(each))),
                         readOptional(reader));
-            case COMPLETE_TRANSFER ->
-                new CompleteTransfer(
+            case COMPLETE_MOVE ->
+                new CompleteMove(
                         readArrival(reader),
                         reader.readSignedLong(),
                         reader.readSignedLong(),
                         reader.readList(each -> new Progress(each.readSignedInt(), each.readSignedLong())));
-            case FORGET_TOUCHES ->
-                new ForgetTouches(
+            case CLEAR_DIRTY_KEYS ->
+                new ClearDirtyKeys(
                         reader.readSignedInt(),
-                        reader.readList(each -> new Touch(each.readBytes(), each.readSignedLong())));
+                        reader.readList(each -> new DirtyKey(each.readBytes(), each.readSignedLong())));
             default -> throw reader.corrupt("no step of a transfer is of the kind " + kind);
         };
     }

@@ -3,12 +3,12 @@ package io.partita.engine.consensus.encoding;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.partitions.command.Result;
-import io.partita.engine.partitions.command.Result.Begun;
 import io.partita.engine.partitions.command.Result.Claimed;
 import io.partita.engine.partitions.command.Result.Copies;
 import io.partita.engine.partitions.command.Result.Decided;
 import io.partita.engine.partitions.command.Result.Done;
 import io.partita.engine.partitions.command.Result.Measured;
+import io.partita.engine.partitions.command.Result.MoveStarted;
 import io.partita.engine.partitions.command.Result.Outdated;
 import io.partita.engine.partitions.command.Result.ReadTogether;
 import io.partita.engine.partitions.command.Result.Repeated;
@@ -47,7 +47,7 @@ public final class ResultEncoding {
     private static final int DONE = 51;
     private static final int OUTDATED = 52;
     private static final int COPIES = 53;
-    private static final int BEGUN = 54;
+    private static final int MOVE_STARTED = 54;
     private static final int MEASURED = 55;
     private static final int WRITTEN_TOGETHER = 56;
     private static final int REPEATED = 57;
@@ -101,8 +101,8 @@ public final class ResultEncoding {
             return writer;
         } else if (result instanceof Copies copies) {
             return write(copies);
-        } else if (result instanceof Begun begun) {
-            ByteWriter writer = Envelope.begin(BEGUN, ROOM);
+        } else if (result instanceof MoveStarted begun) {
+            ByteWriter writer = Envelope.begin(MOVE_STARTED, ROOM);
             writer.writeSigned(begun.attempt());
             MoveCommandEncoding.writeOptional(writer, begun.cursor());
             return writer;
@@ -160,7 +160,8 @@ public final class ResultEncoding {
                     case READ_TOGETHER ->
                         new ReadTogether(ItemLists.readSome(reader), reader.readList(ByteReader::readSignedLong));
                     case COPIES -> readCopies(reader);
-                    case BEGUN -> new Begun(reader.readSignedLong(), MoveCommandEncoding.readOptional(reader));
+                    case MOVE_STARTED ->
+                        new MoveStarted(reader.readSignedLong(), MoveCommandEncoding.readOptional(reader));
                     case MEASURED -> MeasureEncoding.readMeasured(reader);
                     case DONE -> Done.DONE;
                     case OUTDATED -> Outdated.OUTDATED;

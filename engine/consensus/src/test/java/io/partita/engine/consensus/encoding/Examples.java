@@ -42,13 +42,13 @@ import io.partita.engine.partitions.command.ItemCommand.UpdateItem;
 import io.partita.engine.partitions.command.MeasureRows;
 import io.partita.engine.partitions.command.MetadataCommand;
 import io.partita.engine.partitions.command.MoveCommand.Arrival;
-import io.partita.engine.partitions.command.MoveCommand.BeginTransfer;
-import io.partita.engine.partitions.command.MoveCommand.CompleteTransfer;
+import io.partita.engine.partitions.command.MoveCommand.BeginMove;
+import io.partita.engine.partitions.command.MoveCommand.ClearDirtyKeys;
+import io.partita.engine.partitions.command.MoveCommand.CompleteMove;
+import io.partita.engine.partitions.command.MoveCommand.DirtyKey;
 import io.partita.engine.partitions.command.MoveCommand.Entry;
-import io.partita.engine.partitions.command.MoveCommand.ForgetTouches;
+import io.partita.engine.partitions.command.MoveCommand.MoveEntries;
 import io.partita.engine.partitions.command.MoveCommand.Progress;
-import io.partita.engine.partitions.command.MoveCommand.Touch;
-import io.partita.engine.partitions.command.MoveCommand.TransferEntries;
 import io.partita.engine.partitions.command.RepeatableRequest;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.command.Result.Written;
@@ -163,15 +163,15 @@ final class Examples {
                 new SkipChanges(ROUTE, 1_005),
                 new BeginChanges(9),
                 new CorrectSizes(9, 1_005, List.of(new Correction(7, -3, -4_000), new Correction(12, 5, 1L << 40))),
-                new BeginTransfer(ARRIVAL),
-                new TransferEntries(
+                new BeginMove(ARRIVAL),
+                new MoveEntries(
                         ARRIVAL,
                         2,
                         List.of(new Entry(KEY, new byte[] {1, 2}), new Entry(new byte[] {1}, null)),
                         new byte[] {3}),
-                new TransferEntries(ARRIVAL, 3, List.of(), null),
-                new CompleteTransfer(ARRIVAL, 3, 1_005, List.of(new Progress(4, 999))),
-                new ForgetTouches(9, List.of(new Touch(KEY, 1_005))),
+                new MoveEntries(ARRIVAL, 3, List.of(), null),
+                new CompleteMove(ARRIVAL, 3, 1_005, List.of(new Progress(4, 999))),
+                new ClearDirtyKeys(9, List.of(new DirtyKey(KEY, 1_005))),
                 new ItemCommand.CheckItem(KEY, new Condition.Exists(Path.of("pk")), true),
                 new WriteTogether(TRANSACTION, WRITES, null),
                 new WriteTogether(TRANSACTION, WRITES, REQUEST),
@@ -197,8 +197,8 @@ final class Examples {
         answers.add(new AnswerEncoding.Given<>(new Written(Samples.item("pk", "a"), null, 1_000)));
         answers.add(new AnswerEncoding.Given<>(Result.Done.DONE));
         answers.add(new AnswerEncoding.Given<>(Result.Outdated.OUTDATED));
-        answers.add(new AnswerEncoding.Given<>(new Result.Begun(3, null)));
-        answers.add(new AnswerEncoding.Given<>(new Result.Begun(4, new byte[] {1, 2})));
+        answers.add(new AnswerEncoding.Given<>(new Result.MoveStarted(3, null)));
+        answers.add(new AnswerEncoding.Given<>(new Result.MoveStarted(4, new byte[] {1, 2})));
         answers.add(
                 new AnswerEncoding.Given<>(new Result.Measured(1_000, -2L << 33, 1 << 20, new byte[] {0x10, 0, 3})));
         answers.add(new AnswerEncoding.Given<>(new Result.Measured(1_001, 0, 0, null)));

@@ -103,7 +103,7 @@ final class RandomAdministrators {
         }
         Set<Work> work = new HashSet<>();
         state.tasks().forEach(task -> assertThat(work.add(task.work())).isTrue());
-        state.sets().forEach(set -> assertThat(set.id()).isLessThan(state.nextSet()));
+        state.sets().forEach(set -> assertThat(set.id()).isLessThan(state.nextReplicaSetId()));
     }
 
     private @Nullable MetadataCommand next(ClusterState state) {
@@ -118,7 +118,7 @@ final class RandomAdministrators {
                         ? null
                         : new MetadataCommand.ChangeNode(
                                 node.id(), oneOf(List.of(ClusterNode.State.values())), node.version());
-            case 4 -> new MetadataCommand.CreateSet(state.nextSet(), members(state));
+            case 4 -> new MetadataCommand.CreateSet(state.nextReplicaSetId(), members(state));
             case 5 ->
                 set == null
                         ? null

@@ -25,16 +25,16 @@ public final class Catalog {
     public static final Catalog EMPTY = new Catalog(new Counters(1, 0), Tombstones.NOTHING, List.of());
 
     private final Counters counters;
-    private final Tombstones forgotten;
+    private final Tombstones tombstones;
     private final List<Table> tables;
     private final Map<String, Table> byName = new HashMap<>();
     private final Map<Integer, Table> byId = new HashMap<>();
     private final NavigableMap<Integer, PartitionPlace> places = new TreeMap<>();
     private final KeyspacePlaces byKey;
 
-    Catalog(Counters counters, Tombstones forgotten, Collection<Table> tables) {
+    Catalog(Counters counters, Tombstones tombstones, Collection<Table> tables) {
         this.counters = counters;
-        this.forgotten = forgotten;
+        this.tombstones = tombstones;
         this.tables = tables.stream()
                 .sorted(Comparator.comparing(Table::name).thenComparingInt(Table::id))
                 .toList();
@@ -58,18 +58,18 @@ public final class Catalog {
         return counters;
     }
 
-    Tombstones forgotten() {
-        return forgotten;
+    Tombstones tombstones() {
+        return tombstones;
     }
 
     /** Tables of which there is no copy are copied only if their version is higher than this. */
     public long floor() {
-        return forgotten.floor();
+        return tombstones.floor();
     }
 
     /** Whether a table is not to be copied here, because as it is it has been given up. */
-    public boolean hasForgotten(Table table) {
-        return forgotten.covers(table.id(), table.version());
+    public boolean hasTombstone(Table table) {
+        return tombstones.covers(table.id(), table.version());
     }
 
     /** How many changes there were; a later catalog has a higher one. */
@@ -136,7 +136,7 @@ public final class Catalog {
     public Catalog withoutTable(Table table) {
         Map<Integer, Table> others = new HashMap<>(byId);
         others.remove(table.id());
-        return new Catalog(new Counters(counters.nextId(), counters.version() + 1), forgotten, others.values());
+        return new Catalog(new Counters(counters.nextId(), counters.version() + 1), tombstones, others.values());
     }
 
     /** With a copy of a table as another catalog has it, in the place of the one that was here. */
@@ -144,16 +144,16 @@ public final class Catalog {
         Map<Integer, Table> all = new HashMap<>(byId);
         all.put(table.id(), table);
         return new Catalog(
-                new Counters(counters.nextId(), counters.version() + 1), forgotten.without(table.id()), all.values());
+                new Counters(counters.nextId(), counters.version() + 1), tombstones.without(table.id()), all.values());
     }
 
     /** Without a copy of a table, and with none of it as it was at a version of the other catalog or before. */
-    public Catalog withForgotten(int table, long version) {
+    public Catalog withTombstone(int table, long version) {
         Map<Integer, Table> others = new HashMap<>(byId);
         others.remove(table);
         return new Catalog(
                 new Counters(counters.nextId(), counters.version() + 1),
-                forgotten.with(table, version),
+                tombstones.with(table, version),
                 others.values());
     }
 
@@ -267,6 +267,6 @@ public final class Catalog {
     private Catalog with(Counters next, Table table) {
         Map<Integer, Table> all = new HashMap<>(byId);
         all.put(table.id(), table);
-        return new Catalog(next, forgotten, all.values());
+        return new Catalog(next, tombstones, all.values());
     }
 }

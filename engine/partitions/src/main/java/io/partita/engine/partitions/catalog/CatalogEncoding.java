@@ -35,14 +35,14 @@ public final class CatalogEncoding {
         }
         try {
             List<Table> tables = new ArrayList<>();
-            Tombstones forgotten = readForgotten(store);
+            Tombstones tombstones = readTombstones(store);
             try (OrderedStore.Entries rows =
                     store.range(SystemKeys.tables().from(), SystemKeys.tables().to(), false)) {
                 while (rows.next()) {
                     tables.add(TableEncoding.decode(ItemEncoding.decode(rows.value())));
                 }
             }
-            return new Catalog(decodeCounters(ItemEncoding.decode(counters)), forgotten, tables);
+            return new Catalog(decodeCounters(ItemEncoding.decode(counters)), tombstones, tables);
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw new StoreException(ErrorCode.CORRUPTION, "The catalog in this store cannot be read: " + e, e);
         }
@@ -51,12 +51,12 @@ public final class CatalogEncoding {
     /** Adds to the batch what makes the next catalog of the one before. */
     public static void write(WriteBatch batch, Catalog before, Catalog next) {
         batch.put(SystemKeys.counters(), ItemEncoding.encode(encodeCounters(next.counters())));
-        if (next.forgotten().equals(Tombstones.NOTHING)) {
+        if (next.tombstones().equals(Tombstones.NOTHING)) {
             // As if there never had been anything: what replicas hold does not say which commands they committed
             // together.
-            batch.delete(SystemKeys.forgotten());
-        } else if (!next.forgotten().equals(before.forgotten())) {
-            batch.put(SystemKeys.forgotten(), ItemEncoding.encode(encodeForgotten(next.forgotten())));
+            batch.delete(SystemKeys.tombstones());
+        } else if (!next.tombstones().equals(before.tombstones())) {
+            batch.put(SystemKeys.tombstones(), ItemEncoding.encode(encodeTombstones(next.tombstones())));
         }
         for (Table table : before.tables()) {
             if (next.table(table.id()) == null) {
@@ -70,20 +70,20 @@ public final class CatalogEncoding {
         }
     }
 
-    private static Item encodeForgotten(Tombstones forgotten) {
+    private static Item encodeTombstones(Tombstones tombstones) {
         return Item.of(new TreeMap<>(Map.of(
                 "floor",
-                AttributeValue.of(forgotten.floor()),
+                AttributeValue.of(tombstones.floor()),
                 TABLES,
                 DefinitionEncoding.list(
-                        List.copyOf(forgotten.tables().entrySet()),
+                        List.copyOf(tombstones.tables().entrySet()),
                         table -> DefinitionEncoding.document(Map.of(
                                 "id", AttributeValue.of(table.getKey()),
                                 "version", AttributeValue.of(table.getValue())))))));
     }
 
-    private static Tombstones readForgotten(OrderedStore store) {
-        byte[] row = store.get(SystemKeys.forgotten());
+    private static Tombstones readTombstones(OrderedStore store) {
+        byte[] row = store.get(SystemKeys.tombstones());
         if (row == null) {
             return Tombstones.NOTHING;
         }

@@ -30,27 +30,27 @@ public record Partition(
     }
 
     /** Whether a set answers for it; while it is frozen none does. */
-    public boolean isServedBy(int host) {
-        return replicaSetId == host && (relocation == null || !relocation.frozen());
+    public boolean isServedBy(int holderId) {
+        return replicaSetId == holderId && (relocation == null || !relocation.frozen());
     }
 
     /** Whether a set hosts it or is copying it, so that what lies in its range there is needed. */
-    public boolean isKeptBy(int host) {
-        return replicaSetId == host || (relocation != null && relocation.to() == host);
+    public boolean isKeptBy(int holderId) {
+        return replicaSetId == holderId || (relocation != null && relocation.to() == holderId);
     }
 
     /** The id by which a set that keeps it counts what it holds. */
-    public int idIn(int host) {
-        return relocation == null || replicaSetId == host ? id : relocation.id();
+    public int idIn(int holderId) {
+        return relocation == null || replicaSetId == holderId ? id : relocation.id();
     }
 
     /** Whether what a set keeps in the range of both is the same before and after: it has not been elsewhere meanwhile. */
-    public boolean continues(Partition before, int host) {
-        return before.isKeptBy(host) && isKeptBy(host) && before.lineageIn(host) == lineageIn(host);
+    public boolean continues(Partition before, int holderId) {
+        return before.isKeptBy(holderId) && isKeptBy(holderId) && before.lineageIn(holderId) == lineageIn(holderId);
     }
 
-    private int lineageIn(int host) {
-        return relocation == null || replicaSetId == host ? lineage : relocation.id();
+    private int lineageIn(int holderId) {
+        return relocation == null || replicaSetId == holderId ? lineage : relocation.id();
     }
 
     /** On its way to another set, or no longer. */

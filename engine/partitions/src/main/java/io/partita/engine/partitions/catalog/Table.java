@@ -82,7 +82,7 @@ public final class Table {
     }
 
     /** The replica sets that host partitions of the table or of its global indexes, or are copying some of them. */
-    public Set<Integer> allSets() {
+    public Set<Integer> allReplicaSetIds() {
         Set<Integer> sets = new TreeSet<>(partitions.keepers());
         globalIndexes.forEach(index -> sets.addAll(index.partitions().keepers()));
         return sets;

@@ -19,9 +19,9 @@ public sealed interface MoveCommand extends Command {
 
     /**
      * Begins an attempt to send a partition. From now on the new set refuses entries of earlier attempts. Answers
-     * {@link Result.Begun}.
+     * {@link Result.MoveStarted}.
      */
-    record BeginTransfer(Arrival arrival) implements MoveCommand {}
+    record BeginMove(Arrival arrival) implements MoveCommand {}
 
     /**
      * An item or entry as the old set has it.
@@ -43,9 +43,9 @@ public sealed interface MoveCommand extends Command {
      *     those of dirty keys
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record TransferEntries(Arrival arrival, long attempt, List<Entry> entries, byte @Nullable [] cursor)
+    record MoveEntries(Arrival arrival, long attempt, List<Entry> entries, byte @Nullable [] cursor)
             implements MoveCommand {
-        public TransferEntries {
+        public MoveEntries {
             entries = List.copyOf(entries);
         }
 
@@ -63,9 +63,8 @@ public sealed interface MoveCommand extends Command {
      *     them in
      * @param progress which changes of other partitions an index partition has taken in
      */
-    record CompleteTransfer(Arrival arrival, long attempt, long sequence, List<Progress> progress)
-            implements MoveCommand {
-        public CompleteTransfer {
+    record CompleteMove(Arrival arrival, long attempt, long sequence, List<Progress> progress) implements MoveCommand {
+        public CompleteMove {
             progress = List.copyOf(progress);
         }
 
@@ -89,19 +88,19 @@ public sealed interface MoveCommand extends Command {
      * @param sequence of the last write
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Touch(byte[] storageKey, long sequence) {}
+    record DirtyKey(byte[] storageKey, long sequence) {}
 
     /** Removes dirty keys in the old set after they have been sent, except those that were written again. */
-    record ForgetTouches(int partition, List<Touch> touches) implements MoveCommand {
-        public ForgetTouches {
-            touches = List.copyOf(touches);
+    record ClearDirtyKeys(int partition, List<DirtyKey> dirtyKeys) implements MoveCommand {
+        public ClearDirtyKeys {
+            dirtyKeys = List.copyOf(dirtyKeys);
         }
 
         @Override
         public int weight() {
             return 256
-                    + touches.stream()
-                            .mapToInt(touch -> 64 + touch.storageKey().length)
+                    + dirtyKeys.stream()
+                            .mapToInt(dirtyKey -> 64 + dirtyKey.storageKey().length)
                             .sum();
         }
     }

@@ -44,13 +44,13 @@ public sealed interface Result {
     }
 
     /**
-     * Of {@link MoveCommand.BeginTransfer}.
+     * Of {@link MoveCommand.BeginMove}.
      *
      * @param attempt its number
      * @param cursor up to where the partition has been taken in from its beginning; null if nothing has
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Begun(long attempt, byte @Nullable [] cursor) implements Result {}
+    record MoveStarted(long attempt, byte @Nullable [] cursor) implements Result {}
 
     /**
      * Of {@link MeasureRows}.

@@ -32,7 +32,7 @@ public record EmbeddedOptions(
         }
     }
 
-    IndexMaintenance.Bounds propagationBounds() {
+    IndexMaintenance.Bounds maintenanceBounds() {
         return new IndexMaintenance.Bounds(indexWait, maxIndexBacklog, backlogWait);
     }
 

@@ -44,7 +44,7 @@ public final class EmbeddedStore implements CatalogChanges {
     /** Takes the commands of callers; index maintenance always uses the group itself. */
     private final ReplicationGroup callers;
 
-    private final IndexMaintenance propagator;
+    private final IndexMaintenance maintenance;
 
     private final Replica replica;
 
@@ -60,14 +60,14 @@ public final class EmbeddedStore implements CatalogChanges {
         this.group = new SingleReplicaGroup(replica, GroupLimits.DEFAULT, committer);
         this.callers = readOnly ? new ReadOnlyGroup(group) : group;
         ReplicaSet unhindered = new LocalReplicaSet(group, () -> replica, IndexBacklog.IGNORED);
-        this.propagator = new IndexMaintenance(
+        this.maintenance = new IndexMaintenance(
                 new IndexSource(SET, () -> replica, id -> unhindered),
                 (table, index) -> group.apply(new CatalogCommand.ActivateIndex(table.id(), index.id())),
                 background,
-                options.propagationBounds(),
+                options.maintenanceBounds(),
                 new IndexMaintenance.Waits(System::nanoTime, () -> new ReentrantLock(true)));
-        replica.onChanges(propagator::wake);
-        propagator.resume();
+        replica.onChanges(maintenance::wake);
+        maintenance.resume();
     }
 
     /**
@@ -97,7 +97,7 @@ public final class EmbeddedStore implements CatalogChanges {
 
     private static ItemStore route(EmbeddedStore parts, EmbeddedOptions options, InstantSource clock) {
         Replica replica = parts.replica;
-        ReplicaSet set = new LocalReplicaSet(parts.callers, () -> replica, parts.propagator);
+        ReplicaSet set = new LocalReplicaSet(parts.callers, () -> replica, parts.maintenance);
         // One coordinator can count its transactions, from a number that differs after a restart.
         AtomicLong numbers = new AtomicLong(replica.appliedIndex());
         Coordinator coordinator =
@@ -122,7 +122,7 @@ public final class EmbeddedStore implements CatalogChanges {
         Table table = replica.catalog().table(tableName);
         Index index = table == null ? null : table.index(indexName);
         if (table != null && index != null) {
-            propagator.fill(table, index);
+            maintenance.fill(table, index);
         }
     }
 
@@ -132,7 +132,7 @@ public final class EmbeddedStore implements CatalogChanges {
     }
 
     private void close() {
-        propagator.close();
+        maintenance.close();
         background.shutdownNow();
         boolean interrupted = false;
         while (!background.isTerminated()) {

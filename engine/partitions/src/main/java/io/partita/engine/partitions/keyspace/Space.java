@@ -12,7 +12,7 @@ import io.partita.engine.storage.key.KeyBuffer;
  * GLOBAL_INDEX index id, hash, key           projected item
  * COLLECTIONS  table id, hash, partition key bytes of the item collection
  * CHANGES      partition id, sequence number change record
- * TOUCHES      partition id, storage key     sequence number of the last write, while the partition is being moved
+ * DIRTY_KEYS   partition id, storage key     sequence number of the last write, while the partition is being moved
  * PREPARED     storage key                   what a transaction is going to make of the item
  * </pre>
  */
@@ -23,7 +23,7 @@ public enum Space {
     GLOBAL_INDEX(0x30),
     COLLECTIONS(0x40),
     CHANGES(0x50),
-    TOUCHES(0x60),
+    DIRTY_KEYS(0x60),
     PREPARED(0x70);
 
     private final int code;

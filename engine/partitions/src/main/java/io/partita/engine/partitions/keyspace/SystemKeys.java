@@ -19,7 +19,7 @@ public final class SystemKeys {
     private static final int FILLED = 11;
     private static final int ORIGIN = 12;
     private static final int ESTIMATE = 13;
-    private static final int TRANSFER = 14;
+    private static final int MOVE = 14;
     private static final int REQUESTS = 15;
     private static final int LEDGER = 16;
     private static final int TRANSACTIONS = 17;
@@ -52,7 +52,7 @@ public final class SystemKeys {
     }
 
     /** The copies of tables that have been given up. */
-    public static byte[] forgotten() {
+    public static byte[] tombstones() {
         return Space.SYSTEM.prefix(TOMBSTONE);
     }
 
@@ -152,8 +152,8 @@ public final class SystemKeys {
     }
 
     /** How much of a partition that is on its way here has come, by the id that it is going to have. */
-    public static byte[] transfer(int partition) {
-        return row(TRANSFER, partition);
+    public static byte[] move(int partition) {
+        return row(MOVE, partition);
     }
 
     /**

@@ -24,7 +24,7 @@ final class ClusterParts {
             document.put("name", AttributeValue.of(identity.name()));
         }
         document.put("version", AttributeValue.of(header.version()));
-        document.put("nextSet", AttributeValue.of(header.nextSet()));
+        document.put("nextSet", AttributeValue.of(header.nextReplicaSetId()));
         document.put("nextTask", AttributeValue.of(header.nextTask()));
         if (header.transactions()) {
             document.put("transactions", AttributeValue.of(true));

@@ -41,13 +41,18 @@ public final class ClusterState {
      * What is beside nodes, sets and tasks.
      *
      * @param version how many changes there were
-     * @param nextSet the id that the next set gets
+     * @param nextReplicaSetId the id that the next set gets
      * @param nextTask the id that the next task gets
      * @param transactions whether all nodes know the commands of transactions
      */
-    record Header(@Nullable ClusterIdentity identity, long version, int nextSet, long nextTask, boolean transactions) {
+    record Header(
+            @Nullable ClusterIdentity identity,
+            long version,
+            int nextReplicaSetId,
+            long nextTask,
+            boolean transactions) {
         Header next() {
-            return new Header(identity, version + 1, nextSet, nextTask, transactions);
+            return new Header(identity, version + 1, nextReplicaSetId, nextTask, transactions);
         }
     }
 
@@ -66,8 +71,8 @@ public final class ClusterState {
     }
 
     /** The id that the next replica set gets. */
-    public int nextSet() {
-        return header.nextSet();
+    public int nextReplicaSetId() {
+        return header.nextReplicaSetId();
     }
 
     /** The id that the next task gets. */
@@ -148,7 +153,7 @@ public final class ClusterState {
     public ClusterState withIdentity(ClusterIdentity identity) {
         Header next = header.next();
         return new ClusterState(
-                new Header(identity, next.version(), next.nextSet(), next.nextTask(), next.transactions()),
+                new Header(identity, next.version(), next.nextReplicaSetId(), next.nextTask(), next.transactions()),
                 nodes,
                 sets,
                 tasks);
@@ -158,7 +163,10 @@ public final class ClusterState {
     public ClusterState withTransactions() {
         Header next = header.next();
         return new ClusterState(
-                new Header(next.identity(), next.version(), next.nextSet(), next.nextTask(), true), nodes, sets, tasks);
+                new Header(next.identity(), next.version(), next.nextReplicaSetId(), next.nextTask(), true),
+                nodes,
+                sets,
+                tasks);
     }
 
     /** With a node as it registered. */
@@ -174,9 +182,9 @@ public final class ClusterState {
         Header next = header.next();
         NavigableMap<Integer, ReplicaSetMembers> all = new TreeMap<>(sets);
         all.put(id, new ReplicaSetMembers(id, members, state, next.version()));
-        int nextSet = Math.max(header.nextSet(), id + 1);
+        int nextReplicaSetId = Math.max(header.nextReplicaSetId(), id + 1);
         return new ClusterState(
-                new Header(next.identity(), next.version(), nextSet, next.nextTask(), next.transactions()),
+                new Header(next.identity(), next.version(), nextReplicaSetId, next.nextTask(), next.transactions()),
                 nodes,
                 all,
                 tasks);
@@ -189,7 +197,7 @@ public final class ClusterState {
         all.put(id, new Task(id, work, step, note, next.version()));
         long nextTask = Math.max(header.nextTask(), id + 1);
         return new ClusterState(
-                new Header(next.identity(), next.version(), next.nextSet(), nextTask, next.transactions()),
+                new Header(next.identity(), next.version(), next.nextReplicaSetId(), nextTask, next.transactions()),
                 nodes,
                 sets,
                 all);

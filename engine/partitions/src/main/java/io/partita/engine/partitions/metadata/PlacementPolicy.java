@@ -151,7 +151,7 @@ public final class PlacementPolicy {
      * @throws StoreException UNAVAILABLE if no set takes partitions
      */
     public static Placement ofNewPartitions(ClusterState state, Catalog catalog) {
-        Map<Integer, Integer> hosted = partitionsBySet(catalog);
+        Map<Integer, Integer> hosted = partitionsByReplicaSet(catalog);
         List<Integer> sets = state.sets().stream()
                 .filter(set ->
                         set.id() != ClusterState.METADATA_SET_ID && set.state() == ReplicaSetMembers.State.ACTIVE)
@@ -173,7 +173,7 @@ public final class PlacementPolicy {
     }
 
     /** How many partitions each set hosts or is getting, of tables and of global indexes. */
-    public static Map<Integer, Integer> partitionsBySet(Catalog catalog) {
+    public static Map<Integer, Integer> partitionsByReplicaSet(Catalog catalog) {
         Map<Integer, Integer> counts = new TreeMap<>();
         for (PartitionPlace place : catalog.partitions().values()) {
             Partition partition = place.partition();

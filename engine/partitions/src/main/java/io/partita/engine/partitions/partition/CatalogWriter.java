@@ -119,13 +119,13 @@ final class CatalogWriter {
     }
 
     /** A set that is known, and is not coming to its end. Where no sets are known nobody counts them. */
-    private void checkTakesPartitions(int host) {
-        ReplicaSetMembers members = cluster.staged().set(host);
+    private void checkTakesPartitions(int replicaSetId) {
+        ReplicaSetMembers members = cluster.staged().set(replicaSetId);
         boolean takes = members == null
                 ? cluster.staged().sets().isEmpty()
                 : members.state() == State.CREATING || members.state() == State.ACTIVE;
         if (!takes) {
-            throw CatalogRefusals.takesNoPartitions(host);
+            throw CatalogRefusals.takesNoPartitions(replicaSetId);
         }
     }
 
@@ -264,8 +264,9 @@ final class CatalogWriter {
         if (table == null || index == null || index.status() != Status.CREATING) {
             return;
         }
-        for (int host : table.sets()) {
-            if (host != filled.replicaSetId() && writes.get(SystemKeys.filled(index.id(), host)) == null) {
+        for (int replicaSetId : table.sets()) {
+            if (replicaSetId != filled.replicaSetId()
+                    && writes.get(SystemKeys.filled(index.id(), replicaSetId)) == null) {
                 writes.batch().put(SystemKeys.filled(index.id(), filled.replicaSetId()), NOTHING);
                 return;
             }

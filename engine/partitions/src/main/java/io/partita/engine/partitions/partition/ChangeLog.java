@@ -133,7 +133,7 @@ public final class ChangeLog {
 
     void append(WriteBatch batch, int partition, ChangeRecord change) {
         batch.put(key(partition, change.sequence()), change.encode());
-        Extent extent = touch(partition);
+        Extent extent = markDirty(partition);
         if (extent.stagedRecords == 0) {
             // Earlier records have been removed, even those from before the store was opened.
             extent.stagedTrimmed = change.sequence() - 1;
@@ -144,7 +144,7 @@ public final class ChangeLog {
 
     /** Removes records, except those that have been removed before. */
     void trim(WriteBatch batch, int partition, List<Long> sequences) {
-        Extent extent = touch(partition);
+        Extent extent = markDirty(partition);
         for (long sequence : sequences) {
             if (extent.stagedRecords > 0 && sequence > extent.stagedTrimmed) {
                 batch.delete(key(partition, sequence));
@@ -159,7 +159,7 @@ public final class ChangeLog {
         renewed.put(partition, new Extent());
     }
 
-    private Extent touch(int partition) {
+    private Extent markDirty(int partition) {
         Extent again = renewed.get(partition);
         Extent extent = again == null ? extents.computeIfAbsent(partition, id -> new Extent()) : again;
         if (!extent.touched) {

@@ -130,8 +130,8 @@ final class ClusterWriter {
         ReplicaSetMembers known = state.set(create.replicaSetId());
         if (known != null && known.nodes().equals(create.nodes())) {
             return state;
-        } else if (create.replicaSetId() != state.nextSet()) {
-            throw ClusterRefusals.otherId("replica set", create.replicaSetId(), state.nextSet());
+        } else if (create.replicaSetId() != state.nextReplicaSetId()) {
+            throw ClusterRefusals.otherId("replica set", create.replicaSetId(), state.nextReplicaSetId());
         }
         ClusterRefusals.checkLimit(state.sets().size(), MAX_SETS, "replica sets");
         create.nodes().forEach(node -> checkCanBeMember(state, node));
@@ -160,7 +160,8 @@ final class ClusterWriter {
     }
 
     private void checkHostsNothing(int ended) {
-        int partitions = PlacementPolicy.partitionsBySet(catalog.staged()).getOrDefault(ended, 0);
+        int partitions =
+                PlacementPolicy.partitionsByReplicaSet(catalog.staged()).getOrDefault(ended, 0);
         if (ended == 0 || partitions > 0) {
             throw ClusterRefusals.inUse(ended, partitions);
         }

@@ -45,7 +45,7 @@ final class CopyWriter {
         Catalog staged = catalog.staged();
         Table old = staged.table(table.id());
         if (old == null) {
-            if (!staged.hasForgotten(table)) {
+            if (!staged.hasTombstone(table)) {
                 catalog.stage(staged.withCopy(table));
             }
         } else if (old.version() < table.version()) {
@@ -71,7 +71,7 @@ final class CopyWriter {
         Catalog staged = catalog.staged();
         Table old = staged.table(forget.table());
         if (old == null || old.version() <= forget.version()) {
-            catalog.stage(staged.withForgotten(forget.table(), forget.version()));
+            catalog.stage(staged.withTombstone(forget.table(), forget.version()));
             if (old != null) {
                 removal.table(old);
             }
@@ -86,7 +86,7 @@ final class CopyWriter {
         for (HashRange lost : lost(old.partitions(), table.partitions())) {
             removal.items(old, lost);
         }
-        removeTouches(old.partitions(), table.partitions());
+        removeDirtyKeys(old.partitions(), table.partitions());
         for (Index index : old.indexes()) {
             removeLacking(index, table.index(index.id()));
         }
@@ -107,7 +107,7 @@ final class CopyWriter {
             for (HashRange lost : lost(old.partitions(), index.partitions())) {
                 removal.entries(old, lost);
             }
-            removeTouches(old.partitions(), index.partitions());
+            removeDirtyKeys(old.partitions(), index.partitions());
         }
     }
 
@@ -144,10 +144,10 @@ final class CopyWriter {
     }
 
     /** A move that is not under way needs none. */
-    private void removeTouches(PartitionMap old, PartitionMap now) {
+    private void removeDirtyKeys(PartitionMap old, PartitionMap now) {
         Set<Integer> sent = sent(old);
         sent.removeAll(sent(now));
-        sent.forEach(removal::touches);
+        sent.forEach(removal::dirtyKeys);
     }
 
     private Set<Integer> sent(PartitionMap map) {

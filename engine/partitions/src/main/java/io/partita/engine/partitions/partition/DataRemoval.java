@@ -61,10 +61,10 @@ final class DataRemoval {
         changes.stageRemoval(partition);
         changes.origins().stageRemoval(writes.batch(), partition);
         writes.batch().delete(SystemKeys.statistics(partition));
-        writes.batch().delete(SystemKeys.transfer(partition));
+        writes.batch().delete(SystemKeys.move(partition));
         remove(KeyRange.ofPrefix(Space.CHANGES.prefix(partition)));
         remove(SystemKeys.allProgress(partition));
-        touches(partition);
+        dirtyKeys(partition);
     }
 
     /**
@@ -84,7 +84,7 @@ final class DataRemoval {
     }
 
     /** Which keys were written while a partition was being sent. */
-    void touches(int partition) {
+    void dirtyKeys(int partition) {
         remove(DirtyKeys.all(partition));
     }
 

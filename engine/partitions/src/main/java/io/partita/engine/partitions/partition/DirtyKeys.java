@@ -1,6 +1,6 @@
 package io.partita.engine.partitions.partition;
 
-import io.partita.engine.partitions.command.MoveCommand.Touch;
+import io.partita.engine.partitions.command.MoveCommand.DirtyKey;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.Space;
 import io.partita.engine.storage.OrderedStore;
@@ -22,36 +22,36 @@ public final class DirtyKeys {
     }
 
     /** Removes the row unless the key has been written again. */
-    static void stageRemoval(StagedWrites writes, int partition, Touch touch) {
-        byte[] row = row(partition, touch.storageKey());
+    static void stageRemoval(StagedWrites writes, int partition, DirtyKey dirtyKey) {
+        byte[] row = row(partition, dirtyKey.storageKey());
         byte[] sequence = writes.get(row);
-        if (sequence != null && ByteBuffer.wrap(sequence).getLong() == touch.sequence()) {
+        if (sequence != null && ByteBuffer.wrap(sequence).getLong() == dirtyKey.sequence()) {
             writes.batch().delete(row);
         }
     }
 
     static KeyRange all(int partition) {
-        return KeyRange.ofPrefix(Space.TOUCHES.prefix(partition));
+        return KeyRange.ofPrefix(Space.DIRTY_KEYS.prefix(partition));
     }
 
     /** Some keys of a partition, as a store has them. */
-    public static List<Touch> read(OrderedStore store, int partition, int max) {
-        List<Touch> touches = new ArrayList<>();
-        int prefix = Space.TOUCHES.prefix(partition).length;
+    public static List<DirtyKey> read(OrderedStore store, int partition, int max) {
+        List<DirtyKey> dirtyKeys = new ArrayList<>();
+        int prefix = Space.DIRTY_KEYS.prefix(partition).length;
         try (OrderedStore.Entries rows =
                 store.range(all(partition).from(), all(partition).to(), false)) {
-            while (touches.size() < max && rows.next()) {
+            while (dirtyKeys.size() < max && rows.next()) {
                 byte[] key = rows.key();
-                touches.add(new Touch(
+                dirtyKeys.add(new DirtyKey(
                         Arrays.copyOfRange(key, prefix, key.length),
                         ByteBuffer.wrap(rows.value()).getLong()));
             }
         }
-        return touches;
+        return dirtyKeys;
     }
 
     private static byte[] row(int partition, byte[] storageKey) {
-        byte[] prefix = Space.TOUCHES.prefix(partition);
+        byte[] prefix = Space.DIRTY_KEYS.prefix(partition);
         return ByteBuffer.allocate(prefix.length + storageKey.length)
                 .put(prefix)
                 .put(storageKey)

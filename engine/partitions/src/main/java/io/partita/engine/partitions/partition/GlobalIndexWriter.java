@@ -66,12 +66,12 @@ final class GlobalIndexWriter {
             throw CatalogRefusals.moved();
         }
         long progress = progress(apply.route());
-        Sizes sizes = new Sizes();
+        IndexSizes sizes = new IndexSizes();
         long last = progress;
         for (Mutation mutation : apply.mutations()) {
             if (mutation.sequence() > progress) {
                 stage(mutation.storageKey(), mutation.entry(), sizes);
-                touch(index, target, mutation);
+                markDirty(index, target, mutation);
                 last = mutation.sequence();
             }
         }
@@ -102,10 +102,10 @@ final class GlobalIndexWriter {
         if (progress(fill.route()) > fill.asOf()) {
             return Result.Outdated.OUTDATED;
         }
-        Sizes sizes = new Sizes();
+        IndexSizes sizes = new IndexSizes();
         for (Mutation mutation : fill.mutations()) {
             stage(mutation.storageKey(), mutation.entry(), sizes);
-            touch(index, target, mutation);
+            markDirty(index, target, mutation);
         }
         count(target, sizes);
         return Result.Done.DONE;
@@ -119,13 +119,13 @@ final class GlobalIndexWriter {
     }
 
     /** By how much an index partition has grown. */
-    private static final class Sizes {
+    private static final class IndexSizes {
         private long entries;
         private long bytes;
     }
 
     /** So that it is sent again to where the partition is on its way to. */
-    private void touch(long index, PartitionPlace target, Mutation mutation) {
+    private void markDirty(long index, PartitionPlace target, Mutation mutation) {
         if (target.partition().relocation() != null) {
             DirtyKeys.stage(writes.batch(), target.partition().id(), mutation.storageKey(), index);
         }
@@ -133,12 +133,12 @@ final class GlobalIndexWriter {
 
     /** Stages an entry, or that there is none, as it is where its partition still is. */
     void stageArrived(int partition, int keyspace, MoveCommand.Entry entry) {
-        Sizes sizes = new Sizes();
+        IndexSizes sizes = new IndexSizes();
         stage(entry.storageKey(), entry.value(), sizes);
         statistics.add(partition, keyspace, sizes.entries, sizes.bytes);
     }
 
-    private void stage(byte[] storageKey, byte @Nullable [] entry, Sizes sizes) {
+    private void stage(byte[] storageKey, byte @Nullable [] entry, IndexSizes sizes) {
         byte[] old = writes.get(storageKey);
         if (old != null) {
             sizes.entries--;
@@ -154,7 +154,7 @@ final class GlobalIndexWriter {
     }
 
     /** Nothing can fail any more, so the statistics may be touched. */
-    private void count(PartitionPlace target, Sizes sizes) {
+    private void count(PartitionPlace target, IndexSizes sizes) {
         statistics.add(target.partition().id(), target.keyspace().id(), sizes.entries, sizes.bytes);
     }
 

@@ -137,13 +137,13 @@ final class ItemWriter {
         if (before != null || after != null) {
             ChangeRecord change = new ChangeRecord(0, before, after);
             List<IndexDifference> local = localDifferences(table, change);
-            stage(new Place(table, partition, storageKey), change, local, growth(table, change, local));
+            stage(new ItemLocation(table, partition, storageKey), change, local, growth(table, change, local));
         }
     }
 
     /** Where an item is to lie, and which partition counts it. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Place(Table table, int partition, byte[] storageKey) {}
+    private record ItemLocation(Table table, int partition, byte[] storageKey) {}
 
     /** The item as it is with what is staged. */
     @Nullable
@@ -162,7 +162,7 @@ final class ItemWriter {
             collections.check(growth);
         }
         versions.written(storageKey, change.sequence());
-        stage(new Place(table, partition, storageKey), change, local, growth);
+        stage(new ItemLocation(table, partition, storageKey), change, local, growth);
         if (!table.globalIndexes().isEmpty()) {
             changes.append(writes.batch(), partition, change);
         }
@@ -179,7 +179,10 @@ final class ItemWriter {
     }
 
     private void stage(
-            Place place, ChangeRecord change, List<IndexDifference> local, ItemCollections.@Nullable Growth growth) {
+            ItemLocation place,
+            ChangeRecord change,
+            List<IndexDifference> local,
+            ItemCollections.@Nullable Growth growth) {
         Table table = place.table();
         int partition = place.partition();
         byte[] encoded = change.after() == null ? null : ItemEncoding.encode(change.after());

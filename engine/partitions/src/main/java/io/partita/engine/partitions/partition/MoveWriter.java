@@ -6,12 +6,12 @@ import io.partita.engine.partitions.catalog.PartitionPlace;
 import io.partita.engine.partitions.catalog.Relocation;
 import io.partita.engine.partitions.command.MoveCommand;
 import io.partita.engine.partitions.command.MoveCommand.Arrival;
-import io.partita.engine.partitions.command.MoveCommand.BeginTransfer;
-import io.partita.engine.partitions.command.MoveCommand.CompleteTransfer;
+import io.partita.engine.partitions.command.MoveCommand.BeginMove;
+import io.partita.engine.partitions.command.MoveCommand.ClearDirtyKeys;
+import io.partita.engine.partitions.command.MoveCommand.CompleteMove;
 import io.partita.engine.partitions.command.MoveCommand.Entry;
-import io.partita.engine.partitions.command.MoveCommand.ForgetTouches;
+import io.partita.engine.partitions.command.MoveCommand.MoveEntries;
 import io.partita.engine.partitions.command.MoveCommand.Progress;
-import io.partita.engine.partitions.command.MoveCommand.TransferEntries;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.keyspace.SystemKeys;
@@ -36,14 +36,14 @@ final class MoveWriter {
     }
 
     Result stage(MoveCommand command) {
-        if (command instanceof BeginTransfer begin) {
+        if (command instanceof BeginMove begin) {
             return begin(begin.arrival());
-        } else if (command instanceof TransferEntries transfer) {
-            transfer(transfer);
-        } else if (command instanceof CompleteTransfer complete) {
+        } else if (command instanceof MoveEntries move) {
+            move(move);
+        } else if (command instanceof CompleteMove complete) {
             complete(complete);
-        } else if (command instanceof ForgetTouches forget) {
-            forget.touches().forEach(touch -> DirtyKeys.stageRemoval(writes, forget.partition(), touch));
+        } else if (command instanceof ClearDirtyKeys forget) {
+            forget.dirtyKeys().forEach(dirtyKey -> DirtyKeys.stageRemoval(writes, forget.partition(), dirtyKey));
         }
         return Result.Done.DONE;
     }
@@ -53,19 +53,19 @@ final class MoveWriter {
         MoveState state = state(arrival);
         MoveState next = new MoveState(state.attempt() + 1, 0, state.cursor());
         put(arrival, next);
-        return new Result.Begun(next.attempt(), next.cursor());
+        return new Result.MoveStarted(next.attempt(), next.cursor());
     }
 
-    private void transfer(TransferEntries transfer) {
-        PartitionPlace place = checkComing(transfer.arrival());
-        MoveState state = checkAttempt(transfer.arrival(), transfer.attempt());
-        for (Entry entry : transfer.entries()) {
+    private void move(MoveEntries move) {
+        PartitionPlace place = checkComing(move.arrival());
+        MoveState state = checkAttempt(move.arrival(), move.attempt());
+        for (Entry entry : move.entries()) {
             if (!place.partition().range().contains(Keyspace.hashOf(entry.storageKey()))) {
                 throw CatalogRefusals.moved();
             }
         }
-        int id = transfer.arrival().id();
-        for (Entry entry : transfer.entries()) {
+        int id = move.arrival().id();
+        for (Entry entry : move.entries()) {
             byte[] value = entry.value();
             if (place.index() == null) {
                 items.stageArrived(
@@ -74,13 +74,13 @@ final class MoveWriter {
                 entries.stageArrived(id, place.keyspace().id(), entry);
             }
         }
-        byte[] cursor = transfer.cursor();
+        byte[] cursor = move.cursor();
         if (cursor != null) {
-            put(transfer.arrival(), new MoveState(state.attempt(), 0, cursor));
+            put(move.arrival(), new MoveState(state.attempt(), 0, cursor));
         }
     }
 
-    private void complete(CompleteTransfer complete) {
+    private void complete(CompleteMove complete) {
         PartitionMap sources = checkComing(complete.arrival()).table().partitions();
         MoveState state = checkAttempt(complete.arrival(), complete.attempt());
         int id = complete.arrival().id();
@@ -117,10 +117,10 @@ final class MoveWriter {
     }
 
     private MoveState state(Arrival arrival) {
-        return MoveState.decode(writes.get(SystemKeys.transfer(arrival.id())));
+        return MoveState.decode(writes.get(SystemKeys.move(arrival.id())));
     }
 
     private void put(Arrival arrival, MoveState state) {
-        writes.batch().put(SystemKeys.transfer(arrival.id()), state.encode());
+        writes.batch().put(SystemKeys.move(arrival.id()), state.encode());
     }
 }

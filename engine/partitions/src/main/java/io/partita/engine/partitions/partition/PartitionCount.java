@@ -23,13 +23,13 @@ public final class PartitionCount {
     private static final int ENTRIES_BETWEEN_BREATHS = 1_000;
 
     private final OrderedStore store;
-    private final SplitRecord parting;
+    private final SplitRecord splitRecord;
     private final PartitionPlace place;
     private final BooleanSupplier breath;
 
-    private PartitionCount(OrderedStore store, SplitRecord parting, PartitionPlace place, BooleanSupplier breath) {
+    private PartitionCount(OrderedStore store, SplitRecord splitRecord, PartitionPlace place, BooleanSupplier breath) {
         this.store = store;
-        this.parting = parting;
+        this.splitRecord = splitRecord;
         this.place = place;
         this.breath = breath;
     }
@@ -42,11 +42,11 @@ public final class PartitionCount {
     public static @Nullable CorrectSizes of(Replica replica, int partition, BooleanSupplier breath) {
         // In this order: the place is at least as new as the parting, and the row, which is read last, is not newer if
         // it is the same.
-        SplitRecord parting = replica.estimates().get(partition);
+        SplitRecord splitRecord = replica.estimates().get(partition);
         PartitionPlace place = replica.catalog().place(partition);
-        return parting == null || place == null || place.partition().replicaSetId() != replica.replicaSetId()
+        return splitRecord == null || place == null || place.partition().replicaSetId() != replica.replicaSetId()
                 ? null
-                : new PartitionCount(replica.store(), parting, place, breath).count();
+                : new PartitionCount(replica.store(), splitRecord, place, breath).count();
     }
 
     private @Nullable CorrectSizes count() {
@@ -54,7 +54,7 @@ public final class PartitionCount {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             byte[] before = store.get(SystemKeys.appliedIndex());
             byte[] row = store.get(SystemKeys.estimate(partition));
-            if (row == null || !SplitRecord.decode(row).equals(parting)) {
+            if (row == null || !SplitRecord.decode(row).equals(splitRecord)) {
                 return null;
             }
             byte[] sizes = store.get(SystemKeys.statistics(partition));
@@ -109,6 +109,6 @@ public final class PartitionCount {
                     items - recorded.of(keyspace).items(),
                     bytes - recorded.of(keyspace).bytes()));
         }
-        return new CorrectSizes(partition, parting.sequence(), corrections);
+        return new CorrectSizes(partition, splitRecord.sequence(), corrections);
     }
 }

@@ -59,11 +59,11 @@ final class PartitionInheritance {
                 }
             }
         }
-        removeTransfers(old.partitions(), table.partitions());
+        removeMoves(old.partitions(), table.partitions());
         for (Index index : old.globalIndexes()) {
             Index now = table.index(index.id());
             if (now != null) {
-                removeTransfers(index.partitions(), now.partitions());
+                removeMoves(index.partitions(), now.partitions());
             }
         }
     }
@@ -87,9 +87,9 @@ final class PartitionInheritance {
         int source = descent.source().idIn(replicaSetId);
         int descendant = descent.descendant().id();
         if (source != descendant) {
-            SplitRecord parting = new SplitRecord(source, sequence);
-            statistics.estimates().stage(writes.batch(), source, parting);
-            statistics.estimates().stage(writes.batch(), descendant, parting);
+            SplitRecord splitRecord = new SplitRecord(source, sequence);
+            statistics.estimates().stage(writes.batch(), source, splitRecord);
+            statistics.estimates().stage(writes.batch(), descendant, splitRecord);
         }
     }
 
@@ -111,11 +111,11 @@ final class PartitionInheritance {
     private SplitRecord origin(long sequence, Partition source) {
         return source.replicaSetId() == replicaSetId
                 ? new SplitRecord(source.id(), sequence)
-                : new SplitRecord(source.id(), transfer(source).sequence());
+                : new SplitRecord(source.id(), move(source).sequence());
     }
 
-    private MoveState transfer(Partition source) {
-        return MoveState.decode(writes.get(SystemKeys.transfer(source.idIn(replicaSetId))));
+    private MoveState move(Partition source) {
+        return MoveState.decode(writes.get(SystemKeys.move(source.idIn(replicaSetId))));
     }
 
     private void copyProgress(Descent descent) {
@@ -130,11 +130,11 @@ final class PartitionInheritance {
     }
 
     /** What has come is no longer on its way. */
-    private void removeTransfers(PartitionMap old, PartitionMap now) {
+    private void removeMoves(PartitionMap old, PartitionMap now) {
         for (Partition source : old.partitions()) {
             boolean wasComing = source.replicaSetId() != replicaSetId && source.isKeptBy(replicaSetId);
             if (wasComing && now.owner(source.range().first()).replicaSetId() == replicaSetId) {
-                writes.batch().delete(SystemKeys.transfer(source.idIn(replicaSetId)));
+                writes.batch().delete(SystemKeys.move(source.idIn(replicaSetId)));
             }
         }
     }

@@ -57,8 +57,8 @@ public final class Replica implements StateMachine {
     private final ItemWriter itemWriter;
     private final TransactionWriter transactionWriter;
     private final CatalogWriter catalogWriter;
-    private final GlobalIndexWriter propagationWriter;
-    private final MoveWriter transferWriter;
+    private final GlobalIndexWriter globalIndexWriter;
+    private final MoveWriter moveWriter;
     private final ClusterWriter clusterWriter;
     private final Measurements measurements;
     private volatile Runnable onChanges = () -> {};
@@ -96,8 +96,8 @@ public final class Replica implements StateMachine {
                 writes,
                 new DataRemoval(writes, statistics, changes),
                 new PartitionInheritance(replicaSetId, writes, statistics, changes));
-        this.propagationWriter = new GlobalIndexWriter(catalog, writes, statistics, changes);
-        this.transferWriter = new MoveWriter(catalog, writes, itemWriter, propagationWriter);
+        this.globalIndexWriter = new GlobalIndexWriter(catalog, writes, statistics, changes);
+        this.moveWriter = new MoveWriter(catalog, writes, itemWriter, globalIndexWriter);
         this.clusterWriter = new ClusterWriter(replicaSetId, cluster, catalog, writes);
         this.measurements = new Measurements(store, APPLIED_INDEX);
         byte[] applied = store.get(APPLIED_INDEX);
@@ -266,12 +266,12 @@ public final class Replica implements StateMachine {
             return itemWriter.stage(index, item);
         } else if (command instanceof TransactionCommand transaction) {
             return transactionWriter.stage(index, transaction);
-        } else if (command instanceof IndexCommand propagation) {
-            return propagationWriter.stage(index, propagation);
+        } else if (command instanceof IndexCommand indexCommand) {
+            return globalIndexWriter.stage(index, indexCommand);
         } else if (command instanceof CatalogCommand change) {
             return catalogWriter.stage(index, change);
-        } else if (command instanceof MoveCommand transfer) {
-            return transferWriter.stage(transfer);
+        } else if (command instanceof MoveCommand move) {
+            return moveWriter.stage(move);
         } else if (command instanceof MetadataCommand change) {
             return clusterWriter.stage(change);
         } else if (command instanceof MeasureRows measure) {

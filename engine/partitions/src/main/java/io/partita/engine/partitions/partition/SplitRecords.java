@@ -31,15 +31,15 @@ final class SplitRecords {
      * @param key the key of a partition's row
      */
     static SplitRecords read(OrderedStore store, KeyRange rows, IntFunction<byte[]> key) {
-        SplitRecords partings = new SplitRecords(key);
+        SplitRecords splitRecords = new SplitRecords(key);
         try (OrderedStore.Entries entries = store.range(rows.from(), rows.to(), false)) {
             while (entries.next()) {
                 byte[] rowKey = entries.key();
                 int partition = SystemKeys.lastId(rowKey);
-                partings.committed.put(partition, SplitRecord.decode(entries.value()));
+                splitRecords.committed.put(partition, SplitRecord.decode(entries.value()));
             }
         }
-        return partings;
+        return splitRecords;
     }
 
     /** As committed. */
@@ -60,9 +60,9 @@ final class SplitRecords {
         return change == null ? committed.get(partition) : change.orElse(null);
     }
 
-    void stage(WriteBatch batch, int partition, SplitRecord parting) {
-        batch.put(key.apply(partition), parting.encode());
-        staged.put(partition, Optional.of(parting));
+    void stage(WriteBatch batch, int partition, SplitRecord splitRecord) {
+        batch.put(key.apply(partition), splitRecord.encode());
+        staged.put(partition, Optional.of(splitRecord));
     }
 
     void stageRemoval(WriteBatch batch, int partition) {
@@ -75,7 +75,7 @@ final class SplitRecords {
     /** The batch was committed. */
     void publish() {
         staged.forEach((partition, change) -> change.ifPresentOrElse(
-                parting -> committed.put(partition, parting), () -> committed.remove(partition)));
+                splitRecord -> committed.put(partition, splitRecord), () -> committed.remove(partition)));
         staged.clear();
     }
 

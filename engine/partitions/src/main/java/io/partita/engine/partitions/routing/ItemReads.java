@@ -76,15 +76,16 @@ final class ItemReads {
         Table table = tables.table(request.table());
         checkKeys(table, request.keys());
         request.projection().checkDistinct();
-        Map<Integer, SetKeys> bySet = new LinkedHashMap<>();
+        Map<Integer, SetKeys> byReplicaSet = new LinkedHashMap<>();
         for (int i = 0; i < request.keys().size(); i++) {
             byte[] storageKey = table.items().keyOf(request.keys().get(i));
-            bySet.computeIfAbsent(replicaSetId(table, storageKey), replicaSetId -> new SetKeys())
+            byReplicaSet
+                    .computeIfAbsent(replicaSetId(table, storageKey), replicaSetId -> new SetKeys())
                     .add(i, storageKey);
         }
         List<@Nullable Item> items =
                 new ArrayList<>(Collections.nCopies(request.keys().size(), null));
-        bySet.forEach((replicaSetId, keys) -> keys.read(sets.set(replicaSetId), request.consistent(), items));
+        byReplicaSet.forEach((replicaSetId, keys) -> keys.read(sets.set(replicaSetId), request.consistent(), items));
         return answer(request, items);
     }
 

@@ -122,9 +122,9 @@ final class PageReads {
         if (!freshIndexes || !target.isGlobalIndex()) {
             return consistent;
         }
-        Set<Integer> hosts = new HashSet<>();
+        Set<Integer> replicaSetIds = new HashSet<>();
         for (Partition partition : target.table().partitions().partitions()) {
-            if (hosts.add(partition.replicaSetId())) {
+            if (replicaSetIds.add(partition.replicaSetId())) {
                 sets.set(partition.replicaSetId()).awaitIndexes(target.table().id());
             }
         }

@@ -169,14 +169,14 @@ public final class TableControl {
 
     /** The sizes of the table and its indexes, by their ids. */
     private Map<Integer, Size> sizes(Table table) {
-        Set<Integer> hosts = new HashSet<>();
-        table.partitions().partitions().forEach(partition -> hosts.add(partition.replicaSetId()));
+        Set<Integer> replicaSetIds = new HashSet<>();
+        table.partitions().partitions().forEach(partition -> replicaSetIds.add(partition.replicaSetId()));
         for (Index index : table.globalIndexes()) {
-            index.partitions().partitions().forEach(partition -> hosts.add(partition.replicaSetId()));
+            index.partitions().partitions().forEach(partition -> replicaSetIds.add(partition.replicaSetId()));
         }
         Map<Integer, Size> sizes = new HashMap<>();
-        for (int host : hosts) {
-            sets.set(host).sizes(table.id()).forEach((id, size) -> sizes.merge(id, size, Size::plus));
+        for (int replicaSetId : replicaSetIds) {
+            sets.set(replicaSetId).sizes(table.id()).forEach((id, size) -> sizes.merge(id, size, Size::plus));
         }
         return sizes;
     }

@@ -51,7 +51,7 @@ final class TransactionReads {
 
     private List<GetResponse> getOnce(List<GetRequest> reads) {
         List<byte[]> storageKeys = new ArrayList<>();
-        Map<Integer, List<Integer>> bySet = new TreeMap<>();
+        Map<Integer, List<Integer>> byReplicaSet = new TreeMap<>();
         List<Reason> reasons = new ArrayList<>();
         Set<ByteBuffer> distinct = new HashSet<>();
         for (int i = 0; i < reads.size(); i++) {
@@ -72,16 +72,16 @@ final class TransactionReads {
             storageKeys.add(storageKey);
             int replicaSetId =
                     table.partitions().owner(Keyspace.hashOf(storageKey)).replicaSetId();
-            bySet.computeIfAbsent(replicaSetId, id -> new ArrayList<>()).add(i);
+            byReplicaSet.computeIfAbsent(replicaSetId, id -> new ArrayList<>()).add(i);
         }
         if (storageKeys.size() < reads.size()) {
             throw StoreException.cancelled(reasons);
         }
         return responses(
                 reads,
-                bySet.size() == 1
-                        ? ofOne(bySet.keySet().iterator().next(), storageKeys)
-                        : ofSeveral(bySet, storageKeys));
+                byReplicaSet.size() == 1
+                        ? ofOne(byReplicaSet.keySet().iterator().next(), storageKeys)
+                        : ofSeveral(byReplicaSet, storageKeys));
     }
 
     private List<@Nullable Item> ofOne(int id, List<byte[]> storageKeys) {
@@ -99,10 +99,10 @@ final class TransactionReads {
         throw new StoreException(ErrorCode.INTERNAL, "Items were asked for, and something else came");
     }
 
-    private List<@Nullable Item> ofSeveral(Map<Integer, List<Integer>> bySet, List<byte[]> storageKeys) {
-        Round before = new Round(bySet, storageKeys);
+    private List<@Nullable Item> ofSeveral(Map<Integer, List<Integer>> byReplicaSet, List<byte[]> storageKeys) {
+        Round before = new Round(byReplicaSet, storageKeys);
         for (int round = 2; ; round++) {
-            Round now = new Round(bySet, storageKeys);
+            Round now = new Round(byReplicaSet, storageKeys);
             if (now.versions.equals(before.versions)) {
                 return now.items;
             } else if (round == ROUNDS) {
@@ -117,12 +117,12 @@ final class TransactionReads {
         private final List<@Nullable Item> items;
         private final List<Long> versions;
 
-        Round(Map<Integer, List<Integer>> bySet, List<byte[]> storageKeys) {
+        Round(Map<Integer, List<Integer>> byReplicaSet, List<byte[]> storageKeys) {
             @Nullable Item[] found = new Item[storageKeys.size()];
             Long[] numbers = new Long[storageKeys.size()];
             Reason[] reasons = new Reason[storageKeys.size()];
             Map<Integer, Pending<Result>> proposals = new TreeMap<>();
-            bySet.forEach((replicaSetId, positions) -> proposals.put(
+            byReplicaSet.forEach((replicaSetId, positions) -> proposals.put(
                     replicaSetId,
                     sets.set(replicaSetId)
                             .propose(List.of(new ReadItems(
@@ -130,7 +130,7 @@ final class TransactionReads {
                             .get(0)));
             boolean refused = false;
             for (Map.Entry<Integer, Pending<Result>> proposal : proposals.entrySet()) {
-                List<Integer> positions = bySet.get(proposal.getKey());
+                List<Integer> positions = byReplicaSet.get(proposal.getKey());
                 try {
                     ReadTogether read = read(proposal.getValue());
                     for (int i = 0; i < positions.size(); i++) {

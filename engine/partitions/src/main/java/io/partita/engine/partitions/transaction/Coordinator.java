@@ -120,7 +120,7 @@ public final class Coordinator {
         Map<Integer, Share> shares = shares(parts);
         TransactionId id = new TransactionId(clock.millis(), random.nextLong());
         if (shares.size() > 1) {
-            return new Attempt(id, shares, parts.size(), request).commit();
+            return new TwoPhaseCommit(id, shares, parts.size(), request).commit();
         }
         int only = parts.get(0).replicaSetId();
         WriteTogether write =
@@ -151,7 +151,7 @@ public final class Coordinator {
     }
 
     /** One two-phase commit. */
-    private final class Attempt {
+    private final class TwoPhaseCommit {
         private final TransactionId id;
         private final Map<Integer, Share> shares;
         private final @Nullable RepeatableRequest request;
@@ -163,7 +163,7 @@ public final class Coordinator {
 
         private boolean refused;
 
-        Attempt(TransactionId id, Map<Integer, Share> shares, int size, @Nullable RepeatableRequest request) {
+        TwoPhaseCommit(TransactionId id, Map<Integer, Share> shares, int size, @Nullable RepeatableRequest request) {
             this.id = id;
             this.shares = shares;
             this.request = request;

@@ -16,7 +16,6 @@ import java.util.List;
 
 /** Asks the ledger of transactions, which lies in the metadata set. Safe for any number of threads. */
 public final class LedgerClient implements Decisions {
-
     private final ReplicaSets sets;
 
     public LedgerClient(ReplicaSets sets) {

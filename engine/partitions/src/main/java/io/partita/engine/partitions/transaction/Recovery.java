@@ -99,15 +99,16 @@ public final class Recovery {
     /** Items of dropped tables are unlocked where they were locked. */
     private void finish(OpenTransaction transaction) {
         Catalog tables = catalog.get();
-        Map<Integer, List<byte[]>> bySet = new TreeMap<>();
+        Map<Integer, List<byte[]>> byReplicaSet = new TreeMap<>();
         for (byte[] storageKey : transaction.storageKeys()) {
             PartitionPlace place = tables.place(storageKey);
             if (place != null) {
-                bySet.computeIfAbsent(place.partition().replicaSetId(), replicaSetId -> new ArrayList<>())
+                byReplicaSet
+                        .computeIfAbsent(place.partition().replicaSetId(), replicaSetId -> new ArrayList<>())
                         .add(storageKey);
             }
         }
-        bySet.forEach((replicaSetId, storageKeys) ->
+        byReplicaSet.forEach((replicaSetId, storageKeys) ->
                 ledger.finish(replicaSetId, new FinishItems(transaction.id(), storageKeys, true)));
         ledger.apply(new ForgetDecision(transaction.id()));
     }

@@ -196,29 +196,29 @@ final class CatalogEncodingTest {
         Catalog source = Catalog.EMPTY.withTable(definition("table"), CREATED, 1, Placement.EMBEDDED);
         Table old = table(source, "table");
         Table renewed = table(source.withRenewed(old), "table");
-        Catalog copies = Catalog.EMPTY.withCopy(old).withForgotten(old.id(), old.version());
+        Catalog copies = Catalog.EMPTY.withCopy(old).withTombstone(old.id(), old.version());
         write(Catalog.EMPTY, copies);
         Catalog read = CatalogEncoding.read(store);
         assertThat(read.tables()).isEmpty();
-        assertThat(read.forgotten()).isEqualTo(copies.forgotten());
-        assertThat(read.hasForgotten(old)).isTrue();
-        assertThat(read.hasForgotten(renewed)).isFalse();
-        assertThat(read.withCopy(renewed).forgotten()).isEqualTo(Tombstones.NOTHING);
+        assertThat(read.tombstones()).isEqualTo(copies.tombstones());
+        assertThat(read.hasTombstone(old)).isTrue();
+        assertThat(read.hasTombstone(renewed)).isFalse();
+        assertThat(read.withCopy(renewed).tombstones()).isEqualTo(Tombstones.NOTHING);
     }
 
     @Test
     void whatIsNoLongerRememberedStaysForgotten() {
-        Tombstones forgotten = Tombstones.NOTHING;
+        Tombstones tombstones = Tombstones.NOTHING;
         for (int i = 0; i < 1_000; i++) {
-            forgotten = forgotten.with(i, 10L + i);
+            tombstones = tombstones.with(i, 10L + i);
         }
-        assertThat(forgotten.tables()).hasSize(Tombstones.MAX_TABLES);
+        assertThat(tombstones.tables()).hasSize(Tombstones.MAX_TABLES);
         for (int i = 0; i < 1_000; i++) {
-            assertThat(forgotten.covers(i, 10L + i)).isTrue();
+            assertThat(tombstones.covers(i, 10L + i)).isTrue();
         }
-        assertThat(forgotten.covers(0, 2_000)).isFalse();
-        assertThat(forgotten.covers(999, 1_010)).isFalse();
-        assertThat(forgotten.covers(5_000, 1_010)).isFalse();
+        assertThat(tombstones.covers(0, 2_000)).isFalse();
+        assertThat(tombstones.covers(999, 1_010)).isFalse();
+        assertThat(tombstones.covers(5_000, 1_010)).isFalse();
     }
 
     @Test

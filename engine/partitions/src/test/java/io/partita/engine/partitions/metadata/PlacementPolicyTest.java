@@ -42,7 +42,8 @@ final class PlacementPolicyTest {
     }
 
     private static ClusterState withSet(ClusterState state) {
-        return state.withSet(state.nextSet(), PlacementPolicy.membersOfNewSet(state), ReplicaSetMembers.State.ACTIVE);
+        return state.withSet(
+                state.nextReplicaSetId(), PlacementPolicy.membersOfNewSet(state), ReplicaSetMembers.State.ACTIVE);
     }
 
     private static ClusterState changed(ClusterState state, String node, ClusterNode.State now) {

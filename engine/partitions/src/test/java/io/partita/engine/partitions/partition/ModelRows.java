@@ -22,7 +22,7 @@ final class ModelRows {
     private static final int FILL = 5;
     private static final int ORIGIN = 12;
     private static final int ESTIMATE = 13;
-    private static final int TRANSFER = 14;
+    private static final int MOVE = 14;
 
     private final Set<String> expected = new TreeSet<>();
 
@@ -45,7 +45,7 @@ final class ModelRows {
                 byte[] key = entries.key();
                 switch (Space.of(key[0])) {
                     case SYSTEM -> checkSystem(replica, key);
-                    case CHANGES, TOUCHES -> assertKept(replica, key, number(key, 1));
+                    case CHANGES, DIRTY_KEYS -> assertKept(replica, key, number(key, 1));
                     case LOCAL_INDEX, COLLECTIONS -> {
                         PartitionPlace place = replica.catalog().place(key);
                         assertThat(place != null && place.partition().isKeptBy(replica.replicaSetId()))
@@ -62,7 +62,7 @@ final class ModelRows {
     private static void checkSystem(Replica replica, byte[] key) {
         Catalog catalog = replica.catalog();
         switch (number(key, 1)) {
-            case STATISTICS, ORIGIN, ESTIMATE, TRANSFER -> assertKept(replica, key, number(key, 5));
+            case STATISTICS, ORIGIN, ESTIMATE, MOVE -> assertKept(replica, key, number(key, 5));
             case PROGRESS -> {
                 assertKept(replica, key, number(key, 5));
                 for (Table table : catalog.tables()) {

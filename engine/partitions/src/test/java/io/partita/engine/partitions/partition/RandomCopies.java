@@ -31,11 +31,11 @@ import io.partita.engine.partitions.command.IndexCommand.RecordFill;
 import io.partita.engine.partitions.command.IndexCommand.Route;
 import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.command.MoveCommand.Arrival;
-import io.partita.engine.partitions.command.MoveCommand.BeginTransfer;
-import io.partita.engine.partitions.command.MoveCommand.CompleteTransfer;
+import io.partita.engine.partitions.command.MoveCommand.BeginMove;
+import io.partita.engine.partitions.command.MoveCommand.CompleteMove;
 import io.partita.engine.partitions.command.MoveCommand.Entry;
+import io.partita.engine.partitions.command.MoveCommand.MoveEntries;
 import io.partita.engine.partitions.command.MoveCommand.Progress;
-import io.partita.engine.partitions.command.MoveCommand.TransferEntries;
 import io.partita.engine.partitions.index.IndexEntry;
 import io.partita.engine.storage.item.ItemEncoding;
 import io.partita.engine.storage.open.OrderedStores;
@@ -224,7 +224,7 @@ final class RandomCopies {
         }
         switch (random.nextInt(7)) {
             case 0 -> takeIn(table);
-            case 3, 4 -> transfer(table);
+            case 3, 4 -> copyEntries(table);
             case 1 -> recordFill(table);
             case 2 -> beginChanges(table);
             default -> put(table);
@@ -269,7 +269,7 @@ final class RandomCopies {
     }
 
     /** Something comes of a partition that is on its way here. */
-    private void transfer(Table table) {
+    private void copyEntries(Table table) {
         Item item = item();
         Index global = random.nextBoolean() ? oneOf(table.globalIndexes()) : null;
         IndexEntry entry = global == null ? null : IndexEntry.of(global, item);
@@ -281,13 +281,12 @@ final class RandomCopies {
         }
         Arrival arrival = new Arrival(place.partition().id(), relocation.id());
         long attempt = attempts.merge(relocation.id(), 1L, Long::sum);
-        assertThat(apply(new BeginTransfer(arrival))).isNull();
+        assertThat(apply(new BeginMove(arrival))).isNull();
         boolean gone = random.nextInt(4) == 0;
         byte[] value = gone ? null : ItemEncoding.encode(entry == null ? item : entry.item());
         List<Entry> entries = List.of(new Entry(key, value));
-        assertThat(apply(new TransferEntries(arrival, attempt - 1, entries, null)))
-                .isEqualTo(ErrorCode.RESOURCE_IN_USE);
-        assertThat(apply(new TransferEntries(arrival, attempt, entries, random.nextBoolean() ? key : null)))
+        assertThat(apply(new MoveEntries(arrival, attempt - 1, entries, null))).isEqualTo(ErrorCode.RESOURCE_IN_USE);
+        assertThat(apply(new MoveEntries(arrival, attempt, entries, random.nextBoolean() ? key : null)))
                 .isNull();
         if (gone) {
             model.remove(key);
@@ -295,8 +294,7 @@ final class RandomCopies {
             model.put(key);
         }
         List<Progress> progress = place.index() == null ? List.of() : List.of(new Progress(7, attempt));
-        assertThat(apply(new CompleteTransfer(arrival, attempt, index, progress)))
-                .isNull();
+        assertThat(apply(new CompleteMove(arrival, attempt, index, progress))).isNull();
     }
 
     private void recordFill(Table table) {

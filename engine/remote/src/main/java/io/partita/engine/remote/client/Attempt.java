@@ -33,7 +33,7 @@ final class Attempt {
     Attempt(NodeClient node, CallEffect effect, long patienceNanos) {
         this.node = node;
         this.effect = effect;
-        this.begin = node.pulse().now();
+        this.begin = node.liveness().now();
         this.patienceNanos = patienceNanos;
     }
 
@@ -44,11 +44,11 @@ final class Attempt {
 
     <T> T make(Function<DynamoDbClient, T> call) {
         CURRENT.set(this);
-        node.pulse().begin(this);
+        node.liveness().begin(this);
         try {
             return call.apply(node.client());
         } finally {
-            node.pulse().end(this);
+            node.liveness().end(this);
             CURRENT.set(null);
         }
     }
@@ -71,7 +71,7 @@ final class Attempt {
 
     /** Ends the attempt if its time is over or its caller has stopped. For one thread at a time. */
     void look() {
-        long waited = node.pulse().now() - begin;
+        long waited = node.liveness().now() - begin;
         if (stoppedAfter < 0) {
             reason = limit.reasonToStop(waited);
             stoppedAfter = reason != null || caller.isInterrupted() ? waited : -1;

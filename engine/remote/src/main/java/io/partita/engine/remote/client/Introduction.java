@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param own the one that answers, or null if it says nothing of that kind
  */
-record Introduction(@Nullable Place own, List<Place> others) {
+record Introduction(@Nullable NodeLocation own, List<NodeLocation> others) {
     static final Introduction NOTHING = new Introduction(null, List.of());
 
     private static final int MOST = 256;
@@ -21,21 +21,21 @@ record Introduction(@Nullable Place own, List<Place> others) {
             Pattern.compile("([a-zA-Z][a-zA-Z0-9-]{0,63}) (-|[^\\s/@?#]{1,255}:[0-9]{1,5})");
 
     /** @param address null if it is not known */
-    record Place(String zone, @Nullable HostAndPort address) {}
+    record NodeLocation(String zone, @Nullable HostAndPort address) {}
 
     /** Lines that are something else are passed over. */
     static Introduction parse(String text) {
-        List<Place> places = new ArrayList<>();
+        List<NodeLocation> places = new ArrayList<>();
         for (String line : text.split("\n", MOST)) {
             Matcher matcher = LINE.matcher(line);
             if (matcher.matches()) {
-                places.add(new Place(matcher.group(1), HostAndPort.tryParse(matcher.group(2))));
+                places.add(new NodeLocation(matcher.group(1), HostAndPort.tryParse(matcher.group(2))));
             }
         }
         if (places.isEmpty()) {
             return NOTHING;
         }
-        List<Place> others = places.stream()
+        List<NodeLocation> others = places.stream()
                 .skip(1)
                 .filter(node -> node.address() != null)
                 .distinct()

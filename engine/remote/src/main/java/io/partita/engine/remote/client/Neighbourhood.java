@@ -1,7 +1,7 @@
 package io.partita.engine.remote.client;
 
 import io.partita.engine.api.network.HostAndPort;
-import io.partita.engine.remote.client.Introduction.Place;
+import io.partita.engine.remote.client.Introduction.NodeLocation;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -54,9 +54,9 @@ final class Neighbourhood {
      * @return those that are new
      */
     List<NodeClient> learn(Map<NodeClient, Introduction> introductions, Function<HostAndPort, NodeClient> making) {
-        Set<Place> others = new HashSet<>();
+        Set<NodeLocation> others = new HashSet<>();
         introductions.forEach((node, introduction) -> {
-            Place own = introduction.own();
+            NodeLocation own = introduction.own();
             if (own != null) {
                 zones.put(node, own.zone());
                 if (own.address() != null) {
@@ -66,7 +66,7 @@ final class Neighbourhood {
             others.addAll(introduction.others());
         });
         List<NodeClient> made = new ArrayList<>();
-        for (Place other : others) {
+        for (NodeLocation other : others) {
             HostAndPort address = Objects.requireNonNull(other.address());
             if (!isNamed(address) && !found.containsKey(address) && found.size() < MOST_FOUND) {
                 NodeClient node = making.apply(address);

@@ -40,7 +40,7 @@ public final class NodeClients {
     private final AwsCredentialsProvider credentials;
 
     private final LongSupplier nanoTime;
-    private volatile @Nullable NodeDiscovery watch;
+    private volatile @Nullable NodeDiscovery discovery;
 
     private NodeClients(StoreLocation.Endpoint location, Region region, SdkHttpClient http, LongSupplier nanoTime) {
         this.options = location.options();
@@ -81,7 +81,7 @@ public final class NodeClients {
         Neighbourhood neighbourhood = new Neighbourhood(cluster == null ? "" : cluster.zone(), named);
         if (cluster != null) {
             String scheme = Objects.requireNonNull(named.get(0).address()).getScheme();
-            watch = new NodeDiscovery(
+            discovery = new NodeDiscovery(
                     cluster,
                     neighbourhood,
                     new Prober(HttpClients.probing(options, cluster.silence())),
@@ -90,7 +90,7 @@ public final class NodeClients {
                     Executors.newCachedThreadPool(NodeClients::thread),
                     nanoTime);
         }
-        return new Nodes(neighbourhood, watch, http, options.patience(), new AttemptWatch(timer()), nanoTime);
+        return new Nodes(neighbourhood, discovery, http, options.patience(), new AttemptWatch(timer()), nanoTime);
     }
 
     private static Thread thread(Runnable task) {
@@ -109,7 +109,7 @@ public final class NodeClients {
     }
 
     private void onRequest() {
-        NodeDiscovery watching = watch;
+        NodeDiscovery watching = discovery;
         if (watching != null) {
             watching.asked();
         }
@@ -141,7 +141,7 @@ public final class NodeClients {
     private NodeClient node(@Nullable URI address) {
 
         String name = address == null ? "Amazon DynamoDB in " + region.id() : address.toString();
-        return new NodeClient(name, address, client(address), new Pulse(nanoTime, this::onRequest));
+        return new NodeClient(name, address, client(address), new NodeLiveness(nanoTime, this::onRequest));
     }
 
     /** Retries and time-outs are those of {@link Nodes}: the SDK knows neither tables nor what was sent. */

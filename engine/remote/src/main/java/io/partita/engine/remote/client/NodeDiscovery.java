@@ -79,7 +79,7 @@ final class NodeDiscovery implements AutoCloseable {
     private @Nullable Duration beat() {
         long now = nanoTime.getAsLong();
         List<NodeClient> nodes = neighbourhood.order();
-        if (nodes.stream().anyMatch(node -> node.pulse().isAsked())) {
+        if (nodes.stream().anyMatch(node -> node.liveness().isAsked())) {
             lastRequest = now;
         }
         if (!hasLooked || now - lastLook > LOOK_AROUND.toNanos()) {
@@ -90,13 +90,13 @@ final class NodeDiscovery implements AutoCloseable {
         boolean again = now - lastLookAgain > LOOK_AGAIN.toNanos();
         lastLookAgain = again ? now : lastLookAgain;
         // While a request waits, all nodes are probed: a call that leaves its node then knows where not to go.
-        boolean isAnyWaiting = nodes.stream().anyMatch(node -> node.pulse().keepsWaiting(BEAT.toNanos()));
+        boolean isAnyWaiting = nodes.stream().anyMatch(node -> node.liveness().keepsWaiting(BEAT.toNanos()));
         for (NodeClient node : nodes) {
-            if (node.pulse().isQuiet(BEAT.toNanos())
+            if (node.liveness().isQuiet(BEAT.toNanos())
                     || (isAnyWaiting
-                            && !node.pulse().isSuspect()
-                            && !node.pulse().hasBeatSince(now - LOOK_AGAIN.toNanos()))
-                    || (again && node.pulse().isSuspect())) {
+                            && !node.liveness().isSuspect()
+                            && !node.liveness().hasBeatSince(now - LOOK_AGAIN.toNanos()))
+                    || (again && node.liveness().isSuspect())) {
                 begin(() -> examine(node));
             }
         }
@@ -104,7 +104,7 @@ final class NodeDiscovery implements AutoCloseable {
             return BEAT;
         }
         beating.set(false);
-        if (nodes.stream().anyMatch(node -> node.pulse().isAsked())) {
+        if (nodes.stream().anyMatch(node -> node.liveness().isAsked())) {
             // Who began just now has still found it beating.
             asked();
         }
@@ -120,27 +120,27 @@ final class NodeDiscovery implements AutoCloseable {
     }
 
     private void examine(NodeClient node) {
-        Pulse pulse = node.pulse();
-        if (pulse.beginExamination()) {
+        NodeLiveness liveness = node.liveness();
+        if (liveness.beginExamination()) {
             try {
-                judge(node, pulse);
+                judge(node, liveness);
             } finally {
-                pulse.endExamination();
+                liveness.endExamination();
             }
         }
     }
 
-    private Introduction judge(NodeClient node, Pulse pulse) {
+    private Introduction judge(NodeClient node, NodeLiveness liveness) {
         URI address = Objects.requireNonNull(node.address());
-        long begin = pulse.now();
+        long begin = liveness.now();
         Prober.Finding finding = prober.ask(address);
         if (finding.sign() == Prober.Sign.ALIVE) {
-            pulse.beat();
-        } else if (!pulse.hasBeatSince(begin)) {
+            liveness.beat();
+        } else if (!liveness.hasBeatSince(begin)) {
             if (finding.sign() == Prober.Sign.NONE) {
-                pulse.giveUp();
+                liveness.giveUp();
             } else {
-                pulse.suspect();
+                liveness.suspect();
             }
         }
         return finding.introduction();
@@ -151,7 +151,7 @@ final class NodeDiscovery implements AutoCloseable {
     }
 
     private void lookAround(NodeClient from) {
-        Introduction told = judge(from, from.pulse());
+        Introduction told = judge(from, from.liveness());
         for (NodeClient node :
                 learn(Map.of(from, cluster.discovers() ? told : new Introduction(told.own(), List.of())))) {
             begin(() -> examine(node));
@@ -162,7 +162,7 @@ final class NodeDiscovery implements AutoCloseable {
     private synchronized List<NodeClient> learn(Map<NodeClient, Introduction> introductions) {
 
         List<NodeClient> found = neighbourhood.learn(introductions, making);
-        found.forEach(node -> node.pulse().suspect());
+        found.forEach(node -> node.liveness().suspect());
         return found;
     }
 

@@ -41,7 +41,7 @@ public final class Nodes implements AutoCloseable {
     private static final Duration PROMPT_REFUSAL = Duration.ofSeconds(1);
 
     private final Neighbourhood neighbourhood;
-    private final @Nullable NodeDiscovery watch;
+    private final @Nullable NodeDiscovery discovery;
     private final SdkHttpClient http;
     private final Patience patience;
     private final AttemptWatch attempts;
@@ -50,19 +50,19 @@ public final class Nodes implements AutoCloseable {
     private final AtomicBoolean closed = new AtomicBoolean();
 
     /**
-     * @param watch looks after the nodes of a cluster, or null if this is none; it is closed with this
+     * @param discovery looks after the nodes of a cluster, or null if this is none; it is closed with this
      * @param http what the clients of all nodes have in common; it is closed with them
      * @param attempts is closed with this
      */
     Nodes(
             Neighbourhood neighbourhood,
-            @Nullable NodeDiscovery watch,
+            @Nullable NodeDiscovery discovery,
             SdkHttpClient http,
             Patience patience,
             AttemptWatch attempts,
             LongSupplier nanoTime) {
         this.neighbourhood = neighbourhood;
-        this.watch = watch;
+        this.discovery = discovery;
         this.http = http;
         this.patience = patience;
         this.attempts = attempts;
@@ -88,7 +88,7 @@ public final class Nodes implements AutoCloseable {
      *     not answered it; UNAVAILABLE if no node was reached, this is closed, or the {@link CallLimit} ends the call
      */
     public <T> T call(CallEffect effect, String resource, Function<DynamoDbClient, T> call) {
-        return new Call(new RetryBudgets.Scope(resource, effect)).make(call);
+        return new RetriedCall(new RetryBudgets.Scope(resource, effect)).make(call);
     }
 
     /** The resource of a request on several tables. */
@@ -102,7 +102,7 @@ public final class Nodes implements AutoCloseable {
     }
 
     /** The attempts of one call: rounds over the nodes, with pauses between them. */
-    private final class Call {
+    private final class RetriedCall {
         private final RetryBudgets.Scope scope;
         private final long begin = nanoTime.getAsLong();
         private final List<NodeClient> nodes = neighbourhood.order();
@@ -112,7 +112,7 @@ public final class Nodes implements AutoCloseable {
         /** A node's own word on why the cluster cannot answer; it says more than that the next node is gone. */
         private @Nullable StoreException refusal;
 
-        Call(RetryBudgets.Scope scope) {
+        RetriedCall(RetryBudgets.Scope scope) {
             this.scope = scope;
         }
 
@@ -130,7 +130,7 @@ public final class Nodes implements AutoCloseable {
                         Math.min(nanosLeft(), patience.request().toNanos() / shares));
                 try {
                     T answer = attempts.make(attempt, call);
-                    node.pulse().beat();
+                    node.liveness().beat();
                     budgets.succeeded(scope);
                     return answer;
                 } catch (RuntimeException failure) {
@@ -165,7 +165,7 @@ public final class Nodes implements AutoCloseable {
             StoreException failure = failed.asFailure(writes);
             FailedAttempt.Kind kind = failed.kind();
             if (failed.isOwnAnswer()) {
-                node.pulse().beat();
+                node.liveness().beat();
             }
             note(kind, node, failure, sentAt);
             if (kind == FailedAttempt.Kind.FINAL || (writes && failure.code().outcome() == ErrorCode.Outcome.UNKNOWN)) {
@@ -175,7 +175,7 @@ public final class Nodes implements AutoCloseable {
             tried.add(node);
             // The watch probes nodes in parallel, so several silent ones cost one wait.
             nodes.stream()
-                    .filter(other -> other.pulse().wasGivenUpSince(begin - RECENT_SILENCE.toNanos()))
+                    .filter(other -> other.liveness().wasGivenUpSince(begin - RECENT_SILENCE.toNanos()))
                     .forEach(tried::add);
             boolean isThrottled = kind == FailedAttempt.Kind.THROTTLED;
             if (!isThrottled && tried.size() < nodes.size() && nanosLeft() > 0) {
@@ -200,10 +200,10 @@ public final class Nodes implements AutoCloseable {
         /** Spares later calls the same failure. */
         private void note(FailedAttempt.Kind kind, NodeClient node, StoreException failure, long sentAt) {
             switch (kind) {
-                case BROKEN, SILENT -> node.pulse().suspect();
-                case FAULTY -> node.pulse().avoid();
+                case BROKEN, SILENT -> node.liveness().suspect();
+                case FAULTY -> node.liveness().avoid();
                 case UNAVAILABLE -> {
-                    node.pulse().avoid();
+                    node.liveness().avoid();
                     refusal = failure;
                 }
                 case THROTTLED -> {
@@ -227,7 +227,7 @@ public final class Nodes implements AutoCloseable {
         NodeClient otherwise = null;
         for (NodeClient node : nodes) {
             if (!tried.contains(node)) {
-                if (node.pulse().isWanted(AVOIDANCE.toNanos())) {
+                if (node.liveness().isWanted(AVOIDANCE.toNanos())) {
                     return node;
                 }
                 otherwise = otherwise == null ? node : otherwise;
@@ -248,8 +248,8 @@ public final class Nodes implements AutoCloseable {
     @Override
     public void close() {
         if (closed.compareAndSet(false, true)) {
-            if (watch != null) {
-                watch.close();
+            if (discovery != null) {
+                discovery.close();
             }
             neighbourhood.all().forEach(NodeClient::close);
             attempts.close();

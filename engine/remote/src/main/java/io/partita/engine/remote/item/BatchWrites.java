@@ -24,11 +24,11 @@ import software.amazon.awssdk.services.dynamodb.model.ReturnConsumedCapacity;
 /** BatchWriteItem. Safe to share between threads. */
 public final class BatchWrites {
     private final Nodes nodes;
-    private final KnownKeys shapes;
+    private final KnownKeys knownKeys;
 
-    public BatchWrites(Nodes nodes, KnownKeys shapes) {
+    public BatchWrites(Nodes nodes, KnownKeys knownKeys) {
         this.nodes = nodes;
-        this.shapes = shapes;
+        this.knownKeys = knownKeys;
     }
 
     public BatchWriteResponse write(BatchWriteRequest request) {
@@ -64,7 +64,7 @@ public final class BatchWrites {
             } else if (write instanceof WriteRequest.Delete delete) {
                 return software.amazon.awssdk.services.dynamodb.model.WriteRequest.builder()
                         .deleteRequest(DeleteRequest.builder()
-                                .key(KeyNames.of(shapes.of(delete.table()).key(), delete.key()))
+                                .key(KeyNames.of(knownKeys.of(delete.table()).key(), delete.key()))
                                 .build())
                         .build();
             }
@@ -80,7 +80,7 @@ public final class BatchWrites {
         return new WriteRequest.Delete(
                 table,
                 KeyNames.in(
-                        shapes.of(table).key(),
+                        knownKeys.of(table).key(),
                         EngineValues.item(write.deleteRequest().key())),
                 WriteOptions.DEFAULT);
     }

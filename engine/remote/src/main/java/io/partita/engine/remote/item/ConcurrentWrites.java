@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConcurrentWrites {
     private final Function<WriteRequest, WriteOutcome> write;
-    private final KnownKeys shapes;
+    private final KnownKeys knownKeys;
     private final Executor workers;
     private final int parallelism;
 
@@ -36,9 +36,9 @@ public final class ConcurrentWrites {
      * @param workers runs what the calling thread shares with others
      * @param parallelism the most writes of one call at a time, the calling thread's own included
      */
-    public ConcurrentWrites(RemoteItemWrites writes, KnownKeys shapes, Executor workers, int parallelism) {
+    public ConcurrentWrites(RemoteItemWrites writes, KnownKeys knownKeys, Executor workers, int parallelism) {
         this.write = request -> outcome(writes, request);
-        this.shapes = shapes;
+        this.knownKeys = knownKeys;
         this.workers = workers;
         this.parallelism = parallelism;
     }
@@ -96,7 +96,7 @@ public final class ConcurrentWrites {
         }
         WriteRequest.Put put = (WriteRequest.Put) request;
         try {
-            return List.of(put.table(), KeyNames.in(shapes.of(put.table()).key(), put.item()));
+            return List.of(put.table(), KeyNames.in(knownKeys.of(put.table()).key(), put.item()));
         } catch (StoreException noKey) {
             // No table or no key: the write itself says so.
             return put;

@@ -17,12 +17,12 @@ import io.partita.engine.remote.value.KeyNames;
  */
 public final class FailedConditions {
     private final RemoteItemReads reads;
-    private final KnownKeys shapes;
+    private final KnownKeys knownKeys;
     private final EndpointProbe probe;
 
-    public FailedConditions(RemoteItemReads reads, KnownKeys shapes, EndpointProbe probe) {
+    public FailedConditions(RemoteItemReads reads, KnownKeys knownKeys, EndpointProbe probe) {
         this.reads = reads;
-        this.shapes = shapes;
+        this.knownKeys = knownKeys;
         this.probe = probe;
     }
 
@@ -39,7 +39,7 @@ public final class FailedConditions {
 
     private PrimaryKey key(WriteRequest request) {
         if (request instanceof WriteRequest.Put put) {
-            return shapes.call(put.table(), shape -> KeyNames.in(shape.key(), put.item()));
+            return knownKeys.call(put.table(), shape -> KeyNames.in(shape.key(), put.item()));
         }
         return request instanceof WriteRequest.Delete delete ? delete.key() : ((WriteRequest.UpdateItem) request).key();
     }

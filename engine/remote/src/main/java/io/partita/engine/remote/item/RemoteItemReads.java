@@ -27,15 +27,15 @@ import software.amazon.awssdk.services.dynamodb.model.ReturnConsumedCapacity;
 /** GetItem and BatchGetItem. Safe to share between threads. */
 public final class RemoteItemReads {
     private final Nodes nodes;
-    private final KnownKeys shapes;
+    private final KnownKeys knownKeys;
 
-    public RemoteItemReads(Nodes nodes, KnownKeys shapes) {
+    public RemoteItemReads(Nodes nodes, KnownKeys knownKeys) {
         this.nodes = nodes;
-        this.shapes = shapes;
+        this.knownKeys = knownKeys;
     }
 
     public GetResponse get(GetRequest request) {
-        return shapes.call(request.table(), shape -> get(request, shape));
+        return knownKeys.call(request.table(), shape -> get(request, shape));
     }
 
     private GetResponse get(GetRequest request, Shape shape) {
@@ -56,7 +56,7 @@ public final class RemoteItemReads {
 
     /** The answer has the items in the order of the keys, whatever order they come in. */
     public BatchGetResponse batchGet(BatchGetRequest request) {
-        return shapes.call(request.table(), shape -> batchGet(request, shape));
+        return knownKeys.call(request.table(), shape -> batchGet(request, shape));
     }
 
     private BatchGetResponse batchGet(BatchGetRequest request, Shape shape) {

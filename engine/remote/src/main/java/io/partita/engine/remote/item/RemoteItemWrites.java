@@ -23,12 +23,12 @@ import software.amazon.awssdk.services.dynamodb.model.UpdateItemResponse;
 /** PutItem, UpdateItem and DeleteItem. Safe to share between threads. */
 public final class RemoteItemWrites {
     private final Nodes nodes;
-    private final KnownKeys shapes;
+    private final KnownKeys knownKeys;
     private final FailedConditions failedConditions;
 
-    public RemoteItemWrites(Nodes nodes, KnownKeys shapes, FailedConditions failedConditions) {
+    public RemoteItemWrites(Nodes nodes, KnownKeys knownKeys, FailedConditions failedConditions) {
         this.nodes = nodes;
-        this.shapes = shapes;
+        this.knownKeys = knownKeys;
         this.failedConditions = failedConditions;
     }
 
@@ -47,7 +47,7 @@ public final class RemoteItemWrites {
             PutItemResponse response = nodes.call(CallEffect.WRITE, request.table(), client -> client.putItem(wire));
             return written(response.attributes(), response.consumedCapacity());
         } else if (request instanceof WriteRequest.Delete delete) {
-            return shapes.call(delete.table(), shape -> {
+            return knownKeys.call(delete.table(), shape -> {
                 DeleteItemRequest wire = WireWrites.delete(delete, shape);
                 DeleteItemResponse response =
                         nodes.call(CallEffect.WRITE, request.table(), client -> client.deleteItem(wire));
@@ -55,7 +55,7 @@ public final class RemoteItemWrites {
             });
         }
         if (request instanceof WriteRequest.UpdateItem update) {
-            return shapes.call(update.table(), shape -> {
+            return knownKeys.call(update.table(), shape -> {
                 UpdateItemRequest wire = WireWrites.update(update, shape);
                 UpdateItemResponse response =
                         nodes.call(CallEffect.WRITE, request.table(), client -> client.updateItem(wire));

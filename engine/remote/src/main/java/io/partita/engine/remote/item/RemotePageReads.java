@@ -28,15 +28,15 @@ import software.amazon.awssdk.services.dynamodb.model.Select;
 /** Query and Scan, a page for each call. Safe to share between threads. */
 public final class RemotePageReads {
     private final Nodes nodes;
-    private final KnownKeys shapes;
+    private final KnownKeys knownKeys;
 
-    public RemotePageReads(Nodes nodes, KnownKeys shapes) {
+    public RemotePageReads(Nodes nodes, KnownKeys knownKeys) {
         this.nodes = nodes;
-        this.shapes = shapes;
+        this.knownKeys = knownKeys;
     }
 
     public Page query(QueryRequest request) {
-        return shapes.call(request.table(), shape -> query(request, shape));
+        return knownKeys.call(request.table(), shape -> query(request, shape));
     }
 
     private Page query(QueryRequest request, Shape shape) {

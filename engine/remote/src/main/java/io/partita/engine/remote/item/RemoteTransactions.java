@@ -36,12 +36,12 @@ import software.amazon.awssdk.services.dynamodb.model.TransactWriteItemsResponse
 /** TransactWriteItems and TransactGetItems. Safe to share between threads. */
 public final class RemoteTransactions {
     private final Nodes nodes;
-    private final KnownKeys shapes;
+    private final KnownKeys knownKeys;
     private final EndpointProbe probe;
 
-    public RemoteTransactions(Nodes nodes, KnownKeys shapes, EndpointProbe probe) {
+    public RemoteTransactions(Nodes nodes, KnownKeys knownKeys, EndpointProbe probe) {
         this.nodes = nodes;
-        this.shapes = shapes;
+        this.knownKeys = knownKeys;
         this.probe = probe;
     }
 
@@ -68,7 +68,7 @@ public final class RemoteTransactions {
         RequestToken token = request.token();
         return TransactWriteItemsRequest.builder()
                 .transactItems(request.writes().stream()
-                        .map(write -> WireTransactions.write(write, shapes))
+                        .map(write -> WireTransactions.write(write, knownKeys))
                         .toList())
                 .clientRequestToken(token == null ? null : token.text())
                 .returnConsumedCapacity(ReturnConsumedCapacity.INDEXES)
@@ -125,7 +125,7 @@ public final class RemoteTransactions {
         List<TransactGetItem> items = new ArrayList<>(reads.size());
         List<KeyedProjection> projections = new ArrayList<>(reads.size());
         for (GetRequest read : reads) {
-            Shape shape = shapes.of(read.table());
+            Shape shape = knownKeys.of(read.table());
             KeyedProjection projection = KeyedProjection.of(read.projection(), shape.key());
             projections.add(projection);
             items.add(WireTransactions.get(read, shape, projection.sent()));
@@ -158,7 +158,7 @@ public final class RemoteTransactions {
      * @param repeats whether that is made at once
      */
     private <T> T withShapes(Stream<String> tables, boolean repeats, Supplier<T> call) {
-        List<Shape> known = tables.distinct().map(shapes::of).toList();
+        List<Shape> known = tables.distinct().map(knownKeys::of).toList();
         try {
             return call.get();
         } catch (StoreException refused) {
@@ -170,7 +170,10 @@ public final class RemoteTransactions {
             };
             // All are looked at, so that all are known.
             boolean isOutdated = mayBeOutdated
-                    && known.stream().filter(shape -> !shapes.isCurrent(shape)).count() > 0;
+                    && known.stream()
+                                    .filter(shape -> !knownKeys.isCurrent(shape))
+                                    .count()
+                            > 0;
             if (!isOutdated || !repeats) {
                 throw refused;
             }

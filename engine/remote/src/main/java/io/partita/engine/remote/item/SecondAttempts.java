@@ -17,11 +17,11 @@ import java.util.stream.Collectors;
  */
 final class SecondAttempts {
     private final ConcurrentWrites singles;
-    private final KnownKeys shapes;
+    private final KnownKeys knownKeys;
 
-    SecondAttempts(ConcurrentWrites singles, KnownKeys shapes) {
+    SecondAttempts(ConcurrentWrites singles, KnownKeys knownKeys) {
         this.singles = singles;
-        this.shapes = shapes;
+        this.knownKeys = knownKeys;
     }
 
     /** Puts the outcomes of second attempts in the place of the first. */
@@ -68,7 +68,7 @@ final class SecondAttempts {
             }
         }
         return page.shapes().values().stream()
-                .filter(shape -> refusing.contains(shape.table()) && !shapes.isCurrent(shape))
+                .filter(shape -> refusing.contains(shape.table()) && !knownKeys.isCurrent(shape))
                 .map(Shape::table)
                 .collect(Collectors.toSet());
     }

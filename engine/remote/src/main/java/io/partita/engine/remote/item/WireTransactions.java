@@ -35,17 +35,17 @@ final class WireTransactions {
                 .build();
     }
 
-    /** @param shapes asked for the keys of tables, which a put does not name */
-    static TransactWriteItem write(WriteRequest write, KnownKeys shapes) {
+    /** @param knownKeys asked for the keys of tables, which a put does not name */
+    static TransactWriteItem write(WriteRequest write, KnownKeys knownKeys) {
         TransactWriteItem.Builder item = TransactWriteItem.builder();
         if (write instanceof WriteRequest.Put put) {
             item.put(put(put));
         } else if (write instanceof WriteRequest.UpdateItem update) {
-            item.update(update(update, shapes.of(update.table())));
+            item.update(update(update, knownKeys.of(update.table())));
         } else if (write instanceof WriteRequest.Delete delete) {
-            item.delete(delete(delete, shapes.of(delete.table())));
+            item.delete(delete(delete, knownKeys.of(delete.table())));
         } else if (write instanceof WriteRequest.Check check) {
-            item.conditionCheck(check(check, shapes.of(check.table())));
+            item.conditionCheck(check(check, knownKeys.of(check.table())));
         }
         return item.build();
     }

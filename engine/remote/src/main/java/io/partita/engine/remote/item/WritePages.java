@@ -28,19 +28,19 @@ public final class WritePages {
     private static final String TARGET = OtherTarget.OWN + "WriteItems";
 
     private final Nodes nodes;
-    private final KnownKeys shapes;
+    private final KnownKeys knownKeys;
     private final EndpointProbe probe;
     private final ConcurrentWrites singles;
     private final SecondAttempts secondAttempts;
     private volatile boolean refused;
 
     /** @param singles does what cannot go together */
-    public WritePages(Nodes nodes, KnownKeys shapes, EndpointProbe probe, ConcurrentWrites singles) {
+    public WritePages(Nodes nodes, KnownKeys knownKeys, EndpointProbe probe, ConcurrentWrites singles) {
         this.nodes = nodes;
-        this.shapes = shapes;
+        this.knownKeys = knownKeys;
         this.probe = probe;
         this.singles = singles;
-        this.secondAttempts = new SecondAttempts(singles, shapes);
+        this.secondAttempts = new SecondAttempts(singles, knownKeys);
     }
 
     /** As many outcomes as writes, in their order. */
@@ -64,7 +64,7 @@ public final class WritePages {
 
     /** Does as many of the writes as one page holds, from the first on, and at least one. */
     private List<WriteOutcome> writePage(List<WriteRequest> writes) {
-        WritePage page = new WritePage(shapes);
+        WritePage page = new WritePage(knownKeys);
         try {
             for (WriteRequest write : writes) {
                 if (!page.add(write)) {

@@ -30,7 +30,7 @@ public final class RemoteTableControl {
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9_.-]{3,255}");
 
     private final Nodes nodes;
-    private final KnownKeys shapes;
+    private final KnownKeys knownKeys;
     private final TableTags tags;
     private final Supplier<Capabilities> capabilities;
     private final Backoff backoff;
@@ -41,9 +41,9 @@ public final class RemoteTableControl {
      * @param capabilities of the endpoint; asked for when they matter
      */
     public RemoteTableControl(
-            Nodes nodes, KnownKeys shapes, EndpointProbe capabilities, Backoff backoff, LongSupplier nanoTime) {
+            Nodes nodes, KnownKeys knownKeys, EndpointProbe capabilities, Backoff backoff, LongSupplier nanoTime) {
         this.nodes = nodes;
-        this.shapes = shapes;
+        this.knownKeys = knownKeys;
         this.tags = new TableTags(nodes, capabilities, backoff, nanoTime);
         this.capabilities = capabilities;
         this.backoff = backoff;
@@ -58,7 +58,7 @@ public final class RemoteTableControl {
         Map<String, String> all = keepsTags() ? ColumnTags.with(definition.columns(), definition.tags()) : Map.of();
         CreateTableRequest request = TableRequests.create(definition, all);
         nodes.call(CallEffect.WRITE, client -> client.createTable(request));
-        shapes.forget(definition.name());
+        knownKeys.forget(definition.name());
         awaitThat(definition.name(), description -> description != null && isSettled(description));
         return AcceptedChange.finish(definition.name(), () -> {
             if (!all.isEmpty()) {
@@ -84,7 +84,7 @@ public final class RemoteTableControl {
     }
 
     public TableDescription update(TableUpdate update) {
-        shapes.forget(update.table());
+        knownKeys.forget(update.table());
         if (update instanceof TableUpdate.AddIndex add) {
             addIndex(add);
         } else if (update instanceof TableUpdate.DropIndex drop) {
@@ -98,7 +98,7 @@ public final class RemoteTableControl {
             checkTableChanges("truncates tables");
             OwnOperations.truncate(nodes, truncate.table());
         }
-        shapes.forget(update.table());
+        knownKeys.forget(update.table());
         return changed(update.table());
     }
 
@@ -149,8 +149,8 @@ public final class RemoteTableControl {
             return changed(redefine.table());
         }
         OwnOperations.rename(nodes, redefine.table(), redefine.name());
-        shapes.forget(redefine.table());
-        shapes.forget(redefine.name());
+        knownKeys.forget(redefine.table());
+        knownKeys.forget(redefine.name());
         return AcceptedChange.finish(redefine.name(), () -> {
             tags.replace(describe(nodes, redefine.name()), before, all);
             return describe(redefine.name());
@@ -158,10 +158,10 @@ public final class RemoteTableControl {
     }
 
     public void delete(String table) {
-        shapes.forget(table);
+        knownKeys.forget(table);
         nodes.call(CallEffect.WRITE, client -> client.deleteTable(request -> request.tableName(table)));
         awaitThat(table, description -> description == null);
-        shapes.forget(table);
+        knownKeys.forget(table);
     }
 
     public List<String> list() {

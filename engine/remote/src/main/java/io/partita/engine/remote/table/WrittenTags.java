@@ -16,10 +16,10 @@ import java.util.stream.Stream;
 final class WrittenTags {
     private static final long MEMORY_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    private final Map<String, List<Change>> changes = new HashMap<>();
+    private final Map<String, List<TagChange>> changes = new HashMap<>();
     private final LongSupplier nanoTime;
 
-    private record Change(Map<String, String> before, Map<String, String> after, long time) {
+    private record TagChange(Map<String, String> before, Map<String, String> after, long time) {
         /** Whether each tag is as before or as after. */
         boolean explains(Map<String, String> shown) {
             return Stream.of(shown, before, after)
@@ -36,7 +36,7 @@ final class WrittenTags {
     /** @param table differs between tables that have had the same name */
     synchronized void wrote(String table, Map<String, String> before, Map<String, String> after) {
         changes.computeIfAbsent(table, absent -> new ArrayList<>())
-                .add(new Change(before, after, nanoTime.getAsLong()));
+                .add(new TagChange(before, after, nanoTime.getAsLong()));
     }
 
     /** The tags written last, if those shown are older. Anything else is the change of another client, and stands. */
@@ -44,7 +44,7 @@ final class WrittenTags {
         long now = nanoTime.getAsLong();
         changes.values().forEach(all -> all.removeIf(change -> now - change.time() > MEMORY_NANOS));
         changes.values().removeIf(List::isEmpty);
-        List<Change> own = changes.getOrDefault(table, List.of());
+        List<TagChange> own = changes.getOrDefault(table, List.of());
         return own.stream().anyMatch(change -> change.explains(shown))
                 ? own.get(own.size() - 1).after()
                 : shown;

@@ -91,13 +91,13 @@ final class LostConnectionTest {
         return failure;
     }
 
-    private static URI nobody() {
+    private static URI unusedAddress() {
         return URI.create("http://127.0.0.1:" + FreePorts.one());
     }
 
     @Test
     void nothingIsSentWhereNobodyListens() throws IOException {
-        URI nobody = nobody();
+        URI nobody = unusedAddress();
         try (ItemStore store = store(Duration.ofSeconds(20), nobody)) {
             assertThat(failed(ErrorCode.UNAVAILABLE, () -> store.write(CONDITIONAL)))
                     .hasMessageContaining("no connection to " + nobody)
@@ -140,7 +140,7 @@ final class LostConnectionTest {
     @Test
     void theNextNodeIsAskedWhereOneIsGone() throws IOException {
         try (SilentServer server = new SilentServer(true);
-                ItemStore store = store(Duration.ofSeconds(20), nobody(), server.address())) {
+                ItemStore store = store(Duration.ofSeconds(20), unusedAddress(), server.address())) {
             failed(ErrorCode.UNKNOWN_OUTCOME, () -> store.write(CONDITIONAL));
             assertThat(server.requests).hasValue(1);
         }
@@ -181,7 +181,7 @@ final class LostConnectionTest {
 
     @Test
     void aClosedStoreSaysSo() throws IOException {
-        ItemStore store = store(Duration.ofSeconds(20), nobody());
+        ItemStore store = store(Duration.ofSeconds(20), unusedAddress());
         store.close();
         store.close();
         assertThat(failed(ErrorCode.UNAVAILABLE, () -> store.scan(READ))).hasMessage("The store is closed");

@@ -230,7 +230,7 @@ final class ConditionReader {
             faults.add(Kind.UNKNOWN_FUNCTION, Functions.unknown(function.name(), false));
             return null;
         } else if (count != operands.size()) {
-            faults.add(Kind.OPERAND, Functions.wrongCount(function.name(), operands.size()));
+            faults.add(Kind.OPERAND, RefusalTexts.operandCount(function.name(), operands.size()));
             return null;
         } else if (count == 2 && operands.get(0) != null && operands.get(1) != null) {
             checkDistinct(function.name(), require(operands.get(0)), require(operands.get(1)));

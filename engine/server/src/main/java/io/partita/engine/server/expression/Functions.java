@@ -36,10 +36,6 @@ final class Functions {
         return known ? misused(name) : unknown(name, false);
     }
 
-    static String wrongCount(String name, int count) {
-        return RefusalTexts.operandCount(name, count);
-    }
-
     static String wrongType(String name, AttributeType type) {
         return RefusalTexts.operandType(name, type.name());
     }

@@ -1,5 +1,6 @@
 package io.partita.engine.server.expression;
 
+import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.expression.Update;
@@ -125,7 +126,7 @@ final class UpdateReader {
             faults.add(Kind.UNKNOWN_FUNCTION, Functions.unknown(function.name(), true));
             return null;
         } else if (count != operands.size()) {
-            faults.add(Kind.FUNCTION, Functions.wrongCount(function.name(), operands.size()));
+            faults.add(Kind.FUNCTION, RefusalTexts.operandCount(function.name(), operands.size()));
             return null;
         }
         Update.Value first = operands.get(0);

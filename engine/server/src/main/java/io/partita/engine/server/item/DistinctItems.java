@@ -8,13 +8,13 @@ import java.util.Set;
 
 /** The items of a transaction, of which each may be there once. For one request and one thread. */
 final class DistinctItems {
-    private final Set<Place> places = new HashSet<>();
+    private final Set<AddressedItem> places = new HashSet<>();
 
-    private record Place(String table, PrimaryKey key) {}
+    private record AddressedItem(String table, PrimaryKey key) {}
 
     /** @throws ServiceException VALIDATION if the item is there already */
     void add(String table, PrimaryKey key) {
-        if (!places.add(new Place(table, key))) {
+        if (!places.add(new AddressedItem(table, key))) {
             throw ServiceException.validation(RefusalTexts.ITEM_TWICE);
         }
     }

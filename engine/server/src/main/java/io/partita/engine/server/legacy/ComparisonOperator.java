@@ -5,26 +5,26 @@ import io.partita.engine.server.expression.KeyTerms;
 
 /** How an attribute is compared, with how many values of what types. */
 public enum ComparisonOperator {
-    EQ(1, 1, Types.ANY, KeyTerms.Operator.EQUAL),
-    NE(1, 1, Types.ANY, KeyTerms.Operator.NOT_INDEXABLE),
-    IN(1, Integer.MAX_VALUE, Types.SCALAR, KeyTerms.Operator.NOT_INDEXABLE),
-    LE(1, 1, Types.SCALAR, KeyTerms.Operator.LESS_OR_EQUAL),
-    LT(1, 1, Types.SCALAR, KeyTerms.Operator.LESS),
-    GE(1, 1, Types.SCALAR, KeyTerms.Operator.GREATER_OR_EQUAL),
-    GT(1, 1, Types.SCALAR, KeyTerms.Operator.GREATER),
-    BETWEEN(2, 2, Types.SCALAR, KeyTerms.Operator.BETWEEN),
-    NOT_NULL(0, 0, Types.ANY, KeyTerms.Operator.NOT_INDEXABLE),
-    NULL(0, 0, Types.ANY, KeyTerms.Operator.NOT_INDEXABLE),
-    CONTAINS(1, 1, Types.ELEMENT, KeyTerms.Operator.NOT_INDEXABLE),
-    NOT_CONTAINS(1, 1, Types.ELEMENT, KeyTerms.Operator.NOT_INDEXABLE),
-    BEGINS_WITH(1, 1, Types.TEXT, KeyTerms.Operator.BEGINS_WITH);
+    EQ(1, 1, AcceptedTypes.ANY, KeyTerms.Operator.EQUAL),
+    NE(1, 1, AcceptedTypes.ANY, KeyTerms.Operator.NOT_INDEXABLE),
+    IN(1, Integer.MAX_VALUE, AcceptedTypes.SCALAR, KeyTerms.Operator.NOT_INDEXABLE),
+    LE(1, 1, AcceptedTypes.SCALAR, KeyTerms.Operator.LESS_OR_EQUAL),
+    LT(1, 1, AcceptedTypes.SCALAR, KeyTerms.Operator.LESS),
+    GE(1, 1, AcceptedTypes.SCALAR, KeyTerms.Operator.GREATER_OR_EQUAL),
+    GT(1, 1, AcceptedTypes.SCALAR, KeyTerms.Operator.GREATER),
+    BETWEEN(2, 2, AcceptedTypes.SCALAR, KeyTerms.Operator.BETWEEN),
+    NOT_NULL(0, 0, AcceptedTypes.ANY, KeyTerms.Operator.NOT_INDEXABLE),
+    NULL(0, 0, AcceptedTypes.ANY, KeyTerms.Operator.NOT_INDEXABLE),
+    CONTAINS(1, 1, AcceptedTypes.ELEMENT, KeyTerms.Operator.NOT_INDEXABLE),
+    NOT_CONTAINS(1, 1, AcceptedTypes.ELEMENT, KeyTerms.Operator.NOT_INDEXABLE),
+    BEGINS_WITH(1, 1, AcceptedTypes.TEXT, KeyTerms.Operator.BEGINS_WITH);
 
     private final int minValues;
     private final int maxValues;
-    private final Types types;
+    private final AcceptedTypes types;
     private final KeyTerms.Operator ofKey;
 
-    ComparisonOperator(int minValues, int maxValues, Types types, KeyTerms.Operator ofKey) {
+    ComparisonOperator(int minValues, int maxValues, AcceptedTypes types, KeyTerms.Operator ofKey) {
         this.minValues = minValues;
         this.maxValues = maxValues;
         this.types = types;
@@ -44,7 +44,7 @@ public enum ComparisonOperator {
     }
 
     /** Of what types values may be. */
-    private enum Types {
+    private enum AcceptedTypes {
         ANY,
         SCALAR,
         ELEMENT,

@@ -267,7 +267,7 @@ public final class Endpoint implements HttpService {
         }
 
         private void observe(@Nullable ServiceException failure) {
-            if (observer != Observer.NOBODY) {
+            if (observer != Observer.NONE) {
                 observer.answered(new Exchange(
                         id,
                         call.peer(),

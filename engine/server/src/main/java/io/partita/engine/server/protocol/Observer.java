@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** Is told of every request that was answered; called by many threads at once. */
 @FunctionalInterface
 public interface Observer {
-    Observer NOBODY = exchange -> {};
+    Observer NONE = exchange -> {};
 
     void answered(Exchange exchange);
 

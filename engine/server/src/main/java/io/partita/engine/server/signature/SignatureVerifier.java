@@ -19,7 +19,7 @@ public final class SignatureVerifier {
     private static final String ALGORITHM = "AWS4-HMAC-SHA256";
 
     /** Verifies signatures of keys that there are not, so that they take as long as those of keys that there are. */
-    private static final AccessKey NOBODY = AccessKey.permanent("", "", "no user has this secret");
+    private static final AccessKey UNKNOWN_KEY = AccessKey.permanent("", "", "no user has this secret");
 
     private final AccessKeys keys;
     private final InstantSource clock;
@@ -62,7 +62,7 @@ public final class SignatureVerifier {
         }
         Credential credential = Credential.parse(claim.credential(), claim.time(), service, region);
         AccessKey known = keys.find(credential.accessKeyId());
-        AccessKey key = known == null ? NOBODY : known;
+        AccessKey key = known == null ? UNKNOWN_KEY : known;
         CanonicalRequest canonical = new CanonicalRequest(request, query, headers, signedHeaders, claim.isPresigned());
         boolean isRight = isRight(canonical, claim, credential, key);
         if (known == null) {

@@ -60,7 +60,7 @@ class MetamorphicTest {
     private static void run(long seed) throws SQLException {
         Chance chance = new Chance(seed);
         RandomValues values = new RandomValues(chance);
-        RandomTable table = RandomTable.of("table" + seed, chance);
+        MetamorphicTable table = MetamorphicTable.of("table" + seed, chance);
         List<String> script = new ArrayList<>(List.of(table.definition()));
         List<Map<String, Object>> items = fill(table, chance, values, script);
         try (Database database = new Database("jdbc:partita:mem:metamorphic")) {
@@ -70,9 +70,9 @@ class MetamorphicTest {
             List<Map<String, Object>> stored = database.items(table.name());
             for (int i = 0; i < QUERIES; i++) {
                 Dialect dialect = chance.either(Dialect.SQL, Dialect.PARTIQL);
-                String predicate = new RandomPredicate(chance, values, table, dialect, items).text();
-                RandomQuery query = RandomQuery.of(table, dialect, predicate, chance);
-                for (String hint : RandomQuery.hints(table, chance)) {
+                String predicate = new MetamorphicPredicate(chance, values, table, dialect, items).text();
+                MetamorphicQuery query = MetamorphicQuery.of(table, dialect, predicate, chance);
+                for (String hint : MetamorphicQuery.hints(table, chance)) {
                     String complaint = ask(database, query, hint, stored);
                     assertThat(complaint)
                             .as(
@@ -86,7 +86,7 @@ class MetamorphicTest {
     }
 
     private static List<Map<String, Object>> fill(
-            RandomTable table, Chance chance, RandomValues values, List<String> script) {
+            MetamorphicTable table, Chance chance, RandomValues values, List<String> script) {
         List<Map<String, Object>> items = new ArrayList<>();
         for (int i = chance.between(0, 30); i > 0; i--) {
             Map<String, Object> item = table.item(chance, values);
@@ -100,7 +100,7 @@ class MetamorphicTest {
     }
 
     /** What is wrong with the answer, or nothing. */
-    private static String ask(Database database, RandomQuery query, String hint, List<Map<String, Object>> stored)
+    private static String ask(Database database, MetamorphicQuery query, String hint, List<Map<String, Object>> stored)
             throws SQLException {
         Map<String, String> properties =
                 Map.of("dialect", query.dialect().name().toLowerCase(Locale.ROOT), "scanPolicy", "allow");
@@ -119,7 +119,7 @@ class MetamorphicTest {
     }
 
     /** An index that cannot give every row is refused, not taken; and Amazon's dialect refuses values that are no keys of it. */
-    private static boolean mayBeRefused(SQLException error, RandomQuery query, String hint) {
+    private static boolean mayBeRefused(SQLException error, MetamorphicQuery query, String hint) {
         String message = String.valueOf(error.getMessage());
         boolean noKeys =
                 query.dialect() == Dialect.PARTIQL && message.startsWith("Key attribute's data type should match");

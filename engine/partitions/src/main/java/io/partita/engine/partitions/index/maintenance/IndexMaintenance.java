@@ -134,7 +134,7 @@ public final class IndexMaintenance implements IndexBacklog, AutoCloseable {
         while (moved && loop.isActive()) {
             moved = false;
             for (int partition : source.changes().waiting()) {
-                moved |= propagator(partition).tryAdvance();
+                moved |= maintenance(partition).tryAdvance();
             }
         }
     }
@@ -189,7 +189,7 @@ public final class IndexMaintenance implements IndexBacklog, AutoCloseable {
     }
 
     private void fill(int partition, IndexFill fill) {
-        PartitionMaintenance propagator = propagator(partition);
+        PartitionMaintenance maintenance = maintenance(partition);
         boolean more = true;
         while (more && loop.isActive()) {
             RuntimeException stop = CallLimit.current().reasonToStop(0);
@@ -200,7 +200,7 @@ public final class IndexMaintenance implements IndexBacklog, AutoCloseable {
                         stop.getMessage()
                                 + "; the store goes on filling the index, and SHOW INDEXES says when it is active");
             }
-            more = propagator.whileStill(fill);
+            more = maintenance.whileStill(fill);
         }
     }
 
@@ -209,11 +209,11 @@ public final class IndexMaintenance implements IndexBacklog, AutoCloseable {
         long start = waits.nanoTime().getAsLong();
         for (Partition partition : source.partitions(id)) {
             long target = source.changes().last(partition.id());
-            PartitionMaintenance propagator = propagator(partition.id());
+            PartitionMaintenance maintenance = maintenance(partition.id());
             // If it is idle another thread has taken in what there was; the other partitions are to be waited for all
             // the same.
             Turn turn = Turn.TAKEN;
-            while (turn == Turn.TAKEN && !propagator.hasTakenIn(target)) {
+            while (turn == Turn.TAKEN && !maintenance.hasTakenIn(target)) {
                 long left = bounds.indexWait().toNanos() - (waits.nanoTime().getAsLong() - start);
                 turn = left <= 0 ? Turn.FAILED : advance(partition.id(), left);
             }
@@ -262,7 +262,7 @@ public final class IndexMaintenance implements IndexBacklog, AutoCloseable {
      */
     private Turn advance(int partition, long nanos) {
         try {
-            return propagator(source.firstBefore(partition)).advanceWithin(nanos) ? Turn.TAKEN : Turn.IDLE;
+            return maintenance(source.firstBefore(partition)).advanceWithin(nanos) ? Turn.TAKEN : Turn.IDLE;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Turn.FAILED;
@@ -274,7 +274,7 @@ public final class IndexMaintenance implements IndexBacklog, AutoCloseable {
         }
     }
 
-    private PartitionMaintenance propagator(int partition) {
+    private PartitionMaintenance maintenance(int partition) {
         return partitions.computeIfAbsent(
                 partition,
                 id -> new PartitionMaintenance(id, source, waits.locks().get()));

@@ -55,13 +55,13 @@ final class IndexMaintenanceTest {
         LocalReplicaSet set = new LocalReplicaSet(
                 new SingleReplicaGroup(replica, GroupLimits.DEFAULT), () -> replica, IndexBacklog.IGNORED);
         ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor();
-        try (IndexMaintenance propagator = new IndexMaintenance(
+        try (IndexMaintenance maintenance = new IndexMaintenance(
                 new IndexSource(0, () -> replica, id -> set),
                 (filled, index) -> {},
                 executor,
                 new IndexMaintenance.Bounds(Duration.ofHours(1), 1, Duration.ofHours(1)),
                 new IndexMaintenance.Waits(() -> 0, ReentrantLock::new))) {
-            assertTimeoutPreemptively(Duration.ofMinutes(1), () -> propagator.beforeRead(table.id()));
+            assertTimeoutPreemptively(Duration.ofMinutes(1), () -> maintenance.beforeRead(table.id()));
         } finally {
             executor.shutdownNow();
         }

@@ -10,12 +10,12 @@ import java.util.List;
  * @param outputs what stands between SELECT and FROM
  * @param rest what stands behind FROM and the table
  */
-record RandomQuery(String table, Dialect dialect, String outputs, String rest) {
+record MetamorphicQuery(String table, Dialect dialect, String outputs, String rest) {
 
-    static RandomQuery of(RandomTable table, Dialect dialect, String predicate, Chance chance) {
+    static MetamorphicQuery of(MetamorphicTable table, Dialect dialect, String predicate, Chance chance) {
         String rest = (chance.percent(95) ? " WHERE " + predicate : "");
         if (dialect == Dialect.PARTIQL) {
-            return new RandomQuery(table.name(), dialect, chance.percent(30) ? "*" : "pk, a, b, c", rest);
+            return new MetamorphicQuery(table.name(), dialect, chance.percent(30) ? "*" : "pk, a, b, c", rest);
         }
         String outputs = switch (chance.below(6)) {
             case 0 -> "COUNT(*)";
@@ -30,17 +30,17 @@ record RandomQuery(String table, Dialect dialect, String outputs, String rest) {
         if (chance.percent(25)) {
             rest += " LIMIT " + chance.below(6) + (chance.percent(40) ? " OFFSET " + chance.below(4) : "");
         }
-        return new RandomQuery(table.name(), dialect, outputs, rest);
+        return new MetamorphicQuery(table.name(), dialect, outputs, rest);
     }
 
-    private static String columns(RandomTable table, Chance chance) {
+    private static String columns(MetamorphicTable table, Chance chance) {
         List<String> columns = new ArrayList<>(List.of("pk", "a"));
         table.sort().ifPresent(columns::add);
         columns.addAll(List.of(chance.either("b", "b.a"), chance.either("c", "c[0]", "c.a"), "d"));
         return String.join(", ", columns.subList(0, chance.between(1, columns.size())));
     }
 
-    private static String order(RandomTable table, String outputs, Chance chance) {
+    private static String order(MetamorphicTable table, String outputs, Chance chance) {
         if (outputs.startsWith("DISTINCT")) {
             return " ORDER BY a" + chance.either("", " DESC");
         }
@@ -60,7 +60,7 @@ record RandomQuery(String table, Dialect dialect, String outputs, String rest) {
     }
 
     /** Every hint that may lead to another access path. */
-    static List<String> hints(RandomTable table, Chance chance) {
+    static List<String> hints(MetamorphicTable table, Chance chance) {
         List<String> hints = new ArrayList<>(List.of("", "NO_INDEX(" + table.name() + ")"));
         hints.add("SEGMENTS(" + chance.between(2, 5) + ")");
         table.indexes().forEach(index -> hints.add("INDEX(" + table.name() + " " + index + ")"));

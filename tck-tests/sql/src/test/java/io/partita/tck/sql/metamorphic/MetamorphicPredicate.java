@@ -7,18 +7,22 @@ import java.util.List;
 import java.util.Map;
 
 /** Predicates over a table, of which many say something about keys. */
-final class RandomPredicate {
+final class MetamorphicPredicate {
     private final Chance chance;
     private final RandomValues values;
-    private final RandomTable table;
+    private final MetamorphicTable table;
     private final Dialect dialect;
     private final List<Map<String, Object>> items;
 
     /**
      * @param items of which keys are taken, so that predicates find something
      */
-    RandomPredicate(
-            Chance chance, RandomValues values, RandomTable table, Dialect dialect, List<Map<String, Object>> items) {
+    MetamorphicPredicate(
+            Chance chance,
+            RandomValues values,
+            MetamorphicTable table,
+            Dialect dialect,
+            List<Map<String, Object>> items) {
         this.chance = chance;
         this.values = values;
         this.table = table;
@@ -74,7 +78,7 @@ final class RandomPredicate {
     }
 
     private String attribute() {
-        List<String> paths = new ArrayList<>(RandomTable.ATTRIBUTES);
+        List<String> paths = new ArrayList<>(MetamorphicTable.ATTRIBUTES);
         paths.addAll(table.keyTypes().keySet());
         paths.addAll(List.of("c.a", "d.b", "c[0]", "d[1].a", "c.a.b"));
         return chance.oneOf(paths);

@@ -9,13 +9,13 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 /** When everything is well again: each process alone answers a strong read and takes a write. */
-final class Recovery {
+final class RecoveryProbe {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final long PAUSE_NANOS = 100_000_000;
 
-    private final Cluster cluster;
+    private final ProcessCluster cluster;
 
-    Recovery(Cluster cluster) {
+    RecoveryProbe(ProcessCluster cluster) {
         this.cluster = cluster;
     }
 

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The processes of a cluster, the ways between them, and the disk of the last one, which is small. */
-final class Cluster implements AutoCloseable {
+final class ProcessCluster implements AutoCloseable {
     private static final Duration START = Duration.ofMinutes(3);
     private static final long PAUSE_NANOS = 50_000_000;
 
@@ -25,36 +25,36 @@ final class Cluster implements AutoCloseable {
     private final String options;
     private final List<Integer> ports = new ArrayList<>();
     private final List<RunningNode> nodes = new ArrayList<>();
-    private final Network network;
+    private final ProxiedNetwork network;
     private final SmallDisk disk;
 
     /** Processes that do not run yet, and encrypt nothing. */
-    Cluster(Path directory, int count) throws IOException {
+    ProcessCluster(Path directory, int count) throws IOException {
         this(directory, count, "");
     }
 
     /** @param options lines of configuration that all have beside the usual ones */
-    Cluster(Path directory, int count, String options) throws IOException {
+    ProcessCluster(Path directory, int count, String options) throws IOException {
         this.directory = directory;
         this.options = options;
         for (int i = 0; i < count; i++) {
             ports.add(FreePorts.consecutive(PORTS));
         }
-        network = new Network(ports);
-        disk = new SmallDisk(directory.resolve(Network.host(count - 1)));
+        network = new ProxiedNetwork(ports);
+        disk = new SmallDisk(directory.resolve(ProxiedNetwork.host(count - 1)));
         for (int i = 0; i < count; i++) {
             configure(i, null);
             nodes.add(new RunningNode(
-                    Network.host(i),
+                    ProxiedNetwork.host(i),
                     List.of("-Djdk.net.hosts.file=" + network.hosts(i, directory)),
                     file(i),
-                    directory.resolve(Network.host(i) + ".log"),
+                    directory.resolve(ProxiedNetwork.host(i) + ".log"),
                     ports.get(i) + 3));
         }
     }
 
     private Path file(int node) {
-        return directory.resolve(Network.host(node) + ".conf");
+        return directory.resolve(ProxiedNetwork.host(node) + ".conf");
     }
 
     /** What a process secures its connections to others with from its next start on, or null for nothing. */
@@ -64,10 +64,11 @@ final class Cluster implements AutoCloseable {
 
     private String configuration(int node, @Nullable ClusterCertificates certificates) {
         String join = IntStream.range(0, ports.size())
-                .mapToObj(i -> Network.host(i) + ":" + ports.get(i))
+                .mapToObj(i -> ProxiedNetwork.host(i) + ":" + ports.get(i))
                 .collect(Collectors.joining(","));
         int port = ports.get(node);
-        String text = """
+        String text =
+                """
                 node-id = %1$s
                 data = %2$s/%1$s/data
                 zone = zone-%3$d
@@ -77,7 +78,7 @@ final class Cluster implements AutoCloseable {
                 port = %6$d
                 management-port = %7$d
                 no-auth = true
-                """.formatted(Network.host(node), directory, node, port, join, port + 2, port + 3) + options;
+                """.formatted(ProxiedNetwork.host(node), directory, node, port, join, port + 2, port + 3) + options;
         return certificates == null
                 ? text
                 : text + """
@@ -131,7 +132,7 @@ final class Cluster implements AutoCloseable {
         return nodes.get(node);
     }
 
-    Network network() {
+    ProxiedNetwork network() {
         return network;
     }
 

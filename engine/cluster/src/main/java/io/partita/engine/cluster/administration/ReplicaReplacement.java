@@ -12,11 +12,11 @@ import java.util.List;
  * Replaces a node in a replica set by another. The state of the cluster changes first, so that the new member starts
  * its replica. The members of the group change after that.
  */
-final class MemberReplacement implements Worker {
+final class ReplicaReplacement implements Worker {
     private final Metadata metadata;
     private final GroupMembership groups;
 
-    MemberReplacement(Metadata metadata, GroupMembership groups) {
+    ReplicaReplacement(Metadata metadata, GroupMembership groups) {
         this.metadata = metadata;
         this.groups = groups;
     }
@@ -30,7 +30,7 @@ final class MemberReplacement implements Worker {
         } else if (task.step() == 0) {
             return rename(set, work);
         }
-        if (MemberRebuilding.isUnderWay(state, set.id())) {
+        if (ReplicaRebuilding.isUnderWay(state, set.id())) {
             return new TaskProgress.Waiting("another replica of the set is being rebuilt first");
         }
         groups.change(set.id(), set.nodes());

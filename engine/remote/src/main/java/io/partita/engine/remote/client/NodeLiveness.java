@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 
 /** What is known of whether a node lives. Safe for any number of threads. */
-final class Pulse {
+final class NodeLiveness {
     private final LongSupplier nanoTime;
     private final Runnable onRequest;
     private final Set<Attempt> underWay = ConcurrentHashMap.newKeySet();
@@ -19,7 +19,7 @@ final class Pulse {
     private volatile boolean avoided;
 
     /** @param onRequest called whenever a request begins to wait for the node */
-    Pulse(LongSupplier nanoTime, Runnable onRequest) {
+    NodeLiveness(LongSupplier nanoTime, Runnable onRequest) {
         this.nanoTime = nanoTime;
         this.onRequest = onRequest;
         this.lastSign = nanoTime.getAsLong();

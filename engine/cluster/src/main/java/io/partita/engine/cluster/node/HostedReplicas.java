@@ -20,21 +20,21 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The replicas of this process. Safe for any number of threads. */
-final class HostedGroups implements HostedReplicaSets, AutoCloseable {
-    private final Map<Integer, HostedGroup> groups = new ConcurrentHashMap<>();
+final class HostedReplicas implements HostedReplicaSets, AutoCloseable {
+    private final Map<Integer, HostedReplica> groups = new ConcurrentHashMap<>();
     private final TransactionAges locks;
 
-    HostedGroups(LongSupplier nanoTime) {
+    HostedReplicas(LongSupplier nanoTime) {
         this.locks = new TransactionAges(nanoTime);
     }
 
-    void add(int id, HostedGroup group) {
+    void add(int id, HostedReplica group) {
         groups.put(id, group);
     }
 
     /** Closes a replica. */
     void remove(int id) {
-        HostedGroup removed = groups.remove(id);
+        HostedReplica removed = groups.remove(id);
         if (removed != null) {
             removed.close();
         }
@@ -65,7 +65,7 @@ final class HostedGroups implements HostedReplicaSets, AutoCloseable {
         return each(group -> locks.oldest(lockHolders(group)).toMillis());
     }
 
-    private static Set<TransactionId> lockHolders(HostedGroup group) {
+    private static Set<TransactionId> lockHolders(HostedReplica group) {
         return group.group().replica().prepared().transactions();
     }
 
@@ -82,7 +82,7 @@ final class HostedGroups implements HostedReplicaSets, AutoCloseable {
     }
 
     /** Some number of each, by its id. */
-    Map<Integer, Long> each(ToLongFunction<HostedGroup> number) {
+    Map<Integer, Long> each(ToLongFunction<HostedReplica> number) {
         Map<Integer, Long> numbers = new TreeMap<>();
         groups.forEach((id, group) -> numbers.put(id, number.applyAsLong(group)));
         return numbers;
@@ -101,31 +101,31 @@ final class HostedGroups implements HostedReplicaSets, AutoCloseable {
     }
 
     @Nullable
-    HostedGroup group(int id) {
+    HostedReplica group(int id) {
         return groups.get(id);
     }
 
     @Override
     public @Nullable ReplicaSet set(int id) {
-        HostedGroup hosted = groups.get(id);
+        HostedReplica hosted = groups.get(id);
         return hosted == null ? null : hosted.set();
     }
 
     @Override
     public long appliedIndex(int id) {
-        HostedGroup hosted = groups.get(id);
+        HostedReplica hosted = groups.get(id);
         return hosted == null ? 0 : hosted.group().replica().appliedIndex();
     }
 
     @Override
     public @Nullable HostAndPort leader(int id) {
-        HostedGroup hosted = groups.get(id);
+        HostedReplica hosted = groups.get(id);
         HostAndPort leader = hosted == null ? null : hosted.group().leader();
         return leader == null ? null : NodeIdentity.address(leader);
     }
 
     @Override
     public void close() {
-        List.copyOf(groups.values()).forEach(HostedGroup::close);
+        List.copyOf(groups.values()).forEach(HostedReplica::close);
     }
 }

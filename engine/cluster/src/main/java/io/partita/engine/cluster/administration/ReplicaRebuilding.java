@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The order matters. A replica that is deleted while its vote still counts can lose acknowledged writes.
  */
-final class MemberRebuilding implements Worker {
+final class ReplicaRebuilding implements Worker {
     /** A node that has been silent for longer may be lost. */
     private static final Duration LONGEST_SILENCE = Duration.ofSeconds(3);
 
     private final GroupMembership groups;
     private final HeartbeatWatch watch;
 
-    MemberRebuilding(GroupMembership groups, HeartbeatWatch watch) {
+    ReplicaRebuilding(GroupMembership groups, HeartbeatWatch watch) {
         this.groups = groups;
         this.watch = watch;
     }

@@ -21,14 +21,14 @@ import org.jspecify.annotations.Nullable;
  * Runs one transaction after the other through the driver: appends to lists, reads, write skews, and transfers between
  * accounts whose balances add up to 0.
  */
-final class TransactionClient {
+final class JdbcTransactionClient {
     static final int ITEMS = 12;
 
     private final Connection connection;
     private final ListHistory history;
     private final Random random;
 
-    TransactionClient(Connection connection, ListHistory history, long seed) {
+    JdbcTransactionClient(Connection connection, ListHistory history, long seed) {
         this.connection = connection;
         this.history = history;
         this.random = new Random(seed);

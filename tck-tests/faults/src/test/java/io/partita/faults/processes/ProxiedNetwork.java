@@ -13,7 +13,7 @@ import java.util.List;
  * The ways between processes, one for each pair and direction. All processes know each other by the same names, but for each a
  * name means another address: that of its own way there.
  */
-final class Network implements AutoCloseable {
+final class ProxiedNetwork implements AutoCloseable {
     /** A process takes requests of others at a port and at the next one. */
     private static final int PORTS = 2;
 
@@ -25,7 +25,7 @@ final class Network implements AutoCloseable {
      *
      * @param ports the first port of each process
      */
-    Network(List<Integer> ports) throws IOException {
+    ProxiedNetwork(List<Integer> ports) throws IOException {
         int count = ports.size();
         gates = new Gate[count][count];
         for (int from = 0; from < count; from++) {

@@ -27,14 +27,14 @@ import java.util.function.Consumer;
  * Has this process host replicas of the sets of which it is a member by the state of the cluster, and of no others. For one thread
  * at a time.
  */
-final class GroupKeeper {
-    private static final System.Logger LOG = System.getLogger(GroupKeeper.class.getName());
+final class ReplicaKeeper {
+    private static final System.Logger LOG = System.getLogger(ReplicaKeeper.class.getName());
 
     private final NodeIdentity identity;
     private final NodeDirectory directory;
     private final Consensus consensus;
-    private final HostedGroups hosted;
-    private final DamagedReplicas damages;
+    private final HostedReplicas hosted;
+    private final DamagedReplicas damagedReplicas;
     private final Parts parts;
 
     /**
@@ -53,14 +53,18 @@ final class GroupKeeper {
             MoveRate rate,
             NodeEnvironment environment) {}
 
-    GroupKeeper(
-            NodeIdentity identity, NodeDirectory directory, HostedGroups hosted, DamagedReplicas damages, Parts parts) {
+    ReplicaKeeper(
+            NodeIdentity identity,
+            NodeDirectory directory,
+            HostedReplicas hosted,
+            DamagedReplicas damagedReplicas,
+            Parts parts) {
 
         this.identity = identity;
         this.directory = directory;
         this.consensus = parts.environment().consensus();
         this.hosted = hosted;
-        this.damages = damages;
+        this.damagedReplicas = damagedReplicas;
         this.parts = parts;
     }
 
@@ -71,19 +75,19 @@ final class GroupKeeper {
      * @throws StoreException if a replica cannot be opened
      */
     boolean keep(ClusterState state) {
-        boolean changed = beginAnew(state);
+        boolean changed = rebuild(state);
         for (ReplicaSetMembers set : state.setsOf(identity.name())) {
-            if (hosted.group(set.id()) == null && !damages.isKnown(set.id()) && !isRemoved(state, set.id())) {
+            if (hosted.group(set.id()) == null && !damagedReplicas.isKnown(set.id()) && !isRemoved(state, set.id())) {
                 open(set.id(), founders(state, set));
                 changed = true;
             }
         }
         Set<Integer> ids = new TreeSet<>(hosted.ids());
-        ids.addAll(damages.causes().keySet());
+        ids.addAll(damagedReplicas.causes().keySet());
         for (int id : ids) {
             if (isOver(state, id)) {
                 hosted.remove(id);
-                damages.removed(id);
+                damagedReplicas.removed(id);
                 directory.removeSet(id);
                 changed = true;
             }
@@ -120,7 +124,7 @@ final class GroupKeeper {
     }
 
     /** Removes what damaged replicas have whose groups have agreed to be without them. */
-    private boolean beginAnew(ClusterState state) {
+    private boolean rebuild(ClusterState state) {
         boolean changed = false;
         for (Task task : state.tasks()) {
             if (task.work() instanceof Work.RebuildMember rebuild && isRemoval(task, rebuild.replicaSetId())) {
@@ -149,10 +153,10 @@ final class GroupKeeper {
     private void renew(int replicaSetId, String occasion) {
         try {
             consensus.renew(replicaSetId, directory.set(replicaSetId), occasion);
-            damages.removed(replicaSetId);
+            damagedReplicas.removed(replicaSetId);
         } catch (StoreException e) {
             if (e.code() == ErrorCode.CORRUPTION) {
-                damages.notOpened(replicaSetId, e, true);
+                damagedReplicas.notOpened(replicaSetId, e, true);
             }
             throw e;
         }
@@ -180,13 +184,13 @@ final class GroupKeeper {
                 throw e;
             }
             LOG.log(System.Logger.Level.WARNING, "The replica of set " + id + " is damaged: " + e.getMessage());
-            damages.notOpened(id, e, !consensus.canBeRenewed(id, directory.set(id)));
+            damagedReplicas.notOpened(id, e, !consensus.canBeRenewed(id, directory.set(id)));
         }
     }
 
     private void openSound(int id, List<HostAndPort> founders) {
         ConsensusGroup group =
                 consensus.open(id, directory.set(id), founders, parts.options().budgetOfReplica());
-        hosted.add(id, new HostedGroup(id, group, parts));
+        hosted.add(id, new HostedReplica(id, group, parts));
     }
 }

@@ -23,7 +23,7 @@ import java.util.function.LongSupplier;
  * This process's replica of a set. While it leads, it takes the changes of the set into global indexes, and sends partitions to other sets
  * that are to go there.
  */
-final class HostedGroup implements AutoCloseable {
+final class HostedReplica implements AutoCloseable {
     private final ConsensusGroup group;
     private final ScheduledExecutorService background;
     private final ScheduledExecutorService sending;
@@ -38,7 +38,7 @@ final class HostedGroup implements AutoCloseable {
      *
      * @param parts what it works with
      */
-    HostedGroup(int id, ConsensusGroup group, GroupKeeper.Parts parts) {
+    HostedReplica(int id, ConsensusGroup group, ReplicaKeeper.Parts parts) {
         IndexWaits waits = parts.options().indexes();
         NodeScheduler scheduler = parts.environment().scheduler();
         LongSupplier nanoTime = parts.environment().clock().nanoTime();

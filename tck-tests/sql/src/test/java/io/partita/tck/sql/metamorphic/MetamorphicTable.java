@@ -15,13 +15,13 @@ import java.util.Optional;
  * @param indexes the names of the indexes
  * @param definition the CREATE TABLE statement
  */
-record RandomTable(
+record MetamorphicTable(
         String name, Map<String, String> keyTypes, Optional<String> sort, List<String> indexes, String definition) {
 
     /** Attributes that items may have besides the key. */
     static final List<String> ATTRIBUTES = List.of("a", "b", "c", "d");
 
-    static RandomTable of(String name, Chance chance) {
+    static MetamorphicTable of(String name, Chance chance) {
         Map<String, String> types = new LinkedHashMap<>();
         types.put("pk", keyType(chance));
         Optional<String> sort = chance.percent(70) ? Optional.of("sk") : Optional.empty();
@@ -45,7 +45,7 @@ record RandomTable(
         types.forEach((key, type) -> columns.add(key + " " + type + role(key)));
         columns.addAll(parts);
         String definition = "CREATE TABLE " + name + " (" + String.join(", ", columns) + ")";
-        return new RandomTable(name, Map.copyOf(types), sort, List.copyOf(indexes), definition);
+        return new MetamorphicTable(name, Map.copyOf(types), sort, List.copyOf(indexes), definition);
     }
 
     private static String keyType(Chance chance) {

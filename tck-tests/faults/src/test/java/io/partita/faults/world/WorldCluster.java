@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** Sites, and the replica sets that their nodes have made. Size and options follow from the seed. */
-final class Cluster {
+final class WorldCluster {
     static final String NAME = "simulated";
     /** The name of activities that commit a transaction. */
     static final String COORDINATOR = "coordinator";
@@ -39,7 +39,7 @@ final class Cluster {
     private final NodeOptions options;
     private Consumer<Site> transactionFault = site -> {};
 
-    Cluster(Scheduler scheduler, Defect defect, Focus focus) {
+    WorldCluster(Scheduler scheduler, Defect defect, Focus focus) {
         Random random = scheduler.random();
         this.network = new Network(scheduler, FEWEST_SITES + spareSites(random, focus));
         this.sets = new SimulatedSets(network, defect);
