@@ -158,9 +158,13 @@ final class PeerLink {
         }
     }
 
+    /** Fails only the requests that wait now. Busy senders would otherwise keep this thread from ever connecting again. */
     private void failWaiting(String reason) {
-        for (PendingRequest request = waiting.poll(); request != null; request = waiting.poll()) {
-            refuse(request, reason);
+        for (int left = waiting.size(); left > 0; left--) {
+            PendingRequest request = waiting.poll();
+            if (request != null) {
+                refuse(request, reason);
+            }
         }
     }
 

@@ -17,10 +17,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -391,6 +393,29 @@ class MessengerTest {
         } else {
             assertThat(failure.code()).as(failure.getMessage()).isEqualTo(ErrorCode.UNAVAILABLE);
             assertThat(handled.get(number)).isNull();
+        }
+    }
+
+    @Test
+    void aRequestSentWhileOthersAreRefusedGetsItsOwnAttempt() {
+        HostAndPort address = new HostAndPort("127.0.0.1", FreePorts.one());
+        AtomicLong now = new AtomicLong();
+        ExecutorService executor = Executors.newSingleThreadExecutor();
+        CompletableFuture<MessageListener> listener = new CompletableFuture<>();
+        CompletableFuture<Pending<byte[]>> second = new CompletableFuture<>();
+        try (SocketMessenger messenger = SocketMessenger.start(Exchange.OPTIONS, now::get)) {
+            messenger.send(address, new byte[1], Exchange.LONG).onEnd(() -> {
+                listener.complete(Exchange.listen(address.port(), Exchange.ECHO, executor, Exchange.OPTIONS));
+                now.addAndGet(Duration.ofSeconds(1).toNanos());
+                second.complete(messenger.send(address, new byte[2], Exchange.LONG));
+            });
+            Exchange.await("the second request is sent", second::isDone);
+            assertThat(Exchange.get(second.join())).hasSize(2);
+        } finally {
+            if (listener.isDone()) {
+                listener.join().close();
+            }
+            executor.shutdownNow();
         }
     }
 }
