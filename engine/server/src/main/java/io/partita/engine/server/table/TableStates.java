@@ -133,6 +133,12 @@ public final class TableStates implements AutoCloseable {
     /** Adds an index, which is filled behind the answer; while it is, the store says that the table is being updated. */
     TableDescription addIndex(TableUpdate.AddIndex add) {
         return update(add.table(), () -> {
+            if (store.describeTable(add.table())
+                    .indexes()
+                    .containsKey(add.index().name())) {
+                // The store refuses this. The loop below would take the old index for the new one.
+                return store.updateTable(add);
+            }
             Future<TableDescription> filled = background.submit(() -> store.updateTable(add));
             while (true) {
                 try {
