@@ -199,11 +199,11 @@ public final class PreparedQuery {
         refuseNulls(statement.parameters(), parameters);
         Instant now = engine.clock().instant();
         if (statement.literals().isEmpty()) {
-            return new Arguments(parameters, now, execution.timeZone(), execution::checkRunning);
+            return Arguments.of(parameters, now, execution);
         }
         List<@Nullable AttributeValue> values = new ArrayList<>(parameters);
         values.addAll(statement.literals());
-        return new Arguments(values, now, execution.timeZone(), execution::checkRunning);
+        return Arguments.of(values, now, execution);
     }
 
     /** In Amazon's dialect nothing is less or more than NULL, and to ask is a mistake. */

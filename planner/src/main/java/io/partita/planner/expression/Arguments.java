@@ -3,6 +3,7 @@ package io.partita.planner.expression;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.error.QueryErrorCode;
 import io.partita.planner.error.QueryException;
+import io.partita.planner.session.Execution;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -61,6 +62,11 @@ public record Arguments(
     /** Arguments of one execution. */
     public Arguments(List<@Nullable AttributeValue> values, Instant now, ZoneId zone, Runnable stopCheck) {
         this(values, List.of(), List.of(), now, zone, Subqueries.NONE, stopCheck, new CandidateSets());
+    }
+
+    /** Arguments with the time zone and the limits of an execution. */
+    public static Arguments of(List<@Nullable AttributeValue> values, Instant now, Execution execution) {
+        return new Arguments(values, now, execution.timeZone(), execution::checkRunning);
     }
 
     /** As {@link #NONE}, for a planner that evaluates the same scalars many times. */

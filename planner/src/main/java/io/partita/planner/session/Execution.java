@@ -174,6 +174,15 @@ public final class Execution extends CallLimit {
         public static final String NOTHING_TO_END = "01P06";
         /** A table that declares no key, and gets one. */
         public static final String IMPLIED_KEY = "01P10";
+
+        /** A name that is neither a column nor an attribute that the sample shows. */
+        public static final String UNKNOWN_NAME = "01P11";
+
+        /** A value whose type is not the one that an expression takes, or that its column shows. */
+        public static final String OTHER_TYPE = "01P12";
+
+        /** A write that finds its rows in a global index, which may lag behind its table. */
+        public static final String LAGGING_INDEX = "01P13";
     }
 
     /** When an execution must have ended. */
