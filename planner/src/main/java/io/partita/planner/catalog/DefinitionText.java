@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** A table as the statement that would create it. */
@@ -41,20 +42,45 @@ public final class DefinitionText {
     }
 
     private String statement() {
+        List<String> parts = TableTraits.isSqlTable(table) ? sqlColumns() : documentColumns();
+        table.indexes().forEach(index -> parts.add(index(index)));
+        return "CREATE TABLE " + name(table.name()) + " (\n    " + String.join(",\n    ", parts) + "\n)" + options();
+    }
+
+    private List<String> sqlColumns() {
+        List<String> parts = new ArrayList<>();
+        table.columns().forEach(column -> parts.add(name(column.name()) + " " + type(column)));
+        parts.add(table.key().attributes().stream()
+                .map(key -> name(key.name()))
+                .collect(Collectors.joining(", ", "PRIMARY KEY (", ")")));
+        return parts;
+    }
+
+    private List<String> documentColumns() {
         List<String> parts = new ArrayList<>();
         table.key().attributes().forEach(key -> parts.add(key(key, table.key())));
         table.columns().stream()
                 .filter(column -> !table.key().contains(column.name()))
                 .forEach(column -> parts.add(name(column.name()) + " " + type(column)));
-        table.indexes().forEach(index -> parts.add(index(index)));
-        String options = table.tags().entrySet().stream()
-                .filter(tag -> tag.getKey().startsWith(OPTION_TAG))
-                .sorted(Map.Entry.comparingByKey())
-                .map(tag -> name(tag.getKey().substring(OPTION_TAG.length())) + " = '"
-                        + tag.getValue().replace("'", "''") + "'")
-                .collect(Collectors.joining(", "));
-        return "CREATE TABLE " + name(table.name()) + " (\n    " + String.join(",\n    ", parts) + "\n)"
-                + (options.isEmpty() ? "" : " WITH (" + options + ")");
+        return parts;
+    }
+
+    private String options() {
+        Map<String, String> options = new TreeMap<>();
+        table.tags().forEach((tag, value) -> {
+            if (tag.startsWith(OPTION_TAG)) {
+                options.put(name(tag.substring(OPTION_TAG.length())), value);
+            }
+        });
+        if (TableTraits.isClosed(table)) {
+            options.put("columns", TableTraits.CLOSED);
+        }
+        return options.isEmpty()
+                ? ""
+                : options.entrySet().stream()
+                        .map(option ->
+                                option.getKey() + " = '" + option.getValue().replace("'", "''") + "'")
+                        .collect(Collectors.joining(", ", " WITH (", ")"));
     }
 
     private String index(IndexDefinition index) {

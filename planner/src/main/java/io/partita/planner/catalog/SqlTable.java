@@ -8,7 +8,8 @@ import java.util.Optional;
  * A table as statements see it.
  *
  * @param description what the store says
- * @param columns key columns first, then declared columns in their order, then sampled attributes by name
+ * @param columns declared columns in their order, then index keys, then sampled attributes by name; a document table
+ *     has its key columns first
  * @param collections what is known of its item collections
  */
 public record SqlTable(TableDescription description, List<Column> columns, CollectionSizes collections)
@@ -26,6 +27,16 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
     @Override
     public String name() {
         return description.name();
+    }
+
+    /** Whether CREATE TABLE made it without PARTITION KEY. Every other table is a document table. */
+    public boolean isSqlTable() {
+        return TableTraits.isSqlTable(description.definition());
+    }
+
+    /** Whether it has the option {@code columns = 'closed'}, which refuses undeclared attributes. */
+    public boolean isClosed() {
+        return TableTraits.isClosed(description.definition());
     }
 
     /** The column of exactly this name. */

@@ -30,6 +30,10 @@ final class TableColumns {
             addKey(columns, key.sort(), Origin.SORT_KEY, declared);
         }
         declared.values().forEach(column -> columns.putIfAbsent(column.name(), declared(column, Origin.DECLARED)));
+        if (TableTraits.isSqlTable(definition)) {
+            // Reinsertion moves a column to the end, which leaves all of them in the declared order.
+            declared.keySet().forEach(name -> columns.put(name, columns.remove(name)));
+        }
         for (IndexDefinition index : definition.indexes()) {
             index.key().attributes().forEach(attribute -> addKey(columns, attribute, Origin.INDEX_KEY, declared));
         }

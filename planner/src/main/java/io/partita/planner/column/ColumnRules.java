@@ -6,7 +6,10 @@ import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.planner.catalog.TableTraits;
 import io.partita.planner.column.ColumnRule.Role;
+import io.partita.planner.error.QueryErrorCode;
+import io.partita.planner.error.QueryException;
 import io.partita.planner.expression.Arguments;
 import io.partita.planner.type.DeclaredType;
 import io.partita.planner.type.SqlType;
@@ -19,8 +22,12 @@ import java.util.Map;
 public final class ColumnRules {
     private final Map<String, ColumnRule> rules = new HashMap<>();
     private final List<ColumnRule> required;
+    private final String tableName;
+    private final boolean isClosed;
 
     private ColumnRules(TableDefinition table) {
+        this.tableName = table.name();
+        this.isClosed = TableTraits.isClosed(table);
         table.columns().forEach(column -> rules.put(column.name(), rule(column, Role.PLAIN)));
         for (IndexDefinition index : table.indexes()) {
             index.key().attributes().forEach(attribute -> addKey(table, attribute, Role.INDEX_KEY));
@@ -62,12 +69,15 @@ public final class ColumnRules {
     /**
      * A row as the table stores it.
      *
-     * @throws io.partita.planner.error.QueryException if a column does not take its value
+     * @throws QueryException if a column does not take its value, or a closed table does not declare an attribute
      */
     public Item row(Item item, Arguments arguments) {
         Map<String, AttributeValue> changed = null;
         for (Map.Entry<String, AttributeValue> attribute : item.attributes().entrySet()) {
             ColumnRule rule = rules.get(attribute.getKey());
+            if (rule == null && isClosed) {
+                throw undeclared(attribute.getKey());
+            }
             AttributeValue value = attribute.getValue();
             AttributeValue stored = rule == null ? value : rule.assign(value, arguments);
             if (stored != value) {
@@ -85,5 +95,12 @@ public final class ColumnRules {
             }
         }
         return changed == null ? item : Item.of(changed);
+    }
+
+    private QueryException undeclared(String attribute) {
+        return new QueryException(
+                QueryErrorCode.UNKNOWN_COLUMN,
+                "the table \"" + tableName + "\" is closed and has no column \"" + attribute
+                        + "\"; declare it with ALTER TABLE .. ADD COLUMN, or allow undeclared attributes with ALTER TABLE .. SET (columns = 'open')");
     }
 }

@@ -13,11 +13,13 @@ import io.partita.parser.syntax.Statement.IndexDeclaration;
 import io.partita.parser.syntax.Statement.KeyRole;
 import io.partita.planner.catalog.Column;
 import io.partita.planner.catalog.Sequence;
+import io.partita.planner.catalog.TableTraits;
 import io.partita.planner.error.QueryException;
 import io.partita.planner.plan.Plan;
 import io.partita.planner.session.Execution.Warning;
 import io.partita.planner.type.SqlType;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,8 +56,11 @@ final class TableDeclaration {
         Sequence sequence = sequence();
         KeySchema key = key();
         uniqueKeys().forEach(new KeyConstraints(key, known)::checkUnique);
-        TableDefinition definition = new TableDefinition(
-                statement.table().text(), key, columns, indexes(key), TableOptions.tags(statement.options()));
+        Map<String, String> tags = new HashMap<>(TableOptions.tags(statement.options()));
+        if (only(KeyRole.PARTITION_KEY) == null) {
+            tags.put(TableTraits.KIND_TAG, TableTraits.SQL);
+        }
+        TableDefinition definition = new TableDefinition(statement.table().text(), key, columns, indexes(key), tags);
         return new Plan.CreatingTable(definition, statement.ifNotExists(), sequence);
     }
 

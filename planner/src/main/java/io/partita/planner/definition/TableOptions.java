@@ -2,17 +2,19 @@ package io.partita.planner.definition;
 
 import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.parser.syntax.Statement.Option;
-import io.partita.planner.session.SessionOptions.ScanPolicy;
+import io.partita.planner.catalog.TableTraits;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The options of WITH (…). */
 final class TableOptions {
-    /** The tag that keeps the table's own scan policy. */
-    private static final String SCAN_TAG = "partita:scan";
+    private static final List<Choice> CHOICES = List.of(
+            new Choice("scan", "partita:scan", List.of("reject", "warn", "allow")),
+            new Choice("columns", TableTraits.COLUMNS_TAG, List.of(TableTraits.OPEN, TableTraits.CLOSED)));
 
     private static final Set<String> LATER = Set.of("billing", "read_units", "write_units", "ttl", "stream");
 
@@ -24,27 +26,38 @@ final class TableOptions {
             String name = option.name().text().toLowerCase(Locale.ROOT);
             if (LATER.contains(name)) {
                 throw Refusal.notYet("the option " + name + " is", option.position());
-            } else if (!name.equals("scan")) {
-                throw Refusal.invalid(
-                        "there is no table option " + name + "; there is scan = 'reject' | 'warn' | 'allow'",
-                        option.position());
-            } else if (tags.put(SCAN_TAG, scanPolicy(option)) != null) {
+            }
+            Choice choice = CHOICES.stream()
+                    .filter(each -> each.name().equals(name))
+                    .findFirst()
+                    .orElseThrow(() -> Refusal.invalid(
+                            "there is no table option " + name + "; there is "
+                                    + CHOICES.stream().map(Choice::syntax).collect(Collectors.joining(", ")),
+                            option.position()));
+            if (tags.put(choice.tag(), choice.valueOf(option)) != null) {
                 throw Refusal.twice("option", option.name());
             }
         }
         return tags;
     }
 
-    private static String scanPolicy(Option option) {
-        if (option.value() instanceof StringLiteral literal) {
-            String value = literal.value().toLowerCase(Locale.ROOT);
-            for (ScanPolicy policy : ScanPolicy.values()) {
-                if (policy.name().toLowerCase(Locale.ROOT).equals(value)) {
-                    return value;
-                }
-            }
+    /** An option, the tag that stores it, and its possible values. */
+    private record Choice(String name, String tag, List<String> values) {
+        String syntax() {
+            return name + " = '" + String.join("' | '", values) + "'";
         }
-        throw Refusal.invalid(
-                "scan is 'reject', 'warn' or 'allow'", option.value().position());
+
+        String valueOf(Option option) {
+            String value = option.value() instanceof StringLiteral literal
+                    ? literal.value().toLowerCase(Locale.ROOT)
+                    : "";
+            if (values.contains(value)) {
+                return value;
+            }
+            int last = values.size() - 1;
+            throw Refusal.invalid(
+                    name + " is '" + String.join("', '", values.subList(0, last)) + "' or '" + values.get(last) + "'",
+                    option.value().position());
+        }
     }
 }

@@ -9,6 +9,7 @@ import io.partita.parser.syntax.Statement.Dependents;
 import io.partita.planner.binder.ViewDefinitionBinder;
 import io.partita.planner.catalog.Sequence;
 import io.partita.planner.catalog.SqlCatalog;
+import io.partita.planner.catalog.TableTraits;
 import io.partita.planner.catalog.View;
 import io.partita.planner.catalog.ViewTable;
 import io.partita.planner.column.IdentityColumn;
@@ -34,6 +35,12 @@ final class TableLifecycle {
     /** The sequence comes first, so that no client sees the table without it. */
     void create(Plan.CreatingTable plan) {
         String name = plan.definition().name();
+        if (TableTraits.isClosed(plan.definition()) && !store.capabilities().declaredColumns()) {
+            throw new QueryException(
+                    QueryErrorCode.INVALID_STATEMENT,
+                    store.capabilities().endpoint()
+                            + " keeps no tags of tables, and so no declared columns; leave out columns = 'closed'");
+        }
         String sequence = plan.sequence() == null ? null : createUnderFreeName(plan.sequence());
         try {
             store.createTable(sequence == null ? plan.definition() : withSequence(plan.definition(), sequence));
