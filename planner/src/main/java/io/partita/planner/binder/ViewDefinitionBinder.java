@@ -6,9 +6,12 @@ import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Statement.CreateView;
 import io.partita.parser.syntax.Statement.DropView;
 import io.partita.planner.catalog.Column;
+import io.partita.planner.catalog.NameCase;
 import io.partita.planner.catalog.Named;
 import io.partita.planner.catalog.SqlCatalog;
+import io.partita.planner.catalog.SqlTable;
 import io.partita.planner.catalog.View;
+import io.partita.planner.definition.DefinedNames;
 import io.partita.planner.error.QueryErrorCode;
 import io.partita.planner.error.QueryException;
 import io.partita.planner.plan.Plan;
@@ -39,10 +42,13 @@ public final class ViewDefinitionBinder {
                     create.position());
         } else if (name.text().isEmpty() || name.text().length() > MAX_NAME) {
             throw invalid("the name of a view has 1 to " + MAX_NAME + " characters", name.position());
-        } else if (binding.catalog().hasTable(name.text())) {
+        }
+        Named existing = names().colliding(name);
+        String stored = existing == null ? name.text() : existing.name();
+        if (existing instanceof SqlTable) {
             throw new QueryException(
                     QueryErrorCode.DUPLICATE_TABLE,
-                    "there is a table \"" + name.text() + "\"; a view needs a name of its own",
+                    "there is a table \"" + stored + "\"; a view needs a name of its own",
                     name.position());
         }
         Position query = create.query().position();
@@ -53,10 +59,11 @@ public final class ViewDefinitionBinder {
                             + "; make several views of it that read each other",
                     query);
         }
-        OpenViews views = OpenViews.none().with(name.text());
+        OpenViews views = OpenViews.none().with(stored);
         checkNames(create, bound(create, views));
         List<String> columns = create.columns().stream().map(Identifier::text).toList();
-        View view = new View(name.text(), columns, text, List.copyOf(views.tables()), Instant.EPOCH);
+        NameCase nameCase = existing == null ? NameCase.of(name) : existing.nameCase();
+        View view = new View(stored, nameCase, columns, text, List.copyOf(views.tables()), Instant.EPOCH);
         return new Plan.CreatingView(view, create.orReplace(), create.ifNotExists());
     }
 
@@ -95,26 +102,22 @@ public final class ViewDefinitionBinder {
 
     /** The plan of DROP VIEW. */
     Plan drop(DropView drop) {
-        try {
-            Named named = binding.catalog().named(drop.view());
-            if (named instanceof View view) {
-                return new Plan.DroppingView(view.name(), drop.ifExists());
-            }
+        Identifier name = drop.view();
+        Named named = names().target(name, drop.ifExists());
+        if (named instanceof SqlTable) {
             throw new QueryException(
                     QueryErrorCode.WRONG_OBJECT,
                     "\"" + named.name() + "\" is a table; drop it by DROP TABLE",
-                    drop.view().position());
-        } catch (QueryException unknown) {
-            if (unknown.code() == QueryErrorCode.UNKNOWN_TABLE && drop.ifExists()) {
-                return new Plan.DroppingView(drop.view().text(), true);
-            } else if (unknown.code() == QueryErrorCode.UNKNOWN_TABLE) {
-                throw new QueryException(
-                        QueryErrorCode.UNKNOWN_TABLE,
-                        "there is no view \"" + drop.view().text() + "\"",
-                        drop.view().position());
-            }
-            throw unknown;
+                    name.position());
+        } else if (named == null && !drop.ifExists()) {
+            throw new QueryException(
+                    QueryErrorCode.UNKNOWN_TABLE, "there is no view \"" + name.text() + "\"", name.position());
         }
+        return new Plan.DroppingView(named == null ? name.text() : named.name(), drop.ifExists());
+    }
+
+    private DefinedNames names() {
+        return new DefinedNames(binding.catalog(), binding.warnings()::add);
     }
 
     /** The tables that a view reads now, through views that were replaced too; of a broken view, those that it read. */

@@ -38,13 +38,23 @@ public final class DefinitionText {
     public static String name(String name) {
         boolean isPlain = name.matches("[A-Za-z_][A-Za-z0-9_]*")
                 && !StatementParser.reservedWords().contains(name.toUpperCase(Locale.ROOT));
-        return isPlain ? name : "\"" + name.replace("\"", "\"\"") + "\"";
+        return isPlain ? name : quoted(name);
+    }
+
+    /** A name that was created in quotes keeps them, so that the statement recreates the same name. */
+    static String name(String name, NameCase nameCase) {
+        return nameCase == NameCase.SENSITIVE ? quoted(name) : name(name);
+    }
+
+    private static String quoted(String name) {
+        return '"' + name.replace("\"", "\"\"") + '"';
     }
 
     private String statement() {
         List<String> parts = TableTraits.isSqlTable(table) ? sqlColumns() : documentColumns();
         table.indexes().forEach(index -> parts.add(index(index)));
-        return "CREATE TABLE " + name(table.name()) + " (\n    " + String.join(",\n    ", parts) + "\n)" + options();
+        String name = name(table.name(), NameCase.parse(table.tags().get(NameCase.TAG)));
+        return "CREATE TABLE " + name + " (\n    " + String.join(",\n    ", parts) + "\n)" + options();
     }
 
     private List<String> sqlColumns() {

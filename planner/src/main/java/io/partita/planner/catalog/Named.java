@@ -4,4 +4,6 @@ package io.partita.planner.catalog;
 public sealed interface Named permits SqlTable, View {
 
     String name();
+
+    NameCase nameCase();
 }

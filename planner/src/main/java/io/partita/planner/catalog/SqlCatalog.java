@@ -105,6 +105,15 @@ public final class SqlCatalog {
         return (SqlTable) named;
     }
 
+    /** The table of exactly this name as the store describes it now, or else the view; null if there is neither. */
+    public @Nullable Named exactly(String name) {
+        SqlTable table = describe(name);
+        if (table == null && tables.containsKey(name)) {
+            invalidate(name);
+        }
+        return table == null ? views().get(name) : table;
+    }
+
     /** Whether there is a table of exactly this name. */
     public boolean hasTable(String name) {
         return find(name) != null;

@@ -29,6 +29,11 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
         return description.name();
     }
 
+    @Override
+    public NameCase nameCase() {
+        return NameCase.of(description.definition());
+    }
+
     /** Whether CREATE TABLE made it without PARTITION KEY. Every other table is a document table. */
     public boolean isSqlTable() {
         return TableTraits.isSqlTable(description.definition());

@@ -14,7 +14,8 @@ import java.util.stream.Collectors;
  * @param query its text
  * @param tables that the query read when the view was made, through other views too
  */
-public record View(String name, List<String> columns, String query, List<String> tables, Instant madeAt)
+public record View(
+        String name, NameCase nameCase, List<String> columns, String query, List<String> tables, Instant madeAt)
         implements Named {
 
     public View {
@@ -27,12 +28,12 @@ public record View(String name, List<String> columns, String query, List<String>
         String names = columns.isEmpty()
                 ? ""
                 : columns.stream().map(DefinitionText::name).collect(Collectors.joining(", ", " (", ")"));
-        return "CREATE VIEW " + DefinitionText.name(name) + names + " AS " + query;
+        return "CREATE VIEW " + DefinitionText.name(name, nameCase) + names + " AS " + query;
     }
 
     /** The same, made at another time. */
     public View madeAt(Instant time) {
-        return new View(name, columns, query, tables, time);
+        return new View(name, nameCase, columns, query, tables, time);
     }
 
     /** Why it cannot stand where only a table can. */

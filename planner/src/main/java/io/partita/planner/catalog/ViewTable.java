@@ -78,11 +78,18 @@ public final class ViewTable {
 
     private static Item item(View view) {
         return Item.of(Map.of(
-                VIEW, AttributeValue.of(view.name()),
-                COLUMNS, list(view.columns()),
-                QUERY, AttributeValue.of(view.query()),
-                TABLES, list(view.tables()),
-                MADE_AT, AttributeValue.of(view.madeAt().toString())));
+                VIEW,
+                AttributeValue.of(view.name()),
+                NameCase.OPTION,
+                AttributeValue.of(view.nameCase().text()),
+                COLUMNS,
+                list(view.columns()),
+                QUERY,
+                AttributeValue.of(view.query()),
+                TABLES,
+                list(view.tables()),
+                MADE_AT,
+                AttributeValue.of(view.madeAt().toString())));
     }
 
     private static AttributeValue list(List<String> names) {
@@ -93,7 +100,13 @@ public final class ViewTable {
     private static @Nullable View view(Item item) {
         return item.get(VIEW) instanceof AttributeValue.StringValue name
                         && item.get(QUERY) instanceof AttributeValue.StringValue query
-                ? new View(name.value(), names(item.get(COLUMNS)), query.value(), names(item.get(TABLES)), madeAt(item))
+                ? new View(
+                        name.value(),
+                        nameCase(item),
+                        names(item.get(COLUMNS)),
+                        query.value(),
+                        names(item.get(TABLES)),
+                        madeAt(item))
                 : null;
     }
 
@@ -107,6 +120,11 @@ public final class ViewTable {
             }
         }
         return names;
+    }
+
+    private static NameCase nameCase(Item item) {
+        return NameCase.parse(
+                item.get(NameCase.OPTION) instanceof AttributeValue.StringValue text ? text.value() : null);
     }
 
     private static Instant madeAt(Item item) {

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** Binds the statements that define or show tables.  */
 public final class DefinitionBinder {
     private final SqlCatalog catalog;
+    private final DefinedNames names;
 
     private final ColumnBinder columns;
     private final Consumer<Warning> warnings;
@@ -41,6 +42,7 @@ public final class DefinitionBinder {
         this.columns = new ColumnBinder(values);
         this.warnings = warnings;
         this.catalog = catalog;
+        this.names = new DefinedNames(catalog, warnings);
     }
 
     /**
@@ -50,10 +52,9 @@ public final class DefinitionBinder {
      */
     public @Nullable Plan bind(Statement statement) {
         if (statement instanceof Statement.CreateTable create) {
-            refuseView(create.table());
-            return new TableDeclaration(create, columns, warnings).bind();
+            return create(create);
         } else if (statement instanceof Statement.DropTable drop) {
-            return new Plan.DroppingTable(nameToDrop(drop), drop.ifExists(), drop.dependents());
+            return drop(drop);
         } else if (statement instanceof Statement.CreateIndex create) {
             if (create.unique()) {
                 SqlTable table = catalog.table(create.table());
@@ -62,13 +63,13 @@ public final class DefinitionBinder {
                                 .map(Statement.IndexColumn::name)
                                 .toList());
             }
-            return new Plan.AlteringTable(addIndex(create.table(), create.index()), create.ifNotExists());
+            return addIndex(create.table(), create.index(), create.ifNotExists());
         } else if (statement instanceof Statement.DropIndex drop) {
             return dropIndex(drop);
         } else if (statement instanceof Statement.AlterTable alter) {
             return alter(alter);
         } else if (statement instanceof Statement.Truncate truncate) {
-            return new Plan.TruncatingTable(tableName(truncate.table()));
+            return new Plan.TruncatingTable(target(truncate.table()).name());
         }
         return show(statement);
     }
@@ -106,29 +107,46 @@ public final class DefinitionBinder {
                 name.position());
     }
 
-    /** A table cannot have the name of a view. */
-    private void refuseView(Identifier name) {
-        if (!catalog.hasTable(name.text()) && catalog.views().containsKey(name.text())) {
+    private Plan create(Statement.CreateTable create) {
+        String other = collidingTable(create.table());
+        Plan plan = new TableDeclaration(create, columns, warnings).bind();
+        if (other == null) {
+            return plan;
+        } else if (create.ifNotExists()) {
+            return new Plan.Unchanged();
+        }
+        throw DefinedNames.taken(create.table(), "table", other);
+    }
+
+    /** The table that has this name in another case, or null. The store itself refuses the same case. */
+    private @Nullable String collidingTable(Identifier name) {
+        Named existing = names.colliding(name);
+        if (existing instanceof View) {
             throw new QueryException(
                     QueryErrorCode.DUPLICATE_TABLE,
-                    "there is a view \"" + name.text() + "\"; a table needs a name of its own",
+                    "there is a view \"" + existing.name() + "\"; a table needs a name of its own",
                     name.position());
         }
+        return existing == null || existing.name().equals(name.text()) ? null : existing.name();
     }
 
     private String tableName(Identifier table) {
         return catalog.table(table).name();
     }
 
-    private String nameToDrop(Statement.DropTable drop) {
-        try {
-            return tableName(drop.table());
-        } catch (QueryException e) {
-            if (drop.ifExists() && e.code() == QueryErrorCode.UNKNOWN_TABLE) {
-                return drop.table().text();
-            }
-            throw e;
+    private Plan drop(Statement.DropTable drop) {
+        Named target = drop.ifExists() ? names.target(drop.table(), true) : target(drop.table());
+        if (target instanceof View view) {
+            throw view.isNoTable(drop.table().position());
         }
+        return new Plan.DroppingTable(
+                target == null ? drop.table().text() : target.name(), drop.ifExists(), drop.dependents());
+    }
+
+    /** The table that a statement drops, empties or renames. The catalog words the errors for a view or no table. */
+    private SqlTable target(Identifier name) {
+        Named target = names.target(name, false);
+        return catalog.table(new Identifier(target == null ? name.text() : target.name(), true, name.position()));
     }
 
     private Plan alter(Statement.AlterTable alter) {
@@ -139,21 +157,29 @@ public final class DefinitionBinder {
                     "an index takes a while to be made or dropped, so it has an ALTER TABLE of its own",
                     alter.alterations().get(1).position());
         } else if (alteration instanceof Statement.AddIndex add) {
-            return new Plan.AlteringTable(addIndex(alter.table(), add.index()), false);
+            return addIndex(alter.table(), add.index(), false);
         } else if (alteration instanceof Statement.DropTableIndex drop) {
             return dropIndex(new Statement.DropIndex(false, drop.index(), Optional.of(alter.table()), drop.position()));
         }
-        alter.alterations().stream()
+        List<Identifier> newNames = alter.alterations().stream()
                 .filter(Statement.RenameTo.class::isInstance)
-                .forEach(rename -> refuseView(((Statement.RenameTo) rename).name()));
-        return new TableAlteration(catalog.table(alter.table()), columns).bind(alter.alterations());
+                .map(rename -> ((Statement.RenameTo) rename).name())
+                .toList();
+        SqlTable table = newNames.isEmpty() ? catalog.table(alter.table()) : target(alter.table());
+        for (Identifier name : newNames) {
+            String other = collidingTable(name);
+            if (other != null && !other.equals(table.name())) {
+                throw DefinedNames.taken(name, "table", other);
+            }
+        }
+        return new TableAlteration(table, columns).bind(alter.alterations());
     }
 
     private static boolean changesIndex(Alteration alteration) {
         return alteration instanceof Statement.AddIndex || alteration instanceof Statement.DropTableIndex;
     }
 
-    private TableUpdate addIndex(Identifier table, IndexDeclaration declaration) {
+    private Plan addIndex(Identifier table, IndexDeclaration declaration, boolean ifNotExists) {
         TableDefinition definition = catalog.table(table).description().definition();
         IndexDefinition index = new IndexBinder(
                         definition.key(), new KnownAttributeTypes(catalog.table(table)::columns))
@@ -163,7 +189,13 @@ public final class DefinitionBinder {
                     "a local index can only be declared with its table, in CREATE TABLE; make it GLOBAL",
                     declaration.position());
         }
-        return new TableUpdate.AddIndex(definition.name(), index);
+        String existing = indexName(definition, declaration.name()).orElse(index.name());
+        if (existing.equals(index.name())) {
+            return new Plan.AlteringTable(new TableUpdate.AddIndex(definition.name(), index), ifNotExists);
+        } else if (ifNotExists) {
+            return new Plan.Unchanged();
+        }
+        throw DefinedNames.taken(declaration.name(), "index", existing);
     }
 
     /** The one table that has an index of this name; null if none has, and the statement allows that. */

@@ -8,6 +8,7 @@ import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.Statement.Alteration;
 import io.partita.parser.syntax.Statement.ColumnDeclaration;
+import io.partita.planner.catalog.NameCase;
 import io.partita.planner.catalog.NameMatch;
 import io.partita.planner.catalog.SqlTable;
 import io.partita.planner.error.QueryErrorCode;
@@ -75,6 +76,7 @@ final class TableAlteration {
             tags.putAll(TableOptions.tags(set.options()));
         } else if (alteration instanceof Statement.RenameTo rename) {
             name = rename.name().text();
+            tags.putIfAbsent(NameCase.TAG, NameCase.of(rename.name()).text());
         } else {
             throw Refusal.notYet("this change of a table is", alteration.position());
         }

@@ -12,6 +12,8 @@ import io.partita.parser.syntax.Statement.CreateTable;
 import io.partita.parser.syntax.Statement.IndexDeclaration;
 import io.partita.parser.syntax.Statement.KeyRole;
 import io.partita.planner.catalog.Column;
+import io.partita.planner.catalog.NameCase;
+import io.partita.planner.catalog.NameMatch;
 import io.partita.planner.catalog.Sequence;
 import io.partita.planner.catalog.TableTraits;
 import io.partita.planner.error.QueryException;
@@ -57,6 +59,7 @@ final class TableDeclaration {
         KeySchema key = key();
         uniqueKeys().forEach(new KeyConstraints(key, known)::checkUnique);
         Map<String, String> tags = new HashMap<>(TableOptions.tags(statement.options()));
+        tags.putIfAbsent(NameCase.TAG, NameCase.of(statement.table()).text());
         if (only(KeyRole.PARTITION_KEY) == null) {
             tags.put(TableTraits.KIND_TAG, TableTraits.SQL);
         }
@@ -212,9 +215,10 @@ final class TableDeclaration {
         List<IndexDefinition> indexes = new ArrayList<>();
         Set<String> names = new HashSet<>();
         for (IndexDeclaration declaration : statement.indexes()) {
-            if (!names.add(declaration.name().text())) {
+            if (NameMatch.of(declaration.name(), names).found() != null) {
                 throw Refusal.twice("index", declaration.name());
             }
+            names.add(declaration.name().text());
             indexes.add(indexBinder.bind(declaration));
         }
         return indexes;

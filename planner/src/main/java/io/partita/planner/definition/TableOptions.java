@@ -2,6 +2,7 @@ package io.partita.planner.definition;
 
 import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.parser.syntax.Statement.Option;
+import io.partita.planner.catalog.NameCase;
 import io.partita.planner.catalog.TableTraits;
 import java.util.HashMap;
 import java.util.List;
@@ -14,7 +15,8 @@ import java.util.stream.Collectors;
 final class TableOptions {
     private static final List<Choice> CHOICES = List.of(
             new Choice("scan", "partita:scan", List.of("reject", "warn", "allow")),
-            new Choice("columns", TableTraits.COLUMNS_TAG, List.of(TableTraits.OPEN, TableTraits.CLOSED)));
+            new Choice("columns", TableTraits.COLUMNS_TAG, List.of(TableTraits.OPEN, TableTraits.CLOSED)),
+            new Choice(NameCase.OPTION, NameCase.TAG, List.of(NameCase.SENSITIVE.text(), NameCase.INSENSITIVE.text())));
 
     private static final Set<String> LATER = Set.of("billing", "read_units", "write_units", "ttl", "stream");
 

@@ -172,6 +172,8 @@ public final class Execution extends CallLimit {
         public static final String COMMITTED_FIRST = "01P05";
         /** COMMIT or ROLLBACK without a transaction. */
         public static final String NOTHING_TO_END = "01P06";
+        /** A DROP with IF EXISTS that left a table or view whose name has another case. */
+        public static final String OTHER_CASE = "01P09";
         /** A table that declares no key, and gets one. */
         public static final String IMPLIED_KEY = "01P10";
 

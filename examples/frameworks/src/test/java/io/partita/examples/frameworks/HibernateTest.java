@@ -150,4 +150,18 @@ class HibernateTest extends SharedDatabase {
         assertThatThrownBy(() -> start("create", Member.class)).hasStackTraceContaining("leave UNIQUE out");
         assertThat(tables()).contains("Member");
     }
+
+    @Test
+    void leavesATableWhoseNameHasAnotherCase() {
+        jdbc.execute("CREATE TABLE place (id INT PRIMARY KEY)");
+        jdbc.execute("INSERT INTO place VALUES (77)");
+
+        try (SessionFactory factory = start("create-drop")) {
+            factory.inTransaction(session -> session.persist(new Place()));
+            jdbc.execute("TRUNCATE TABLE EVENT");
+        }
+
+        assertThat(tables()).containsExactly("place");
+        assertThat(column("SELECT id FROM place")).containsExactly("77");
+    }
 }

@@ -1,10 +1,13 @@
 package io.partita.examples.frameworks;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.tools.liquibase.PartitaDatabase;
 import java.net.URL;
 import java.nio.file.Path;
+import java.util.Map;
+import liquibase.CatalogAndSchema;
 import liquibase.Scope;
 import liquibase.changelog.FastCheckService;
 import liquibase.command.CommandScope;
@@ -13,6 +16,7 @@ import liquibase.resource.DirectoryResourceAccessor;
 import liquibase.sql.Sql;
 import liquibase.sqlgenerator.SqlGeneratorFactory;
 import liquibase.statement.core.InitializeDatabaseChangeLogLockTableStatement;
+import liquibase.statement.core.SelectFromDatabaseChangeLogLockStatement;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -86,5 +90,36 @@ class LiquibaseTest extends SharedDatabase {
             jdbc.execute(sql.toSql());
         }
         assertThat(column("SELECT LOCKED FROM DATABASECHANGELOGLOCK")).containsExactly("true");
+    }
+
+    @Test
+    void refusesToDropANamedSchema() {
+        jdbc.execute("CREATE TABLE others (id INT PRIMARY KEY)");
+
+        Map.of(
+                        "schemas",
+                        "mine",
+                        "defaultSchemaName",
+                        "mine",
+                        "defaultCatalogName",
+                        "mine",
+                        "catalogAndSchemas",
+                        new CatalogAndSchema[] {new CatalogAndSchema(null, "mine")})
+                .forEach((argument, value) -> assertThatThrownBy(
+                                () -> command("dropAll")
+                                        .addArgumentValue(argument, value)
+                                        .execute(),
+                                argument)
+                        .hasStackTraceContaining("Partita has no schemas"));
+
+        assertThat(tables()).contains("others");
+    }
+
+    @Test
+    void readsTheLockConsistently() {
+        Sql[] query = SqlGeneratorFactory.getInstance()
+                .generateSql(new SelectFromDatabaseChangeLogLockStatement("LOCKED"), new PartitaDatabase());
+
+        assertThat(query[0].toSql()).startsWith("SELECT /*+ CONSISTENT */");
     }
 }

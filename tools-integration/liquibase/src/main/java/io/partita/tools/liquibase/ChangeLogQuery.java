@@ -2,7 +2,6 @@ package io.partita.tools.liquibase;
 
 import liquibase.database.Database;
 import liquibase.sql.Sql;
-import liquibase.sql.UnparsedSql;
 import liquibase.sqlgenerator.SqlGeneratorChain;
 import liquibase.sqlgenerator.core.SelectFromDatabaseChangeLogGenerator;
 import liquibase.statement.core.SelectFromDatabaseChangeLogStatement;
@@ -23,7 +22,6 @@ public final class ChangeLogQuery extends SelectFromDatabaseChangeLogGenerator {
     @SuppressWarnings("rawtypes") // As Liquibase declares it.
     public Sql[] generateSql(
             SelectFromDatabaseChangeLogStatement statement, Database database, SqlGeneratorChain chain) {
-        String query = super.generateSql(statement, database, chain)[0].toSql();
-        return new Sql[] {new UnparsedSql(query.replaceFirst("SELECT", "SELECT /*+ CONSISTENT */"))};
+        return ConsistentQuery.of(super.generateSql(statement, database, chain)[0]);
     }
 }

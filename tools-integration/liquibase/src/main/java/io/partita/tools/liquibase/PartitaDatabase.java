@@ -3,13 +3,16 @@ package io.partita.tools.liquibase;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Arrays;
 import java.util.Set;
 import liquibase.CatalogAndSchema;
 import liquibase.database.AbstractJdbcDatabase;
 import liquibase.database.DatabaseConnection;
 import liquibase.database.jvm.JdbcConnection;
 import liquibase.exception.DatabaseException;
+import liquibase.exception.LiquibaseException;
 import liquibase.exception.UnexpectedLiquibaseException;
+import liquibase.snapshot.SnapshotControl;
 import liquibase.statement.UniqueConstraint;
 import liquibase.structure.DatabaseObject;
 import liquibase.structure.core.Catalog;
@@ -121,5 +124,22 @@ public final class PartitaDatabase extends AbstractJdbcDatabase {
         } catch (SQLException failure) {
             throw new DatabaseException(failure);
         }
+    }
+
+    /** Refuses a named schema or catalog, because dropping it would drop every table. */
+    @Override
+    public void dropDatabaseObjects(CatalogAndSchema schema, SnapshotControl control) throws LiquibaseException {
+        for (String name :
+                Arrays.asList(schema.getSchemaName(), schema.getCatalogName(), defaultSchemaName, defaultCatalogName)) {
+            if (name != null && !name.isBlank()) {
+                throw new DatabaseException(noSchema(name));
+            }
+        }
+        super.dropDatabaseObjects(schema, control);
+    }
+
+    static String noSchema(String name) {
+        return "Partita has no schemas, so dropping " + name
+                + " would drop every table that the URL reaches; if you want that, leave out schemas, defaultSchemaName and defaultCatalogName";
     }
 }
