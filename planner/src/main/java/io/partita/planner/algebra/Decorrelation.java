@@ -39,6 +39,7 @@ final class Decorrelation extends RelHomogeneousShuttle {
      */
     @Override
     public RelNode visit(RelNode node) {
+        StoppablePlanner.checkRunning();
         RelNode rebuilt = super.visit(node);
         if (!(rebuilt instanceof Correlate)
                 || !RelOptUtil.getVariablesUsed(rebuilt).isEmpty()) {
@@ -49,7 +50,8 @@ final class Decorrelation extends RelHomogeneousShuttle {
         } else if (size(rebuilt) > MOST_NODES) {
             throw new QueryException(QueryErrorCode.NOT_SUPPORTED_YET, "joins of so many subqueries are too large");
         }
-        RelNode joined = TopDownGeneralDecorrelator.decorrelateQuery(rebuilt.accept(new KeptGroups()), builder);
+        RelNode prepared = rebuilt.accept(new KeptGroups()).accept(new ProjectedGroupKeys());
+        RelNode joined = TopDownGeneralDecorrelator.decorrelateQuery(prepared, builder);
         return joined.accept(new NullMatches());
     }
 

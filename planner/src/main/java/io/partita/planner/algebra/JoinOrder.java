@@ -206,6 +206,7 @@ final class JoinOrder {
     // ---- one join ----
 
     private State join(State state, int part) {
+        StoppablePlanner.checkRunning();
         int before = state.columns().size();
         List<Integer> columns = new ArrayList<>(state.columns());
         columns.addAll(single(part).columns());

@@ -161,6 +161,7 @@ public final class RelationPlanner {
     }
 
     private static RelNode trimmed(RelNode tree, RelBuilder builder) {
+        StoppablePlanner.checkRunning();
         return new RelFieldTrimmer(null, builder).trim(tree.accept(new EmptyInputs()));
     }
 
@@ -170,7 +171,7 @@ public final class RelationPlanner {
     }
 
     private static RelNode run(HepProgram program, RelNode tree) {
-        HepPlanner planner = new HepPlanner(program);
+        HepPlanner planner = new StoppablePlanner(program);
         planner.setRoot(tree);
         return planner.findBestExp();
     }

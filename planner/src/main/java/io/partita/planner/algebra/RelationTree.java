@@ -46,6 +46,7 @@ final class RelationTree {
      * @param outer the SELECT around it, or null
      */
     RelNode build(BoundRelation relation, @Nullable OuterQuery outer) {
+        StoppablePlanner.checkRunning();
         if (relation instanceof BoundRelation.Block block) {
             return new BlockTree(this, block, outer).build();
         } else if (relation instanceof BoundRelation.Items items) {

@@ -35,7 +35,7 @@ public final class SingleTablePlanner {
      * @throws io.partita.planner.error.QueryException if an index that a hint asks for cannot serve
      */
     public static Plan.Reading plan(BoundQuery query, KnownValues known) {
-        HepPlanner planner = new HepPlanner(PROGRAM, Contexts.of(known));
+        HepPlanner planner = new StoppablePlanner(PROGRAM, Contexts.of(known));
         RelOptCluster cluster = RelOptCluster.create(planner, new RexBuilder(Types.FACTORY));
         planner.setRoot(new SingleTableTree(query, cluster).build());
         RelNode chosen = planner.findBestExp();

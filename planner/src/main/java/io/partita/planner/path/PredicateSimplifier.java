@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,14 +63,14 @@ public final class PredicateSimplifier {
         };
     }
 
+    /** Visits each operand once: a second visit would double the work with each level of nesting. */
     Scalar simplify(Scalar scalar) {
         if (!(scalar instanceof Scalar.Call call) || !(call.function() instanceof ScalarFunctions function)) {
             return scalar;
         }
         return switch (function) {
-            case AND -> connect(ScalarFunctions.AND, call.operands(), TRUE, FALSE);
-            case OR -> connect(ScalarFunctions.OR, call.operands(), FALSE, TRUE);
-            case NOT -> not(call.operands().get(0));
+            case AND, OR -> connect(function, call.operands(), this::simplify);
+            case NOT -> not(simplify(call.operands().get(0)));
             case IS_NULL, IS_NULL_EXACT, IS_MISSING ->
                 isNeverAbsent(call.operands().get(0)) ? FALSE : fold(call);
             case EQUAL, EQUAL_EXACT -> equality(attributeFirst(call, function), true);
@@ -79,10 +80,13 @@ public final class PredicateSimplifier {
         };
     }
 
-    private Scalar connect(ScalarFunctions function, List<Scalar> operands, Scalar neutral, Scalar decisive) {
+    /** The flat AND or OR of the operands, each of which the step brings into the simple form. */
+    private static Scalar connect(ScalarFunctions function, List<Scalar> operands, UnaryOperator<Scalar> step) {
+        Scalar neutral = function == ScalarFunctions.AND ? TRUE : FALSE;
+        Scalar decisive = function == ScalarFunctions.AND ? FALSE : TRUE;
         Set<Scalar> flat = new LinkedHashSet<>();
         for (Scalar operand : operands) {
-            Scalar simple = simplify(operand);
+            Scalar simple = step.apply(operand);
             if (simple.equals(decisive)) {
                 return decisive;
             }
@@ -95,19 +99,19 @@ public final class PredicateSimplifier {
         if (flat.isEmpty()) {
             return neutral;
         }
-        return flat.size() == 1 ? flat.iterator().next() : fold(new Scalar.Call(function, List.copyOf(flat)));
+        return flat.size() == 1 ? flat.iterator().next() : evaluated(new Scalar.Call(function, List.copyOf(flat)));
     }
 
-    private Scalar not(Scalar operand) {
-        Scalar simple = simplify(operand);
+    /** The negation of a predicate that is simplified already. */
+    private static Scalar not(Scalar simple) {
         if (!(simple instanceof Scalar.Call call) || !(call.function() instanceof ScalarFunctions function)) {
-            return fold(new Scalar.Call(ScalarFunctions.NOT, List.of(simple)));
+            return evaluated(new Scalar.Call(ScalarFunctions.NOT, List.of(simple)));
         }
         List<Scalar> operands = call.operands();
         return switch (function) {
             case NOT -> operands.get(0);
-            case AND -> simplify(new Scalar.Call(ScalarFunctions.OR, negated(operands)));
-            case OR -> simplify(new Scalar.Call(ScalarFunctions.AND, negated(operands)));
+            case AND -> connect(ScalarFunctions.OR, operands, PredicateSimplifier::not);
+            case OR -> connect(ScalarFunctions.AND, operands, PredicateSimplifier::not);
             case EQUAL -> new Scalar.Call(ScalarFunctions.NOT_EQUAL, operands);
             case NOT_EQUAL -> new Scalar.Call(ScalarFunctions.EQUAL, operands);
             case EQUAL_EXACT -> new Scalar.Call(ScalarFunctions.NOT_EQUAL_EXACT, operands);
@@ -117,11 +121,12 @@ public final class PredicateSimplifier {
             case GREATER -> new Scalar.Call(ScalarFunctions.LESS_OR_EQUAL, operands);
             case GREATER_OR_EQUAL -> new Scalar.Call(ScalarFunctions.LESS, operands);
             case BETWEEN ->
-                new Scalar.Call(
+                connect(
                         ScalarFunctions.OR,
                         List.of(
-                                new Scalar.Call(ScalarFunctions.LESS, List.of(operands.get(0), operands.get(1))),
-                                new Scalar.Call(ScalarFunctions.GREATER, List.of(operands.get(0), operands.get(2)))));
+                                comparison(ScalarFunctions.LESS, operands.get(0), operands.get(1)),
+                                comparison(ScalarFunctions.GREATER, operands.get(0), operands.get(2))),
+                        UnaryOperator.identity());
             default -> new Scalar.Call(ScalarFunctions.NOT, List.of(simple));
         };
     }
@@ -134,15 +139,13 @@ public final class PredicateSimplifier {
             return wanted ? TRUE : FALSE;
         }
         if (PredicateKinds.isPredicate(left) && (right.equals(TRUE) || right.equals(FALSE))) {
-            return right.equals(TRUE) == wanted ? simplify(left) : not(left);
+            return right.equals(TRUE) == wanted ? simplify(left) : not(simplify(left));
         }
         return fold(call);
     }
 
-    private static List<Scalar> negated(List<Scalar> operands) {
-        List<Scalar> negated = new ArrayList<>(operands.size());
-        operands.forEach(operand -> negated.add(new Scalar.Call(ScalarFunctions.NOT, List.of(operand))));
-        return negated;
+    private static Scalar comparison(ScalarFunctions function, Scalar left, Scalar right) {
+        return evaluated(attributeFirst(new Scalar.Call(function, List.of(left, right)), function));
     }
 
     private boolean isNeverAbsent(Scalar scalar) {
@@ -168,15 +171,19 @@ public final class PredicateSimplifier {
         return new Scalar.Call(turned, List.of(right, left));
     }
 
-    /** The value of a call of literals; what fails is left alone, to fail where and if it is evaluated. */
     private Scalar fold(Scalar.Call call) {
         List<Scalar> operands = new ArrayList<>(call.operands().size());
         call.operands().forEach(operand -> operands.add(simplify(operand)));
-        Scalar.Call folded = new Scalar.Call(call.function(), operands);
+        return evaluated(new Scalar.Call(call.function(), operands));
+    }
+
+    /** The value of a call of literals; what fails is left alone, to fail where and if it is evaluated. */
+    private static Scalar evaluated(Scalar.Call folded) {
         if (comparesWithNull(folded)) {
             return new Scalar.Constant(AttributeValue.nullValue());
         }
-        if (!folded.function().isDeterministic() || !operands.stream().allMatch(PredicateSimplifier::isLiteral)) {
+        if (!folded.function().isDeterministic()
+                || !folded.operands().stream().allMatch(PredicateSimplifier::isLiteral)) {
             return folded;
         }
         try {
