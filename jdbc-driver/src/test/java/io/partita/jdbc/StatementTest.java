@@ -7,10 +7,13 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.partita.jdbc.open.ConnectionProperty;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
+import java.sql.SQLWarning;
 import java.sql.Statement;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -132,7 +135,7 @@ class StatementTest {
     void warnsOfScans() throws SQLException {
         Orders.add(connection, "anna", 3);
         assertThat(count(statement.executeQuery("SELECT * FROM orders"))).isEqualTo(3);
-        assertThat(statement.getWarnings().getSQLState()).isEqualTo("01P01");
+        assertThat((Throwable) statement.getWarnings()).isNull();
         connection.unwrap(PartitaConnection.class).setProperty(ConnectionProperty.SCAN_LIMIT_UNITS, "0");
         assertRefused("54P01", () -> statement.executeQuery("SELECT * FROM orders"))
                 .hasMessageContaining("SCAN(allow)");
@@ -252,5 +255,40 @@ class StatementTest {
             count++;
         }
         return count;
+    }
+
+    @Test
+    void reportsAWarningThatArisesWhileRowsAreReadOnce() throws SQLException {
+        Orders.add(connection, "anna", 150);
+        statement.setFetchSize(1);
+        int warnings = 0;
+
+        try (ResultSet rows = statement.executeQuery("SELECT total FROM orders")) {
+            while (rows.next()) {
+                for (SQLWarning each = statement.getWarnings(); each != null; each = each.getNextWarning()) {
+                    warnings++;
+                }
+                statement.clearWarnings();
+            }
+        }
+
+        assertThat(warnings).isEqualTo(1);
+    }
+
+    @Test
+    void batchesReportTheWarningsOfPlanning() throws SQLException {
+        String keyless = "CREATE TABLE IF NOT EXISTS keyless (id INT)";
+        try (PreparedStatement prepared = connection.prepareStatement(keyless)) {
+            for (int i = 0; i < 2; i++) {
+                statement.addBatch(keyless);
+                prepared.addBatch();
+            }
+            for (Statement batch : List.of(statement, prepared)) {
+                batch.executeBatch();
+
+                assertThat(batch.getWarnings().getSQLState()).isEqualTo("01P10");
+                assertThat((Throwable) batch.getWarnings().getNextWarning()).isNull();
+            }
+        }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.jdbc.open.SharedStores;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.sql.Statement;
@@ -23,6 +24,10 @@ import org.junit.jupiter.api.Test;
  */
 class StoppingTest {
     private static final String SORTED = "SELECT /*+ SCAN(allow) SEGMENTS(1) */ total FROM orders ORDER BY total";
+
+    /** EXPLAIN only plans. */
+    private static final String PLANNED =
+            "EXPLAIN SELECT a.total FROM orders a JOIN orders b ON a.total = b.total WHERE a.total > 1";
 
     private final ExecutorService otherThread = Executors.newSingleThreadExecutor();
     private final AtomicInteger asked = new AtomicInteger();
@@ -43,6 +48,8 @@ class StoppingTest {
         statement = connection.createStatement();
         statement.execute(Orders.CREATE);
         Orders.add(connection, "anna", 30);
+        // Planning asks the clock too, so the plan is cached first.
+        connection.prepareStatement(SORTED).close();
         statement.setFetchSize(1);
         statement.setQueryTimeout(1_000);
         asked.set(0);
@@ -108,5 +115,26 @@ class StoppingTest {
         assertRefused("57P05", () -> statement.executeQuery(SORTED)).isInstanceOf(SQLTimeoutException.class);
         assertThat(asked.get()).isBetween(8, 12);
         assertThat(connection.isValid(1)).isTrue();
+    }
+
+    @Test
+    void aStatementIsCancelledWhileItIsPlanned() {
+        hook = () -> statement.cancel();
+
+        assertRefused("57014", () -> statement.executeQuery(PLANNED)).hasStackTraceContaining("RelationPlanner");
+    }
+
+    @Test
+    void aPreparedStatementStopsAtItsTimeOutWhileItIsPlannedAgain() throws SQLException {
+        try (PreparedStatement prepared = connection.prepareStatement(PLANNED)) {
+            statement.execute("ALTER TABLE orders ADD COLUMN extra INT");
+            secondsPerLook = 1;
+            prepared.setQueryTimeout(7);
+
+            assertRefused("57P05", prepared::executeQuery).hasStackTraceContaining("RelationPlanner");
+
+            prepared.setQueryTimeout(0);
+            assertThat(prepared.executeQuery().next()).isTrue();
+        }
     }
 }

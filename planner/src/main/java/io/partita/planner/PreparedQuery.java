@@ -163,6 +163,7 @@ public final class PreparedQuery {
     private List<BatchResult> executeEach(
             List<List<@Nullable AttributeValue>> parameters, Execution execution, PlanExecutor executor) {
         CompiledStatement statement = current();
+        statement.warnings().forEach(execution::warn);
         List<Arguments> arguments = new ArrayList<>(parameters.size());
         for (List<@Nullable AttributeValue> each : parameters) {
             requireAll(statement, each);

@@ -109,7 +109,7 @@ public final class ColumnMetaData extends Unwrappable implements ResultSetMetaDa
 
     @Override
     public int getColumnDisplaySize(int column) throws SQLException {
-        return type(column).displaySize();
+        return DisplaySize.of(type(column));
     }
 
     @Override

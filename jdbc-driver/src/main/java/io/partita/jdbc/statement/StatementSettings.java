@@ -88,7 +88,7 @@ public abstract class StatementSettings extends Unwrappable implements Statement
         return fetchSize;
     }
 
-    /** The time covers the execution and the reading of its rows; it is looked at between two requests to the store. */
+    /** The time covers planning, execution and the reading of rows; it is checked between their steps. */
     @Override
     public final void setQueryTimeout(int seconds) throws SQLException {
         requireOpen();

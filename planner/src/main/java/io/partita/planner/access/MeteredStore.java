@@ -183,7 +183,7 @@ public final class MeteredStore {
     private void tally(Consumed consumed, long itemsRead, long itemsReturned) {
         execution.addRequest(consumed, itemsRead, itemsReturned);
         if (gate != null) {
-            gate.take(consumed.readUnits());
+            gate.take(consumed.readUnits(), itemsRead, execution);
         }
         checkBudget();
     }

@@ -1,5 +1,6 @@
 package io.partita.planner.access;
 
+import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.planner.error.QueryErrorCode;
 import io.partita.planner.error.QueryException;
@@ -7,10 +8,12 @@ import io.partita.planner.path.AccessPath.SegmentedScan;
 import io.partita.planner.path.ScanCost;
 import io.partita.planner.path.ScanRefusal;
 import io.partita.planner.plan.TableAccess;
+import io.partita.planner.session.Execution;
 import io.partita.planner.session.Execution.Warning;
 import io.partita.planner.session.SessionOptions;
 import io.partita.planner.session.SessionOptions.ScanPolicy;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,16 +25,28 @@ public final class ScanGate {
     private static final double SHARE_OF_A_PAGE = 0.05;
     private static final long UNKNOWN_BYTES = 512;
 
+    /** The items, and the read units, of one batch of key lookups. A scan within both is not worth a warning. */
+    private static final int TINY = BatchGetRequest.MAX_KEYS;
+
+    /** When a scan gives its warning. */
+    private enum Warns {
+        NEVER,
+        AT_ONCE,
+        /** The size of a table can be hours old, so a small estimate is checked against the actual reads. */
+        UNLESS_TINY
+    }
+
     private final String verdict;
     private final @Nullable String refusal;
-    private final boolean warns;
+    private final Warns warns;
     private final PageSize.@Nullable Preview preview;
     private final List<ScanBound> bounds;
+    private final AtomicLong itemsRead = new AtomicLong();
 
     private ScanGate(
             String verdict,
             @Nullable String refusal,
-            boolean warns,
+            Warns warns,
             PageSize.@Nullable Preview preview,
             List<ScanBound> bounds) {
         this.verdict = verdict;
@@ -52,13 +67,13 @@ public final class ScanGate {
         ScanPolicy policy = hinted == null ? options.scanPolicy() : hinted;
         String what = ScanRefusal.what(scan);
         if (policy == ScanPolicy.ALLOW) {
-            return new ScanGate("scans of " + what + " are allowed", null, false, null, List.of());
+            return new ScanGate("scans of " + what + " are allowed", null, Warns.NEVER, null, List.of());
         }
         StatementScans scans = context.scans();
         ScanCost cost = scans.cost(scan, context.isConsistent(access, index(scan)));
         String units = ScanRefusal.units(cost.units());
         if (policy == ScanPolicy.WARN) {
-            return new ScanGate("reads all of " + what + ", about " + units, null, true, null, List.of());
+            return new ScanGate("reads all of " + what + ", about " + units, null, Warns.AT_ONCE, null, List.of());
         }
         List<ScanBound> bounds = scans.bounds(scan, cost);
         for (ScanBound bound : bounds) {
@@ -68,18 +83,19 @@ public final class ScanGate {
                 String refusal = bound.refusal().message(reason);
                 return bounded && options.scanPreviewItems() > 0
                         ? preview(what, options.scanPreviewItems(), refusal)
-                        : new ScanGate("would read " + reason, refusal, false, null, bounds);
+                        : new ScanGate("would read " + reason, refusal, Warns.NEVER, null, bounds);
             }
         }
         bounds.forEach(bound -> bound.quota().reserve(cost.units(), bounded));
+        Warns warns = cost.units() > TINY ? Warns.AT_ONCE : Warns.UNLESS_TINY;
         String limit = bounds.get(0).refusal().limit();
-        return new ScanGate("scans " + what + ", up to about " + units + "; " + limit, null, true, null, bounds);
+        return new ScanGate("scans " + what + ", up to about " + units + "; " + limit, null, warns, null, bounds);
     }
 
     /** A scan that is none, because the store knows how many items there are. */
     public static ScanGate ofCount(SegmentedScan scan) {
         return new ScanGate(
-                "the store keeps the number of items of " + ScanRefusal.what(scan), null, false, null, List.of());
+                "the store keeps the number of items of " + ScanRefusal.what(scan), null, Warns.NEVER, null, List.of());
     }
 
     private static ScanGate preview(String what, int items, String refusal) {
@@ -90,7 +106,7 @@ public final class ScanGate {
                         "the first " + evaluated + " items of " + what
                                 + " did not hold enough rows, and a scan that is a preview may evaluate no more"
                                 + " (scanPreviewItems); " + refusal));
-        return new ScanGate("reads up to " + items + " items of " + what, null, true, preview, List.of());
+        return new ScanGate("reads up to " + items + " items of " + what, null, Warns.AT_ONCE, preview, List.of());
     }
 
     /** The index that a scan reads, or null for the table. */
@@ -126,10 +142,10 @@ public final class ScanGate {
         }
     }
 
-    /** The same, with a warning unless scans are allowed. */
+    /** The same, with a warning unless scans are allowed or this one may be tiny. */
     void begin(ReadContext context) {
         pass(context);
-        if (warns) {
+        if (warns == Warns.AT_ONCE) {
             context.execution().warn(new Warning(Warning.SCAN, verdict));
         }
     }
@@ -154,9 +170,14 @@ public final class ScanGate {
         }
     }
 
-    /** Takes note of what a request has consumed. */
-    void take(double readUnits) {
+    /** Takes note of what a request has consumed, and warns once the scan turns out not to be tiny. */
+    void take(double readUnits, long items, Execution execution) {
         bounds.forEach(bound -> bound.quota().take(readUnits));
+        if (warns == Warns.UNLESS_TINY
+                && (itemsRead.addAndGet(items) > TINY
+                        || bounds.stream().anyMatch(bound -> bound.quota().taken() > TINY))) {
+            execution.warn(new Warning(Warning.SCAN, verdict));
+        }
     }
 
     /**

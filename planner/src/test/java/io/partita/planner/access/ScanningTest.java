@@ -114,10 +114,15 @@ class ScanningTest {
     }
 
     @Test
-    void letsPassWhatIsBelowTheLimit() {
+    void warnsOfAScanBelowTheLimitOnlyIfItReadsMoreThanABatch() {
         Execution execution = execution(SessionOptions.DEFAULT);
-        assertThat(drain(scan(0, null, AccessHints.NONE), execution, Demand.ALL))
-                .isEqualTo(60);
+        TableAccess withOldSize = scan(0, null, AccessHints.NONE);
+        IntStream.range(60, 100).forEach(i -> bench.put(item("p", "p" + i, "s", i)));
+        assertThat(drain(withOldSize, execution, Demand.ALL)).isEqualTo(100);
+        assertThat(execution.warnings()).isEmpty();
+
+        bench.put(item("p", "last", "s", 0));
+        assertThat(drain(withOldSize, execution, Demand.ALL)).isEqualTo(101);
         assertThat(execution.warnings())
                 .containsExactly(new Warning(
                         Warning.SCAN,

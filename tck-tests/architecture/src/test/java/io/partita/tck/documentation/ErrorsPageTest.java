@@ -36,6 +36,7 @@ class ErrorsPageTest {
         }
         codes.addAll(List.of(
                 Warning.SCAN,
+                Warning.OTHER_CASE,
                 Warning.HIDDEN_ATTRIBUTE,
                 Warning.NOT_ATOMIC,
                 Warning.SHORT_NAME,

@@ -34,11 +34,11 @@ final class Exceptions extends Section {
 
     @Check
     void warnings() throws Exception {
-        statement.execute("SELECT id FROM people");
+        statement.execute("SELECT /*+ SCAN(warn) */ id FROM people");
         equal(statement.getWarnings().getSQLState(), "01P01");
         statement.clearWarnings();
         equal(statement.getWarnings(), null);
-        statement.execute("SELECT id FROM people");
+        statement.execute("SELECT /*+ SCAN(warn) */ id FROM people");
         statement.execute("SELECT id FROM people WHERE id = 1");
         equal(statement.getWarnings(), null);
         connection.setClientInfo("first", "x");

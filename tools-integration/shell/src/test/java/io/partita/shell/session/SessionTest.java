@@ -90,11 +90,11 @@ class SessionTest {
 
     @Test
     void warnsOfAScanBesideItsRows() {
-        assertThat(type("SELECT size FROM things;")).isTrue();
+        assertThat(type("SELECT /*+ SCAN(warn) */ size FROM things;")).isTrue();
 
         assertThat(output.toString()).endsWith("(2 rows)\n");
         assertThat(errors.toString())
-                .startsWith("WARNING 01P01: scans table \"things\"")
+                .startsWith("WARNING 01P01: reads all of table \"things\"")
                 .hasLineCount(1);
     }
 

@@ -20,6 +20,14 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
  * expressions in DynamoDB</a>.
  */
 public final class ExpressionWriter {
+    private static final int MAX_EXPRESSION_BYTES = 4096;
+
+    /** The longest placeholder of a name, with its separator. */
+    private static final int NAME_BYTES = 6;
+
+    /** The longest list index, with its brackets. */
+    private static final int INDEX_BYTES = 12;
+
     private final Placeholders placeholders = new Placeholders();
 
     /**
@@ -49,9 +57,24 @@ public final class ExpressionWriter {
         return simplified.equals(Decided.TRUE) ? null : ConditionText.of(simplified, placeholders);
     }
 
-    /** A ProjectionExpression, or null for everything. */
+    /**
+     * Whether a projection may exceed the size of an expression. It is then not sent, and the caller applies it to the
+     * answer, which costs the same units.
+     */
+    public static boolean isTooLong(Projection projection) {
+        int bytes = 0;
+        for (Path path : projection.paths()) {
+            bytes += NAME_BYTES;
+            for (Path.Step step : path.steps()) {
+                bytes += step instanceof Path.Index ? INDEX_BYTES : NAME_BYTES;
+            }
+        }
+        return bytes > MAX_EXPRESSION_BYTES;
+    }
+
+    /** A ProjectionExpression; null for everything, and for a projection that {@link #isTooLong}. */
     public @Nullable String projection(Projection projection) {
-        if (projection.isAll()) {
+        if (projection.isAll() || isTooLong(projection)) {
             return null;
         }
         StringJoiner paths = new StringJoiner(",");

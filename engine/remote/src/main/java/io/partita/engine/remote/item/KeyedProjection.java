@@ -58,7 +58,8 @@ record KeyedProjection(KeySchema key, Projection sent, Set<String> added) {
     }
 
     /** An item that was read, without what was added. */
-    Item withoutAdded(Item item) {
+    Item withoutAdded(Item answer) {
+        Item item = LongProjections.apply(sent, answer);
         if (added.isEmpty()) {
             return item;
         }

@@ -50,7 +50,9 @@ public final class RemoteItemReads {
                 .build();
         GetItemResponse response = nodes.call(CallEffect.READ, request.table(), client -> client.getItem(wire));
         return new GetResponse(
-                response.hasItem() ? EngineValues.item(response.item()) : null,
+                response.hasItem()
+                        ? LongProjections.apply(request.projection(), EngineValues.item(response.item()))
+                        : null,
                 Units.read(response.consumedCapacity()));
     }
 

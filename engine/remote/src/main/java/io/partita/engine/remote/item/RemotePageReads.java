@@ -55,7 +55,7 @@ public final class RemotePageReads {
                         .projectionExpression(expressions.projection(projection(options)))
                         .expressionAttributeNames(expressions.names())
                         .expressionAttributeValues(expressions.values())
-                        .select(select(options))
+                        .select(select(request.table(), request.index(), options))
                         .consistentRead(options.consistent())
                         .limit(limit(options))
                         .scanIndexForward(request.ascending())
@@ -65,7 +65,7 @@ public final class RemotePageReads {
         QueryResponse response =
                 nodes.call(CallEffect.READ, resource(request.table(), request.index()), client -> client.query(wire));
         return page(
-                response.items(),
+                LongProjections.apply(options.projection(), EngineValues.items(response.items())),
                 response.count(),
                 response.scannedCount(),
                 response.lastEvaluatedKey(),
@@ -86,7 +86,7 @@ public final class RemotePageReads {
                         .projectionExpression(expressions.projection(projection(options)))
                         .expressionAttributeNames(expressions.names())
                         .expressionAttributeValues(expressions.values())
-                        .select(select(options))
+                        .select(select(request.table(), request.index(), options))
                         .consistentRead(options.consistent())
                         .limit(limit(options))
                         .exclusiveStartKey(startKey(options))
@@ -95,7 +95,7 @@ public final class RemotePageReads {
         ScanResponse response =
                 nodes.call(CallEffect.READ, resource(request.table(), request.index()), client -> client.scan(wire));
         return page(
-                response.items(),
+                LongProjections.apply(options.projection(), EngineValues.items(response.items())),
                 response.count(),
                 response.scannedCount(),
                 response.lastEvaluatedKey(),
@@ -107,8 +107,16 @@ public final class RemotePageReads {
         return options.countOnly() ? Projection.ALL : options.projection();
     }
 
-    private static @Nullable Select select(ReadOptions options) {
-        return options.countOnly() ? Select.COUNT : null;
+    /** Without a projection, a local index fetches attributes from its table only if it is asked for all of them. */
+    private @Nullable Select select(String table, @Nullable String index, ReadOptions options) {
+        if (options.countOnly()) {
+            return Select.COUNT;
+        }
+        return index != null
+                        && ExpressionWriter.isTooLong(options.projection())
+                        && knownKeys.of(table).localIndexes().contains(index)
+                ? Select.ALL_ATTRIBUTES
+                : null;
     }
 
     private static @Nullable Integer limit(ReadOptions options) {
@@ -122,13 +130,13 @@ public final class RemotePageReads {
 
     /** @param lastKey empty behind the last page, whether an endpoint sends it or not */
     private static Page page(
-            List<Map<String, AttributeValue>> items,
+            List<Item> items,
             int count,
             int scannedCount,
             Map<String, AttributeValue> lastKey,
             @Nullable ConsumedCapacity capacity) {
         return new Page(
-                EngineValues.items(items),
+                items,
                 count,
                 scannedCount,
                 lastKey.isEmpty() ? null : EngineValues.item(lastKey),

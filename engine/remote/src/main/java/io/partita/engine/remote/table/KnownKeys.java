@@ -6,7 +6,9 @@ import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDefinition;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Function;
@@ -33,17 +35,22 @@ public final class KnownKeys {
      *
      * @param indexes the keys of its indexes, by name
      */
-    public record Shape(String table, KeySchema key, Map<String, KeySchema> indexes) {
+    public record Shape(String table, KeySchema key, Map<String, KeySchema> indexes, Set<String> localIndexes) {
         public Shape {
             indexes = Map.copyOf(indexes);
+            localIndexes = Set.copyOf(localIndexes);
         }
 
         static Shape of(TableDefinition definition) {
             Map<String, KeySchema> indexes = new HashMap<>();
+            Set<String> local = new HashSet<>();
             for (IndexDefinition index : definition.indexes()) {
                 indexes.put(index.name(), index.key());
+                if (!index.isGlobal()) {
+                    local.add(index.name());
+                }
             }
-            return new Shape(definition.name(), definition.key(), indexes);
+            return new Shape(definition.name(), definition.key(), indexes, local);
         }
 
         /**
