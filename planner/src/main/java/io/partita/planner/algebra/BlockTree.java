@@ -106,8 +106,13 @@ final class BlockTree {
             return correlation;
         }
 
-        Set<CorrelationId> correlations() {
-            return correlation == null ? Set.of() : Set.of(correlation);
+        /**
+         * The variables that a node with these expressions defines. Calcite takes all variables in the subqueries of a node
+         * that defines none for the node's own, also those of a query further out. So such a node always defines one.
+         */
+        Set<CorrelationId> correlations(List<RexNode> expressions) {
+            boolean isNested = outer != null && RexUtil.SubQueryFinder.find(expressions) != null;
+            return correlation != null || isNested ? Set.of(correlation()) : Set.of();
         }
     }
 
@@ -222,7 +227,7 @@ final class BlockTree {
     private RelNode filter(RelNode rows, Scalar predicate, boolean grouped, int base) {
         at(rows, grouped, base);
         RexNode condition = factored(conditions.condition(predicate));
-        return LogicalFilter.create(rows, condition, ImmutableSet.copyOf(stage.correlations()));
+        return LogicalFilter.create(rows, condition, ImmutableSet.copyOf(stage.correlations(List.of(condition))));
     }
 
     /** What all alternatives have in common, before them: an equality among it makes a join of a cross product. */
@@ -242,7 +247,12 @@ final class BlockTree {
             BlockExpressions of = joined.kind() == JoinKind.INNER ? conditions : rowByRow;
             RexNode condition = joined.condition() == null ? rex().makeLiteral(true) : of.condition(joined.condition());
             return LogicalJoin.create(
-                    left, right, List.of(), condition, stage.correlations(), RelationTree.type(joined.kind()));
+                    left,
+                    right,
+                    List.of(),
+                    condition,
+                    stage.correlations(List.of(condition)),
+                    RelationTree.type(joined.kind()));
         } else if (relation instanceof BoundRelation.Unnested unnested) {
             RelNode input = from(unnested.input(), first);
             stage = new Stage(input.getRowType(), first, false, 0);
@@ -330,6 +340,6 @@ final class BlockTree {
 
     private RelNode project(RelNode rows, List<RexNode> columns) {
         return LogicalProject.create(
-                rows, List.of(), columns, Types.row(columns.size()).getFieldNames(), stage.correlations());
+                rows, List.of(), columns, Types.row(columns.size()).getFieldNames(), stage.correlations(columns));
     }
 }

@@ -50,7 +50,9 @@ final class Decorrelation extends RelHomogeneousShuttle {
         } else if (size(rebuilt) > MOST_NODES) {
             throw new QueryException(QueryErrorCode.NOT_SUPPORTED_YET, "joins of so many subqueries are too large");
         }
-        RelNode prepared = rebuilt.accept(new KeptGroups()).accept(new ProjectedGroupKeys());
+        RelNode prepared = rebuilt.accept(new KeptGroups())
+                .accept(new ProjectedGroupKeys())
+                .accept(new RepeatedOuterValues());
         RelNode joined = TopDownGeneralDecorrelator.decorrelateQuery(prepared, builder);
         return joined.accept(new NullMatches());
     }
