@@ -82,8 +82,12 @@ public final class Session {
     public boolean run(BufferedReader script, String name) throws IOException {
         StatementAssembler assembler = new StatementAssembler();
         boolean good = true;
-        for (String line = ScriptLines.next(script); line != null && !ended; line = ScriptLines.next(script)) {
-            good = runAll(assembler.add(line), name) && good;
+        while (!ended) {
+            List<ScriptStep> steps = ScriptLines.next(script, assembler);
+            if (steps == null) {
+                break;
+            }
+            good = runAll(steps, name) && good;
             if (!good && !continuing) {
                 return false;
             }
@@ -107,14 +111,16 @@ public final class Session {
     private boolean runStep(ScriptStep step, String place) {
         if (step instanceof ScriptStep.Statement statement) {
             return runner.run(statement.text(), place);
+        } else if (step instanceof ScriptStep.TooLong) {
+            return complain(
+                    place + "ERROR 42601: the statement has more than the " + StatementAssembler.MAX_LENGTH
+                            + " characters that it may have, comments included; split it, or look for a missing semicolon or closing quote");
         }
         ScriptStep.Command command = (ScriptStep.Command) step;
         String[] words = withoutSemicolon(command.text()).split("\\s+", 2);
         Optional<ShellCommand> found = ShellCommand.of(words[0]);
         if (found.isEmpty()) {
-            boolean isFromDump = words[0].equals("\\restrict") || words[0].equals("\\unrestrict");
-            String advice = isFromDump ? ", which pg_dump writes for psql; leave it out" : "; \\? lists them";
-            return complain(place + "there is no command " + words[0] + advice);
+            return complain(place + "there is no command " + words[0] + ShellCommand.adviceFor(words[0]));
         }
         boolean good = runCommand(found.get(), words.length > 1 ? words[1] : "", place);
         output.flush();
@@ -132,6 +138,17 @@ public final class Session {
             case DESCRIBE -> {
                 return describe(argument, place);
             }
+            case TABLES, VIEWS -> {
+                return runner.run("SHOW " + command.name() + like(argument), place);
+            }
+            case INDEXES -> {
+                return runner.run(argument.isEmpty() ? "SHOW INDEXES" : "SHOW INDEXES ON " + argument, place);
+            }
+            case SEQUENCES -> {
+                return argument.isEmpty()
+                        ? runner.run("SHOW SEQUENCES", place)
+                        : complain(place + command.word() + " takes no argument");
+            }
             case FUNCTIONS -> {
                 return runner.run("SHOW FUNCTIONS LIKE '" + argument.replace("'", "''") + "%'", place);
             }
@@ -146,6 +163,13 @@ public final class Session {
             }
         }
         return true;
+    }
+
+    /** Translates a pattern of psql, which has * and ? as wildcards and may be in quotes. */
+    private static String like(String pattern) {
+        String like =
+                pattern.replace("\"", "").replace("'", "''").replace('*', '%').replace('?', '_');
+        return pattern.isEmpty() ? "" : " LIKE '" + like + "'";
     }
 
     private boolean toggle(ShellCommand command, String argument, String place) {

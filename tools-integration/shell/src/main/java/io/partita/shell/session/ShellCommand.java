@@ -6,15 +6,19 @@ import java.util.stream.Collectors;
 
 /** The commands that the shell itself understands. */
 public enum ShellCommand {
-    HELP("\\?", "", "this help; also \\help"),
+    HELP("\\?", "", "this help; also help"),
     DESCRIBE("\\d", "[TABLE]", "the tables and views, or the columns, key and indexes of one"),
+    TABLES("\\dt", "[PATTERN]", "the tables, or those that match a pattern such as ord*"),
+    VIEWS("\\dv", "[PATTERN]", "the views"),
+    INDEXES("\\di", "[TABLE]", "the indexes, or those of one table"),
+    SEQUENCES("\\ds", "", "the sequences"),
     FUNCTIONS("\\df", "[NAME]", "the functions, or those whose names begin so"),
     EXPANDED("\\x", "[on|off]", "each column on its own line, uncut"),
     FORMAT("\\format", "table|csv|json", "the format of rows"),
     TIMING("\\timing", "[on|off]", "the time and units after each statement"),
     PLAN("\\plan", "[on|off]", "the access path after each statement"),
     INCLUDE("\\i", "FILE", "run a script"),
-    QUIT("\\q", "", "exit; also Ctrl-D");
+    QUIT("\\q", "", "leave; also exit, quit or Ctrl-D");
 
     private static final int TEXT_COLUMN = 28;
 
@@ -30,12 +34,30 @@ public enum ShellCommand {
 
     /** The command of a word such as {@code \timing}. */
     static Optional<ShellCommand> of(String word) {
-        if (word.equals("\\help") || word.equals("\\h")) {
-            return Optional.of(HELP);
-        }
+        String usual = switch (word) {
+            case "\\help", "\\h" -> HELP.word;
+            case "\\quit", "\\exit" -> QUIT.word;
+            case "\\include" -> INCLUDE.word;
+            // In psql, a plus asks for all details, which these lists always have.
+            default -> word.startsWith("\\d") && word.endsWith("+") ? word.substring(0, word.length() - 1) : word;
+        };
         return Arrays.stream(values())
-                .filter(command -> command.word.equals(word))
+                .filter(command -> command.word.equals(usual))
                 .findFirst();
+    }
+
+    /** Ends the message about an unknown command. For commands of psql, it names what to use instead. */
+    static String adviceFor(String word) {
+        return switch (word.replace("+", "")) {
+            case "\\restrict", "\\unrestrict" -> ", which pg_dump writes for psql; leave it out";
+            case "\\l", "\\list", "\\c", "\\connect", "\\conninfo" ->
+                "; a shell has one database, which its command line names: partita sql DATABASE";
+            case "\\dn" -> "; there are no schemas, and \\dt lists all tables";
+            case "\\du", "\\dg", "\\dp" -> "; partita user list shows the users of a server and their policies";
+            case "\\copy", "\\o" -> "; partita import reads files, and partita export writes them";
+            case "\\pset", "\\a" -> "; \\format sets the format of rows";
+            default -> "; \\? lists them";
+        };
     }
 
     /** The word that calls it, with its backslash. */

@@ -13,6 +13,9 @@ public sealed interface ScriptStep {
      */
     record Statement(String text, int line) implements ScriptStep {}
 
+    /** A statement that has passed {@link StatementAssembler#MAX_LENGTH}. The assembler skips the rest of it. */
+    record TooLong(int line) implements ScriptStep {}
+
     /**
      * A command to the shell itself.
      *

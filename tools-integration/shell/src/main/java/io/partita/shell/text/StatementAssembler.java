@@ -3,20 +3,32 @@ package io.partita.shell.text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Assembles statements from lines: a statement ends at a semicolon that is not in a text, a quoted name or a comment;
- * a line that begins with a backslash where no statement has begun is a command to the shell. For one thread.
+ * a line that begins with a backslash where no statement has begun is a command to the shell. So are the words
+ * help, exit and quit. For one thread.
  */
 public final class StatementAssembler {
+    /** The most characters that the driver accepts in a statement, comments included. */
+    public static final int MAX_LENGTH = 1 << 20;
+
+    private static final Pattern COMMAND_WORD =
+            Pattern.compile("(?i)\\s*+(?:(exit|quit)|help(?: [\\w ]*+)?)\\s*+;?\\s*+");
     private static final Pattern AFTER_LINE_BREAK = Pattern.compile("(?<=\n)|(?<=\r)(?!\n)");
 
     private final StringBuilder text = new StringBuilder();
     private State state = State.PLAIN;
     private boolean hasContent;
-    private int lines;
+    private boolean isTooLong;
+    private int lines = 1;
     private int firstLine;
+
+    /** The unread end of the last part of a line, which may be half of a comment's mark. Null between lines. */
+    private @Nullable String unread;
 
     private enum State {
         PLAIN,
@@ -48,23 +60,62 @@ public final class StatementAssembler {
     }
 
     private List<ScriptStep> add(String line, String lineBreak) {
-        lines++;
-        if (!hasContent && state == State.PLAIN && line.stripLeading().startsWith("\\")) {
-            clear();
-            return List.of(new ScriptStep.Command(line.strip(), lines));
-        }
         List<ScriptStep> steps = new ArrayList<>();
-        int position = 0;
-        while (position < line.length()) {
-            position = step(line, position, steps);
+        String command = isPending() || unread != null ? null : command(line);
+        if (command != null) {
+            clear();
+            steps.add(new ScriptStep.Command(command, lines));
+        } else {
+            read(line, 0, steps);
         }
         if (state == State.LINE_COMMENT) {
             state = State.PLAIN;
         }
         if (text.length() > 0) {
-            text.append(state == State.TEXT || state == State.NAME ? lineBreak : "\n");
+            String kept = state == State.TEXT || state == State.NAME ? lineBreak : "\n";
+            append(kept, 0, kept.length(), steps);
         }
+        unread = null;
+        lines++;
         return steps;
+    }
+
+    /** Adds a part of a line. The caller passes the last part to {@link #add(String)}. */
+    List<ScriptStep> addPart(String part) {
+        List<ScriptStep> steps = new ArrayList<>();
+        read(part, 1, steps);
+        return steps;
+    }
+
+    private static @Nullable String command(String line) {
+        return line.stripLeading().startsWith("\\") ? line.strip() : commandOfWord(line);
+    }
+
+    private static @Nullable String commandOfWord(CharSequence line) {
+        Matcher word = COMMAND_WORD.matcher(line);
+        if (!word.matches()) {
+            return null;
+        }
+        return word.group(1) == null ? "\\?" : "\\q";
+    }
+
+    private void read(String part, int lookAhead, List<ScriptStep> steps) {
+        String line = unread == null ? part : unread + part;
+        int position = 0;
+        while (position < line.length() - lookAhead) {
+            position = step(line, position, steps);
+        }
+        unread = line.substring(position);
+    }
+
+    /** Spaces between a statement and its semicolon do not count toward the limit. */
+    private void append(String line, int from, int to, List<ScriptStep> steps) {
+        if (text.length() + to - from <= MAX_LENGTH) {
+            text.append(line, from, to);
+        } else if (!isTooLong && (state != State.PLAIN || !Character.isWhitespace(line.charAt(from)))) {
+            isTooLong = true;
+            steps.add(new ScriptStep.TooLong(firstLine));
+        }
     }
 
     private int step(String line, int position, List<ScriptStep> steps) {
@@ -81,7 +132,7 @@ public final class StatementAssembler {
         }
         boolean pair = position + 1 < line.length();
         int length = pair ? change(character, line.charAt(position + 1)) : change(character, '\0');
-        text.append(line, position, position + length);
+        append(line, position, position + length, steps);
         return position + length;
     }
 
@@ -143,16 +194,21 @@ public final class StatementAssembler {
     }
 
     private Optional<ScriptStep> finish() {
-        Optional<ScriptStep> statement = hasContent
-                ? Optional.of(new ScriptStep.Statement(text.toString().stripTrailing(), firstLine))
-                : Optional.empty();
+        ScriptStep step = null;
+        if (hasContent && !isTooLong) {
+            String command = commandOfWord(text);
+            step = command != null
+                    ? new ScriptStep.Command(command, firstLine)
+                    : new ScriptStep.Statement(text.toString().stripTrailing(), firstLine);
+        }
         clear();
-        return statement;
+        return Optional.ofNullable(step);
     }
 
     private void clear() {
         text.setLength(0);
         state = State.PLAIN;
         hasContent = false;
+        isTooLong = false;
     }
 }

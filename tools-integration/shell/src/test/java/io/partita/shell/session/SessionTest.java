@@ -23,6 +23,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SessionTest {
     private final StringWriter output = new StringWriter();
@@ -59,6 +62,71 @@ class SessionTest {
                             2 | MISSING | ["x",{"y":1.5}]
                         (2 rows)
                         """);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"exit", "quit", " EXIT ; ", "\\quit", "SELECT 1; exit;", "-- done\nquit"})
+    void leaves(String line) {
+        assertThat(type(line + "\nSELECT 4711;")).isTrue();
+        assertThat(session.hasEnded()).isTrue();
+        assertThat(output.toString()).doesNotContain("4711");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "help,Tab completes",
+        "HELP;,Tab completes",
+        "\\dt,things",
+        "\\dt+ th*,things",
+        "\\dt x*,(0 rows)",
+        "\\dv,view_name",
+        "\\di,by_size",
+        "\\di things,by_size",
+        "\\d+ things,by_size",
+        "\\ds,(0 rows)"
+    })
+    void knowsTheCommandsOfPsql(String line, String shown) {
+        assertThat(type(line + "\nSELECT 1 AS\nexit\n;")).isTrue();
+        assertThat(output.toString()).contains(shown);
+        assertThat(session.hasEnded()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SELECT '|x", "SELECT '|\n", "SELECT \"|x", "SELECT 1|\n+ 1", "/*|x", "--|x", "|-- x\n"})
+    void refusesAStatementAsSoonAsItPassesTheLimit(String form) throws Exception {
+        int limit = connection.getMetaData().getMaxStatementLength();
+        String[] parts = form.split("\\|", -1);
+        String statement = parts[0] + parts[1].repeat(2 * limit / parts[1].length());
+        BufferedReader script = new BufferedReader(new StringReader("SELECT 1;\n" + statement));
+
+        assertThat(session.run(script, "long.sql")).isFalse();
+        assertThat(errors.toString())
+                .startsWith("long.sql:2: ERROR 42601")
+                .contains(limit + " characters")
+                .hasLineCount(1);
+        assertThat(script.skip(limit)).as("unread characters").isGreaterThan(limit / 2);
+    }
+
+    @Test
+    void continuesAfterTheEndOfAStatementThatIsTooLong() throws IOException {
+        session.setContinuing(true);
+        String script = "SELECT '" + "; SELECT 13".repeat(200_000) + "'; SELECT 42;";
+
+        assertThat(session.run(new BufferedReader(new StringReader(script)), ""))
+                .isFalse();
+        assertThat(errors.toString()).hasLineCount(1);
+        assertThat(output.toString()).contains("42").doesNotContain("13");
+    }
+
+    /** The line is read in parts, which end at every place of the repeated comment. */
+    @Test
+    void runsALineThatIsLongerThanAStatementMayBe() throws IOException {
+        settings.setFormat(DisplaySettings.Format.JSON);
+        String script = ("SELECT " + "/*;*/".repeat(100_000) + "1 AS n;").repeat(3);
+
+        assertThat(session.run(new BufferedReader(new StringReader(script)), ""))
+                .isTrue();
+        assertThat(output.toString()).isEqualTo("{\"n\":1}\n".repeat(3));
     }
 
     @Test
