@@ -11,7 +11,6 @@ import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Locale;
@@ -56,15 +55,13 @@ final class StatementRunner {
         long start = nanoseconds.getAsLong();
         try (Statement statement = connection.createStatement()) {
             running = statement;
-            boolean hasRows = statement.execute(text);
-            if (hasRows) {
-                try (ResultSet rows = statement.getResultSet()) {
-                    showRows(text, rows);
+            try (StatementWarnings warnings = new StatementWarnings(statement, this::warn)) {
+                if (statement.execute(text)) {
+                    showRows(text, warnings.watch(statement.getResultSet()));
+                } else {
+                    showCount(text, statement.getLargeUpdateCount());
                 }
-            } else {
-                showCount(text, statement.getLargeUpdateCount());
             }
-            showWarnings(statement.getWarnings());
             showCost(statement, (nanoseconds.getAsLong() - start) / 1e6);
             return true;
         } catch (SQLException e) {
@@ -129,13 +126,11 @@ final class StatementRunner {
         }
     }
 
-    private void showWarnings(@Nullable SQLWarning first) {
-        for (SQLWarning warning = first; warning != null; warning = warning.getNextWarning()) {
-            String text = Printable.lines("WARNING " + warning.getSQLState() + ": " + warning.getMessage());
-            output.flush();
-            errors.println(settings.styled() ? Style.yellow(text) : text);
-            errors.flush();
-        }
+    private void warn(String message) {
+        String text = Printable.lines(message);
+        output.flush();
+        errors.println(settings.styled() ? Style.yellow(text) : text);
+        errors.flush();
     }
 
     private void showCost(Statement statement, double milliseconds) throws SQLException {

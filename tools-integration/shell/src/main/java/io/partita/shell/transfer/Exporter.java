@@ -6,13 +6,13 @@ import io.partita.shell.print.Cell;
 import io.partita.shell.print.CsvPrinter;
 import io.partita.shell.progress.Progress;
 import io.partita.shell.session.CellReader;
+import io.partita.shell.session.StatementWarnings;
 import io.partita.shell.source.FileForm;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -51,13 +51,13 @@ public final class Exporter {
      */
     public long query(String sql, FileForm form) throws SQLException, IOException {
         try (Statement statement = connection.createStatement();
-                ResultSet result = statement.executeQuery(sql)) {
+                StatementWarnings warnings = new StatementWarnings(statement, progress::note)) {
+            ResultSet result = warnings.watch(statement.executeQuery(sql));
             if (form == FileForm.CSV) {
                 writeRecords(result);
             } else {
                 writeItems(result, form);
             }
-            noteWarnings(statement.getWarnings());
         }
         finish();
         return rows;
@@ -177,12 +177,6 @@ public final class Exporter {
     private void checkOutput() throws IOException {
         if (output.checkError()) {
             throw new IOException("cannot write the output; check the free space of the disk");
-        }
-    }
-
-    private void noteWarnings(SQLWarning first) {
-        for (SQLWarning warning = first; warning != null; warning = warning.getNextWarning()) {
-            progress.note("WARNING " + warning.getSQLState() + ": " + warning.getMessage());
         }
     }
 }

@@ -130,6 +130,12 @@ class SessionTest {
     }
 
     @Test
+    void showsTheWarningsOfAStatementThatFailsInALaterRow() {
+        assertThat(type("SELECT 1 / (size - 2) FROM things;")).isFalse();
+        assertThat(errors.toString()).containsSubsequence("WARNING 01P01", "ERROR 22012");
+    }
+
+    @Test
     void countsWhatWasWritten() {
         type("DELETE FROM things WHERE id = 'a' AND size = 1; DELETE FROM things WHERE id = 'a' AND size = 7;");
 
