@@ -1,15 +1,25 @@
 package io.partita.shell;
 
+import io.partita.jdbc.error.Printable;
+import io.partita.shell.options.CreationNotice;
 import io.partita.shell.session.DatabaseAddress;
+import io.partita.shell.session.WrittenAddress;
+import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** Which database, and how; shared by the commands. */
 final class DatabaseOptions {
     static final String DEFAULT_URL = "jdbc:partita:mem:";
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command;
 
     @Option(
             names = {"-P", "--property"},
@@ -20,12 +30,28 @@ final class DatabaseOptions {
     private Map<String, String> properties = new LinkedHashMap<>();
 
     DatabaseAddress address(String url) {
-        return DatabaseAddress.of(url, properties).withKeyOf(System.getenv());
+        if (WrittenAddress.hidesServer(url)) {
+            note("the database is the local directory of that name; write //HOST:PORT for a server");
+        }
+        try {
+            return DatabaseAddress.of(url, properties).withKeyOf(System.getenv());
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(command.commandLine(), e.getMessage(), e);
+        }
     }
 
-    static Connection open(DatabaseAddress address) throws ConnectionFailedException {
+    private void note(String text) {
+        PrintWriter errors = command.commandLine().getErr();
+        errors.println("partita: " + Printable.line(text));
+        errors.flush();
+    }
+
+    Connection open(DatabaseAddress address) throws ConnectionFailedException {
         try {
-            return address.connect();
+            CreationNotice notice = new CreationNotice(address.directory());
+            Connection connection = address.connect();
+            notice.report(this::note);
+            return connection;
         } catch (SQLException e) {
             throw new ConnectionFailedException(address, e);
         }

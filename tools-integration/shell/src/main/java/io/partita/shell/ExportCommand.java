@@ -92,7 +92,7 @@ final class ExportCommand implements Callable<Integer> {
     public Integer call() throws ConnectionFailedException, IOException, SQLException {
         FileForm form = form();
         DatabaseAddress address = database.address(url);
-        try (Connection connection = DatabaseOptions.open(address)) {
+        try (Connection connection = database.open(address)) {
             if (output.equals("-")) {
                 export(connection, System.out, form);
                 if (System.out.checkError()) {

@@ -130,7 +130,7 @@ final class ImportCommand implements Callable<Integer> {
         NewTable newTable = newTable();
         usable(() -> csvOptions(Map.of()));
         DatabaseAddress address = database.address(url);
-        try (Connection connection = DatabaseOptions.open(address)) {
+        try (Connection connection = database.open(address)) {
             Optional<TableKey> found = TableKey.of(connection, table);
             TableKey tableKey = tableKey(found, newTable);
             try (SourceFile source = SourceFile.open(file, System.in);

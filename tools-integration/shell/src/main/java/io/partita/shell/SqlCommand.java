@@ -35,6 +35,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -61,10 +62,12 @@ final class SqlCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "DATABASE",
-            defaultValue = DatabaseOptions.DEFAULT_URL,
             description = "The path of a directory, //HOST:PORT of a server, or a JDBC URL."
                     + " Default: a new database in memory.")
-    private String url;
+    private @Nullable String argument;
+
+    @Option(names = "--url", paramLabel = "DATABASE", description = "The database, as import and export name it.")
+    private @Nullable String url;
 
     @ArgGroup(exclusive = false, heading = "%nSay what to run, instead of typing it:%n")
     private Script script = new Script();
@@ -129,14 +132,25 @@ final class SqlCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws ConnectionFailedException, IOException {
-        DatabaseAddress address = database.address(url);
-        try (Connection connection = DatabaseOptions.open(address)) {
+        DatabaseAddress address = database.address(databaseName());
+        try (Connection connection = database.open(address)) {
             boolean isScript =
                     !script.statements.isEmpty() || !script.files.isEmpty() || !StandardStream.INPUT.isTerminal();
             return isScript ? runScripts(connection) : converse(connection, address);
         } catch (SQLException e) {
             throw new ConnectionFailedException(address, e);
         }
+    }
+
+    private String databaseName() {
+        if (argument == null) {
+            return url == null ? DatabaseOptions.DEFAULT_URL : url;
+        } else if (url != null) {
+            throw new ParameterException(
+                    specification.commandLine(),
+                    "name the database once, as an argument or with --url; a statement needs -e");
+        }
+        return argument;
     }
 
     private int runScripts(Connection connection) throws IOException {

@@ -29,7 +29,8 @@ class ProcessTest {
                 CREATE TABLE things (id STRING PARTITION KEY);
                 INSERT INTO things VALUE {'id': 'a', 'v': 'x;y'};
                 """, "sql", database);
-        assertThat(first).isEqualTo(new Ended(0, "OK\nOK, 1 row\n", ""));
+        assertThat(first)
+                .isEqualTo(new Ended(0, "OK\nOK, 1 row\n", "partita: created a new database in " + database + "\n"));
 
         Ended second = run(
                 "",
@@ -60,7 +61,7 @@ class ProcessTest {
 
     @Test
     void speaksUtf8WhateverTheLocaleSays() throws Exception {
-        String database = directory.resolve("data").toString();
+        String database = "mem:";
         Path script = Files.writeString(directory.resolve("Jörg.sql"), "SELECT 'Köln, 東京' AS city;");
 
         assertThat(runInAscii("sql", database, "--format", "csv", "-f", script.toString()))
@@ -79,7 +80,7 @@ class ProcessTest {
         Ended refused = finish(new ProcessBuilder(command("sql", database)).start(), script);
         assertThat(refused.code()).isEqualTo(1);
         assertThat(refused.output()).isEmpty();
-        assertThat(refused.errors()).startsWith("partita: standard input: line 2 is not UTF-8 text");
+        assertThat(refused.errors()).contains("partita: standard input: line 2 is not UTF-8 text");
         assertThat(finish(new ProcessBuilder(command("sql", database, "--encoding", "latin1")).start(), script))
                 .isEqualTo(new Ended(0, "OK\n town\n------\n Köln\n(1 row)\n", ""));
     }

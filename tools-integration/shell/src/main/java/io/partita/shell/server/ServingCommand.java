@@ -24,6 +24,7 @@ import io.partita.engine.server.protocol.Observer;
 import io.partita.engine.server.protocol.RouterAddress;
 import io.partita.engine.server.table.TableStates.Delays;
 import io.partita.shell.options.AccountOption;
+import io.partita.shell.options.CreationNotice;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -217,9 +218,19 @@ abstract class ServingCommand implements Callable<Integer> {
         return port == 0 ? null : new HostAndPort(reached.contains(":") ? "[" + reached + "]" : reached, port);
     }
 
+    private void note(String text) {
+        if (jsonLog) {
+            LOG.log(Level.INFO, text);
+        } else {
+            specification.commandLine().getErr().println(ControlCharacters.escapedLines("partita: " + text));
+        }
+    }
+
     private void start(PrintWriter output) throws IOException {
+        CreationNotice notice = new CreationNotice(data());
         ItemStore store = openStore();
         opened.push(store);
+        notice.report(this::note);
         Observer observer = observer(output);
         HttpListener management = managementPort == null ? null : manage(managementPort, store);
         FirstUser firstUser = new FirstUser(TerminalOutput.isTerminal());

@@ -1,5 +1,8 @@
 package io.partita.shell.session;
 
+import io.partita.jdbc.open.ConnectionUrl;
+import io.partita.jdbc.open.StoreTarget;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -7,6 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where a database is.
@@ -15,8 +19,6 @@ import java.util.regex.Pattern;
  * @param properties of the connections to it
  */
 public record DatabaseAddress(String url, Map<String, String> properties) {
-    private static final String PREFIX = "jdbc:partita:";
-    private static final Pattern SCHEME = Pattern.compile("(?:mem:|file:|dynamodb:|//).*");
     private static final Pattern CREDENTIALS = Pattern.compile("(?i)[?&;](?:user|password|sessionToken|profile)=");
 
     public DatabaseAddress {
@@ -24,14 +26,22 @@ public record DatabaseAddress(String url, Map<String, String> properties) {
     }
 
     /**
-     * An address as a person writes it: a JDBC URL, the same without {@code jdbc:partita:}, or the path of a directory.
+     * An address as a person writes it: a JDBC URL, the same without {@code jdbc:partita:}, the address of a server,
+     * or the path of a directory.
+     *
+     * @throws IllegalArgumentException if it is none of these
      */
     public static DatabaseAddress of(String written, Map<String, String> properties) {
-        if (written.startsWith("jdbc:")) {
-            return new DatabaseAddress(written, properties);
-        }
-        boolean hasScheme = SCHEME.matcher(written).matches();
-        return new DatabaseAddress(PREFIX + (hasScheme ? "" : "file:") + written, properties);
+        return new DatabaseAddress(WrittenAddress.url(written), properties);
+    }
+
+    /** Returns the directory of an embedded database, or null for any other database. */
+    public @Nullable Path directory() throws SQLException {
+        return url.startsWith(ConnectionUrl.PREFIX + "file:")
+                        && ConnectionUrl.parse(url, new Properties()).target()
+                                instanceof StoreTarget.Directory directory
+                ? directory.path()
+                : null;
     }
 
     /**
@@ -44,7 +54,7 @@ public record DatabaseAddress(String url, Map<String, String> properties) {
         boolean hasOwn = CREDENTIALS.matcher(url).find()
                 || properties.keySet().stream()
                         .anyMatch(name -> CREDENTIALS.matcher("?" + name + "=").matches());
-        if (!url.startsWith(PREFIX + "//") || hasOwn || id.isEmpty() || secret.isEmpty()) {
+        if (!url.startsWith(ConnectionUrl.PREFIX + "//") || hasOwn || id.isEmpty() || secret.isEmpty()) {
             return this;
         }
         Map<String, String> all = new HashMap<>(properties);

@@ -1,16 +1,27 @@
 package io.partita.shell.users;
 
 import io.partita.engine.server.identity.CredentialsFile;
+import io.partita.engine.server.identity.Identities;
+import io.partita.jdbc.error.Printable;
 import io.partita.shell.options.KeyOption;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Where the credentials are; the same options for every command that needs them. */
 public final class CredentialsOptions {
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command;
+
     @ArgGroup(multiplicity = "1")
     private FileChoice place = new FileChoice();
 
@@ -35,6 +46,23 @@ public final class CredentialsOptions {
     /** The credentials, which need not be there yet. */
     public CredentialsFile file() {
         return CredentialsFile.in(folder(), key.source(), new SecureRandom());
+    }
+
+    /** Changes the credentials, and reports it if that creates them. */
+    Identities change(UnaryOperator<Identities> change) throws IOException {
+        CredentialsFile file = file();
+        if (file.exists()) {
+            return file.change(change);
+        }
+        Path named =
+                (place.data == null ? folder() : place.data).toAbsolutePath().normalize();
+        String where = Files.exists(named) ? "" : "the new directory ";
+        Identities changed = file.change(change);
+        PrintWriter errors = command.commandLine().getErr();
+        errors.println(Printable.line("partita: created credentials in " + where + named
+                + "; a server that uses them will not create the user admin"));
+        errors.flush();
+        return changed;
     }
 
     private Path folder() {

@@ -40,7 +40,7 @@ final class KeyCommand extends CommandGroup {
             @Mixin OutputOptions output) {
         return CommandAction.of(specification(), () -> {
             KeyRecord key = new KeyMaker(new SecureRandom()).permanent(Instant.now());
-            credentials.file().change(identities -> identities.addKey(name, key));
+            credentials.change(identities -> identities.addKey(name, key));
             IssuedKey issued = new IssuedKey(name, key);
             output.print(issued.document(), issued.lines());
         });
@@ -88,7 +88,7 @@ final class KeyCommand extends CommandGroup {
             @Mixin CredentialsOptions credentials,
             @Mixin OutputOptions output) {
         return CommandAction.of(specification(), () -> {
-            credentials.file().change(identities -> identities.setActive(id, false));
+            credentials.change(identities -> identities.setActive(id, false));
             output.print(
                     Map.of("accessKeyId", id, "active", false),
                     List.of("The server now refuses the access key " + id
@@ -102,7 +102,7 @@ final class KeyCommand extends CommandGroup {
             @Mixin CredentialsOptions credentials,
             @Mixin OutputOptions output) {
         return CommandAction.of(specification(), () -> {
-            credentials.file().change(identities -> identities.setActive(id, true));
+            credentials.change(identities -> identities.setActive(id, true));
             output.print(
                     Map.of("accessKeyId", id, "active", true),
                     List.of("The server accepts the access key " + id + " again."));
@@ -115,7 +115,7 @@ final class KeyCommand extends CommandGroup {
             @Mixin CredentialsOptions credentials,
             @Mixin OutputOptions output) {
         return CommandAction.of(specification(), () -> {
-            credentials.file().change(identities -> identities.deleteKey(id));
+            credentials.change(identities -> identities.deleteKey(id));
             output.print(Map.of("deleted", id), List.of("The access key " + id + " is deleted."));
         });
     }

@@ -67,7 +67,7 @@ public final class PolicyCommand extends CommandGroup {
             @Mixin OutputOptions output) {
         return CommandAction.of(specification(), () -> {
             Policy policy = parse(file, scope.orElse(credentials.file().scope()));
-            Identities changed = credentials.file().change(identities -> identities.putPolicy(name, policy.text()));
+            Identities changed = credentials.change(identities -> identities.putPolicy(name, policy.text()));
             List<String> holders = holders(name, changed);
             output.print(
                     Map.of("policy", name, "users", holders),
@@ -141,7 +141,7 @@ public final class PolicyCommand extends CommandGroup {
             @Mixin CredentialsOptions credentials,
             @Mixin OutputOptions output) {
         return CommandAction.of(specification(), () -> {
-            credentials.file().change(identities -> identities.deletePolicy(name));
+            credentials.change(identities -> identities.deletePolicy(name));
             output.print(Map.of("deleted", name), List.of("The policy " + name + " is deleted."));
         });
     }
@@ -153,7 +153,7 @@ public final class PolicyCommand extends CommandGroup {
             @Mixin CredentialsOptions credentials,
             @Mixin OutputOptions output) {
         return CommandAction.of(specification(), () -> {
-            Identities changed = credentials.file().change(identities -> identities.attach(user, policy));
+            Identities changed = credentials.change(identities -> identities.attach(user, policy));
             report(changed.user(user), output);
         });
     }
@@ -165,7 +165,7 @@ public final class PolicyCommand extends CommandGroup {
             @Mixin CredentialsOptions credentials,
             @Mixin OutputOptions output) {
         return CommandAction.of(specification(), () -> {
-            Identities changed = credentials.file().change(identities -> identities.detach(user, policy));
+            Identities changed = credentials.change(identities -> identities.detach(user, policy));
             report(changed.user(user), output);
         });
     }

@@ -1,6 +1,5 @@
 package io.partita.shell.users;
 
-import io.partita.engine.server.identity.CredentialsFile;
 import io.partita.engine.server.identity.Identities;
 import io.partita.engine.server.identity.KeyMaker;
 import io.partita.engine.server.identity.KeyRecord;
@@ -61,7 +60,7 @@ public final class UserCommand extends CommandGroup {
             Instant now = Instant.now();
             KeyRecord key = new KeyMaker(new SecureRandom()).permanent(now);
             List<String> attached = policies == null ? List.of() : policies;
-            credentials.file().change(identities -> {
+            credentials.change(identities -> {
                 Identities changed = identities.createUser(name, now);
                 for (String policy : attached) {
                     changed = changed.attach(name, policy);
@@ -119,7 +118,7 @@ public final class UserCommand extends CommandGroup {
             @Mixin CredentialsOptions credentials,
             @Mixin OutputOptions output) {
         return CommandAction.of(specification(), () -> {
-            credentials.file().change(identities -> identities.deleteUser(name));
+            credentials.change(identities -> identities.deleteUser(name));
             output.print(
                     Map.of("deleted", name), List.of("The user " + name + " and all its access keys are deleted."));
         });
@@ -144,10 +143,9 @@ public final class UserCommand extends CommandGroup {
             throw new ParameterException(
                     specification().commandLine(), "a session must last longer than 0 and at most seven days");
         }
-        CredentialsFile file = credentials.file();
         return CommandAction.of(specification(), () -> {
             KeyRecord key = new KeyMaker(new SecureRandom()).temporary(Instant.now(), duration);
-            file.change(identities -> identities.addKey(name, key));
+            credentials.change(identities -> identities.addKey(name, key));
             IssuedKey issued = new IssuedKey(name, key);
             output.print(issued.document(), issued.lines());
         });

@@ -56,7 +56,7 @@ record Commands(Path data) {
                 .setOut(new PrintWriter(output))
                 .setErr(new PrintWriter(errors))
                 .execute(all.toArray(new String[0]));
-        assertThat(errors.toString()).isEmpty();
+        assertThat(errors.toString()).matches("(partita: created credentials in .*\\R)?");
         assertThat(code).isZero();
         return output.toString();
     }

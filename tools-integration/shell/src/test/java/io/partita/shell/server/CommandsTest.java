@@ -50,7 +50,7 @@ class CommandsTest {
 
     private String good(String... arguments) {
         Result result = run(arguments);
-        assertThat(result.errors()).isEmpty();
+        assertThat(result.errors()).matches("(partita: created credentials in .*\\R)?");
         assertThat(result.code()).isZero();
         return result.output();
     }

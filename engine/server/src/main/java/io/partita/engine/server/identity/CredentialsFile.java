@@ -93,11 +93,16 @@ public final class CredentialsFile {
      * Changes users or policies, and has the change on disk when it returns. The first change makes the file, and the
      * key if that lies beside it.
      *
+     * @param change may be applied twice, so it must have no side effects
      * @return what is in the file then
      * @throws IdentityException as {@link #read}, or what the change throws, and then nothing has changed
      */
     public Identities change(UnaryOperator<Identities> change) throws IOException {
         synchronized (ONE_IN_THIS_PROCESS) {
+            if (!Files.exists(folder)) {
+                // A change that is refused must not leave a mistyped directory.
+                Identities unused = change.apply(Identities.NONE);
+            }
             PrivateFiles.createFolder(folder);
             try (FileChannel channel = PrivateFiles.openLock(folder.resolve(LOCK));
                     FileLock lock = channel.lock()) {

@@ -1,5 +1,6 @@
 package io.partita.engine.server.identity;
 
+import io.partita.engine.api.file.OwnerAccess;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -48,8 +49,8 @@ final class PrivateFiles {
             return;
         }
         Path parent = folder.toAbsolutePath().getParent();
-        if (parent != null) {
-            Files.createDirectories(parent);
+        if (parent != null && !Files.isDirectory(parent)) {
+            OwnerAccess.create(parent);
         }
         checkFileSystem(parent == null ? folder : parent);
         Files.createDirectory(folder, OWNER_FOLDER);

@@ -1,0 +1,33 @@
+package io.partita.shell.options;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Reports that a command has created a database, because a mistyped path would otherwise look like lost data. */
+public final class CreationNotice {
+    private final @Nullable Path created;
+
+    /**
+     * Looks at the directory, before the command opens it.
+     *
+     * @param directory null if the database is not in a directory
+     */
+    public CreationNotice(@Nullable Path directory) {
+        this.created = directory == null || hasDatabase(directory) ? null : directory;
+    }
+
+    /** A store and a node each mark their directory with a file that has the version of its format. */
+    private static boolean hasDatabase(Path directory) {
+        return Files.exists(directory.resolve("FORMAT")) || Files.exists(directory.resolve("NODE"));
+    }
+
+    /** Passes on the notice if the database, which is now open, is new. */
+    public void report(Consumer<String> reader) {
+        if (created != null) {
+            reader.accept(
+                    "created a new database in " + created.toAbsolutePath().normalize());
+        }
+    }
+}
