@@ -5,6 +5,7 @@ import io.partita.shell.session.DatabaseAddress;
 import io.partita.shell.source.ColumnType;
 import io.partita.shell.source.CsvOptions;
 import io.partita.shell.source.CsvRecords;
+import io.partita.shell.source.Destination;
 import io.partita.shell.source.RecordSource;
 import io.partita.shell.source.Records;
 import io.partita.shell.source.SourceFile;
@@ -12,6 +13,7 @@ import io.partita.shell.transfer.ConflictRule;
 import io.partita.shell.transfer.ImportOptions;
 import io.partita.shell.transfer.ImportSummary;
 import io.partita.shell.transfer.Importer;
+import io.partita.shell.transfer.KeySample;
 import io.partita.shell.transfer.NewTable;
 import io.partita.shell.transfer.TableKey;
 import java.io.IOException;
@@ -77,7 +79,8 @@ final class ImportCommand implements Callable<Integer> {
     @Option(
             names = "--key",
             paramLabel = "NAME[:TYPE][,NAME[:TYPE]]",
-            description = "The partition key and sort key of the new table; TYPE is string, number or binary.")
+            description = "The partition key and sort key of the new table; TYPE is string, number or binary."
+                    + " Default: the type that a JSON file has; string for CSV.")
     private @Nullable String key;
 
     @ArgGroup(exclusive = false, heading = "%nSay how to read the file, where the detection is wrong:%n")
@@ -128,18 +131,20 @@ final class ImportCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         ImportOptions options = usable(() -> writing.options(table));
         NewTable newTable = newTable();
-        usable(() -> csvOptions(Map.of()));
+        CsvOptions given = usable(() -> csvOptions(Map.of()));
         DatabaseAddress address = database.address(url);
         try (Connection connection = database.open(address)) {
             Optional<TableKey> found = TableKey.of(connection, table);
             TableKey tableKey = tableKey(found, newTable);
             try (SourceFile source = SourceFile.open(file, System.in);
-                    RecordSource records = records(source, tableKey)) {
+                    KeySample records = new KeySample(records(source, tableKey))) {
+                if (found.isEmpty() && newTable != null) {
+                    newTable.withTypes(given::type).withTypes(records::choose).create(connection);
+                } else {
+                    records.compare(tableKey);
+                }
                 Progress progress = Progress.onErrors("importing " + table);
                 records.notes().forEach(progress::note);
-                if (found.isEmpty() && newTable != null) {
-                    newTable.create(connection);
-                }
                 ImportSummary summary =
                         new Importer(address, options, tableKey.attributes(), progress).run(records, source);
                 if (found.isEmpty() && newTable != null && summary.written() == 0 && summary.failed() > 0) {
@@ -172,7 +177,13 @@ final class ImportCommand implements Callable<Integer> {
 
     private RecordSource records(SourceFile source, TableKey tableKey) throws IOException {
         CsvOptions options = csvOptions(tableKey.types());
-        RecordSource records = Records.open(source.content(), file, csv.format(), csv.encoding(), options);
+        RecordSource records = Records.open(
+                source.content(),
+                file,
+                csv.format(),
+                csv.encoding(),
+                options,
+                new Destination(table, tableKey.required()));
         if (records instanceof CsvRecords table) {
             table.requireColumns(tableKey.attributes());
         }

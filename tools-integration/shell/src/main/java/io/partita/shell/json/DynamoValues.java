@@ -18,7 +18,7 @@ public final class DynamoValues {
      * Whether all attributes name their type. No item as plain JSON looks so, because its key is a text, a number or a
      * binary, which no object is.
      */
-    static boolean areTyped(Map<?, ?> attributes) {
+    public static boolean areTyped(Map<?, ?> attributes) {
         for (Object value : attributes.values()) {
             if (!isTyped(value)) {
                 return false;

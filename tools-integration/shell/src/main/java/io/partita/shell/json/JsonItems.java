@@ -31,10 +31,15 @@ public final class JsonItems {
             throw new IllegalArgumentException(
                     "a change from an incremental export to S3, not an item; export the whole table");
         }
+        if (map.size() == 1 && map.get("DeleteRequest") instanceof Map) {
+            throw new IllegalArgumentException(
+                    "a DeleteRequest, not an item; an import deletes nothing, so use DELETE");
+        }
         return plain(item);
     }
 
-    private static Map<?, ?> unwrapped(Map<?, ?> map) {
+    /** Returns the item within an {@code Item} or {@code PutRequest}, or else the object itself. */
+    public static Map<?, ?> unwrapped(Map<?, ?> map) {
         Map<?, ?> inner = map;
         if (map.size() == 1 && map.get("PutRequest") instanceof Map<?, ?> request) {
             inner = request;

@@ -51,7 +51,8 @@ public record CsvOptions(
         this(separator, header, columns, types, otherwise, nullText, null);
     }
 
-    ColumnType type(String column) {
+    /** Returns the type that is given for a column, or AUTO. */
+    public ColumnType type(String column) {
         ColumnType type = types.getOrDefault(column, ColumnType.AUTO);
         return type == ColumnType.AUTO ? otherwise : type;
     }

@@ -1,5 +1,6 @@
 package io.partita.shell.source;
 
+import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,44 +22,43 @@ import org.jspecify.annotations.Nullable;
 final class JsonDocument implements RecordSource {
     private final JsonParser parser;
     private final List<String> path;
+    private final Set<String> members;
+    private final List<String> notes;
     private final JsonRecordMaker records;
     private boolean isBroken;
 
-    /**
-     * @param path the names that lead from a value of the file to the list of items
-     */
-    JsonDocument(InputStream text, List<String> path, JsonRecordMaker records) throws IOException {
+    JsonDocument(InputStream text, JsonLayout layout, JsonRecordMaker records, List<String> notes) throws IOException {
         this.parser = JsonValues.parser(text);
-        this.path = List.copyOf(path);
+        this.path = layout.path();
+        this.members = layout.members();
+        this.notes = List.copyOf(notes);
         this.records = records;
     }
 
     /**
-     * Refuses a file whose beginning is not JSON, or has items of several tables.
+     * Refuses a file whose beginning is not JSON, or mixes envelopes and records.
      *
      * @throws IOException with the line
      */
-    static void check(Head head, List<String> path) throws IOException {
+    static void check(Head head, JsonLayout layout) throws IOException {
         try (JsonDocument document = new JsonDocument(
-                new ByteArrayInputStream(head.bytes()), path, new JsonRecordMaker(List.of(), Map.of()))) {
+                new ByteArrayInputStream(head.bytes()), layout, new JsonRecordMaker(List.of(), Map.of()), List.of())) {
             while (document.findItem()) {
                 JsonValues.next(document.parser);
             }
         } catch (JsonProcessingException e) {
-            boolean isCut = e instanceof JsonEOFException || isAtEnd(e, head);
-            if (head.isAll() || !isCut) {
-                throw new IOException(
-                        e instanceof JsonEOFException
-                                ? "the file ends within a JSON value; check that it is complete"
-                                : place(e) + JsonValues.reason(e),
-                        e);
+            if (!JsonOutline.isCut(e, head)) {
+                throw refusal(e);
             }
         }
     }
 
-    /** Whether the beginning of the file may have been cut within a character or a word. */
-    private static boolean isAtEnd(JsonProcessingException e, Head head) {
-        return e.getLocation() != null && e.getLocation().getByteOffset() >= head.bytes().length - 8L;
+    static IOException refusal(JsonProcessingException e) {
+        return new IOException(
+                e instanceof JsonEOFException
+                        ? "the file ends within a JSON value; check that it is complete"
+                        : place(e) + JsonValues.reason(e),
+                e);
     }
 
     private static String place(JsonProcessingException e) {
@@ -113,12 +114,19 @@ final class JsonDocument implements RecordSource {
     private void follow(String name, int depth) throws IOException {
         if (depth <= path.size() && path.get(depth - 1).equals(name)) {
             return;
-        } else if (depth == 2) {
-            throw new IOException("the file has items of several tables, " + path.get(1) + " and " + name
-                    + "; save those of one table, for instance with jq '.Responses." + name + "'");
+        } else if (depth == 1 && !members.isEmpty() && !members.contains(name)) {
+            throw new JsonParseException(
+                    parser,
+                    "the file begins as an envelope of AWS around " + path.get(0) + ", but \"" + name
+                            + "\" is no part of one; keep envelopes and records in separate files");
         }
         parser.nextToken();
         parser.skipChildren();
+    }
+
+    @Override
+    public List<String> notes() {
+        return notes;
     }
 
     @Override

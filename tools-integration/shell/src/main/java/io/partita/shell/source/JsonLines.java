@@ -14,18 +14,20 @@ import org.jspecify.annotations.Nullable;
 public final class JsonLines implements RecordSource {
     private final TextLines lines;
     private final JsonRecordMaker records;
+    private final List<String> notes;
 
     /**
      * @param columns the attributes to read; all if empty
      * @throws IOException if the file is no text
      */
     public JsonLines(InputStream input, List<String> columns) throws IOException {
-        this(Head.of(input), new JsonRecordMaker(columns, Map.of()));
+        this(Head.of(input), new JsonRecordMaker(columns, Map.of()), List.of());
     }
 
-    JsonLines(Head head, JsonRecordMaker records) throws IOException {
+    JsonLines(Head head, JsonRecordMaker records, List<String> notes) throws IOException {
         this.lines = new TextLines(EncodedText.lenient(head, null), TextLines.lineEnd(head));
         this.records = records;
+        this.notes = List.copyOf(notes);
     }
 
     @Override
@@ -46,6 +48,11 @@ public final class JsonLines implements RecordSource {
         } catch (IllegalArgumentException e) {
             return new SourceRecord.Malformed(line.number(), String.valueOf(e.getMessage()));
         }
+    }
+
+    @Override
+    public List<String> notes() {
+        return notes;
     }
 
     @Override

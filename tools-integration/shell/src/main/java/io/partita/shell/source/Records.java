@@ -5,6 +5,7 @@ import io.partita.shell.encoding.Head;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -22,19 +23,31 @@ public final class Records {
      * @throws IOException if the file cannot be read as a whole; the message says why, and what would help
      */
     public static RecordSource open(
-            InputStream content, String name, @Nullable FileForm form, @Nullable Charset encoding, CsvOptions csv)
+            InputStream content,
+            String name,
+            @Nullable FileForm form,
+            @Nullable Charset encoding,
+            CsvOptions csv,
+            Destination destination)
             throws IOException {
         Head text = Head.of(EncodedText.lenient(Head.of(content), encoding));
+        ForeignFormat.refuseText(text);
         if ((form == null ? formOf(text, name) : form) == FileForm.CSV) {
             return new CsvRecords(text.content(), csv);
         }
-        JsonLayout layout = JsonLayout.of(text);
+        JsonOutline outline = JsonOutline.of(text);
+        JsonLayout layout = JsonLayout.of(outline.first());
         JsonRecordMaker records = new JsonRecordMaker(csv.columns(), csv.types());
-        if (layout.isLines()) {
-            return new JsonLines(text, records);
+        if (layout.hasTables()) {
+            return BatchFile.open(text, layout, destination.table(), records);
         }
-        JsonDocument.check(text, layout.path());
-        return new JsonDocument(text.content(), layout.path(), records);
+        boolean isBare = layout.equals(JsonLayout.NO_ENVELOPE);
+        List<String> notes = isBare ? ForeignFormat.checkObjects(outline, destination.keys()) : List.of();
+        if (isBare && outline.isLines()) {
+            return new JsonLines(text, records, notes);
+        }
+        JsonDocument.check(text, layout);
+        return new JsonDocument(text.content(), layout, records, notes);
     }
 
     /** JSON begins with a bracket; names of columns do so only in files that say that they are CSV. */

@@ -8,6 +8,8 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -16,20 +18,25 @@ import java.util.stream.Collectors;
  * @param keys partition key, and sort key if there is one
  */
 public record NewTable(String table, List<KeyColumn> keys) {
+    private static final Set<ColumnType> KEY_TYPES = Set.of(ColumnType.TEXT, ColumnType.NUMBER, ColumnType.BINARY);
 
     /**
      * A key attribute.
      *
-     * @param type TEXT, NUMBER or BINARY
+     * @param type TEXT, NUMBER or BINARY; AUTO if it is not chosen yet
      */
-    public record KeyColumn(String name, ColumnType type) {}
+    public record KeyColumn(String name, ColumnType type) {
+        private ColumnType typeOrText() {
+            return type == ColumnType.AUTO ? ColumnType.TEXT : type;
+        }
+    }
 
     public NewTable {
         keys = List.copyOf(keys);
     }
 
     /**
-     * Reads a key; a type that is left out is text.
+     * Reads a key; a type that is left out is AUTO.
      *
      * @throws IllegalArgumentException if it is none
      */
@@ -39,11 +46,9 @@ public record NewTable(String table, List<KeyColumn> keys) {
             int colon = part.lastIndexOf(':');
             String name = (colon < 0 ? part : part.substring(0, colon)).strip();
             ColumnType type = colon < 0
-                    ? ColumnType.TEXT
+                    ? ColumnType.AUTO
                     : ColumnType.named(part.substring(colon + 1).strip());
-            if (name.isEmpty()
-                    || !List.of(ColumnType.TEXT, ColumnType.NUMBER, ColumnType.BINARY)
-                            .contains(type)) {
+            if (name.isEmpty() || (colon >= 0 && !KEY_TYPES.contains(type))) {
                 throw new IllegalArgumentException(
                         "\"" + part + "\" is not a key attribute; write NAME, NAME:string, NAME:number or NAME:binary");
             }
@@ -56,10 +61,20 @@ public record NewTable(String table, List<KeyColumn> keys) {
         return new NewTable(table, keys);
     }
 
+    /** Gives each key attribute without a type the one that is offered for its name, if a key can have that type. */
+    public NewTable withTypes(Function<String, ColumnType> offered) {
+        List<KeyColumn> typed = new ArrayList<>();
+        for (KeyColumn key : keys) {
+            ColumnType type = key.type() == ColumnType.AUTO ? offered.apply(key.name()) : key.type();
+            typed.add(KEY_TYPES.contains(type) ? new KeyColumn(key.name(), type) : key);
+        }
+        return new NewTable(table, typed);
+    }
+
     /** The statement that makes the table, unless it is there. */
     public String statement() {
         return keys.stream()
-                .map(key -> SqlName.quoted(key.name()) + " " + typeName(key.type())
+                .map(key -> SqlName.quoted(key.name()) + " " + typeName(key.typeOrText())
                         + (key.equals(keys.get(0)) ? " PARTITION KEY" : " SORT KEY"))
                 .collect(Collectors.joining(", ", "CREATE TABLE IF NOT EXISTS " + SqlName.quoted(table) + " (", ")"));
     }
@@ -87,9 +102,12 @@ public record NewTable(String table, List<KeyColumn> keys) {
 
     /** What the table will demand of its items. */
     public TableKey key() {
+        List<String> names = keys.stream().map(KeyColumn::name).toList();
         return new TableKey(
-                keys.stream().map(KeyColumn::name).toList(),
-                keys.stream().collect(Collectors.toMap(KeyColumn::name, KeyColumn::type, (first, second) -> first)));
+                names,
+                keys.stream()
+                        .collect(Collectors.toMap(KeyColumn::name, KeyColumn::typeOrText, (first, second) -> first)),
+                names);
     }
 
     /**
@@ -101,7 +119,8 @@ public record NewTable(String table, List<KeyColumn> keys) {
         List<KeyColumn> there = found.attributes().stream()
                 .map(name -> new KeyColumn(name, found.types().getOrDefault(name, ColumnType.TEXT)))
                 .toList();
-        if (!there.equals(keys)) {
+        if (!there.equals(withTypes(name -> found.types().getOrDefault(name, ColumnType.TEXT))
+                .keys())) {
             throw new SQLException("the table " + table + " exists already, with the key " + words(there) + " and not "
                     + words(keys) + "; to import into it, leave out --create and --key, or name another table");
         }
@@ -109,7 +128,9 @@ public record NewTable(String table, List<KeyColumn> keys) {
 
     private static String words(List<KeyColumn> columns) {
         return columns.stream()
-                .map(column -> column.name() + ":" + typeName(column.type()).toLowerCase(Locale.ROOT))
+                .map(column -> column.type() == ColumnType.AUTO
+                        ? column.name()
+                        : column.name() + ":" + typeName(column.type()).toLowerCase(Locale.ROOT))
                 .collect(Collectors.joining(","));
     }
 

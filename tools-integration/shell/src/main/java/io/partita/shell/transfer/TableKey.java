@@ -7,6 +7,7 @@ import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -19,14 +20,16 @@ import java.util.TreeMap;
  *
  * @param attributes of the primary key, partition key first
  * @param types of all key attributes, those of indexes among them, and of the columns that are declared
+ * @param required the attributes of the primary key that have no default and are no identity
  */
-public record TableKey(List<String> attributes, Map<String, ColumnType> types) {
+public record TableKey(List<String> attributes, Map<String, ColumnType> types, List<String> required) {
     /** What the metadata remarks of columns that nobody has declared. */
     private static final String SAMPLED = "seen in a sample";
 
     public TableKey {
         attributes = List.copyOf(attributes);
         types = Map.copyOf(types);
+        required = List.copyOf(required);
     }
 
     /** The key of a table, or nothing if there is no such table. */
@@ -40,13 +43,18 @@ public record TableKey(List<String> attributes, Map<String, ColumnType> types) {
         }
         return keys.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new TableKey(List.copyOf(keys.values()), types(metadata, table)));
+                : Optional.of(withColumns(List.copyOf(keys.values()), metadata, table));
     }
 
-    private static Map<String, ColumnType> types(DatabaseMetaData metadata, String table) throws SQLException {
+    private static TableKey withColumns(List<String> keys, DatabaseMetaData metadata, String table)
+            throws SQLException {
+        List<String> required = new ArrayList<>(keys);
         Map<String, ColumnType> types = new HashMap<>();
         try (ResultSet rows = metadata.getColumns(null, null, NamePattern.of(table, metadata), "%")) {
             while (rows.next()) {
+                if (rows.getString("COLUMN_DEF") != null || "YES".equals(rows.getString("IS_AUTOINCREMENT"))) {
+                    required.remove(rows.getString("COLUMN_NAME"));
+                }
                 String remarks = rows.getString("REMARKS");
                 if (remarks == null || !remarks.startsWith(SAMPLED)) {
                     types.put(
@@ -55,7 +63,7 @@ public record TableKey(List<String> attributes, Map<String, ColumnType> types) {
                 }
             }
         }
-        return types;
+        return new TableKey(keys, types, required);
     }
 
     /** Dates and times are texts, which the table itself checks. Maps, lists and sets tell themselves by name only. */

@@ -87,7 +87,8 @@ class ExportFolderTest {
 
     private static List<SourceRecord> all(SourceFile source) throws IOException {
         List<SourceRecord> all = new ArrayList<>();
-        RecordSource records = Records.open(source.content(), "folder", null, null, CsvOptions.DEFAULT);
+        RecordSource records = Records.open(
+                source.content(), "folder", null, null, CsvOptions.DEFAULT, new Destination("things", List.of()));
         for (SourceRecord record = records.next(); record != null; record = records.next()) {
             all.add(record);
         }

@@ -96,7 +96,12 @@ class JsonFormsTest {
 
     private static RecordSource open(String text) throws IOException {
         return Records.open(
-                new ByteArrayInputStream(text.getBytes(UTF_8)), "items.json", null, null, CsvOptions.DEFAULT);
+                new ByteArrayInputStream(text.getBytes(UTF_8)),
+                "items.json",
+                null,
+                null,
+                CsvOptions.DEFAULT,
+                new Destination("things", List.of()));
     }
 
     private static List<String> items(String text) throws IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.partita.shell.progress.Progress;
 import io.partita.shell.session.DatabaseAddress;
 import io.partita.shell.source.CsvOptions;
+import io.partita.shell.source.Destination;
 import io.partita.shell.source.FileForm;
 import io.partita.shell.source.RecordSource;
 import io.partita.shell.source.Records;
@@ -138,7 +139,8 @@ class RoundTripTest {
                 CsvOptions.NULL_TEXT);
         ImportOptions options = new ImportOptions("copies", ConflictRule.FAIL, 2, 50, -1);
         try (SourceFile source = SourceFile.of(new ByteArrayInputStream(bytes), bytes.length, "things");
-                RecordSource records = Records.open(source.content(), "things", form, null, csv)) {
+                RecordSource records = Records.open(
+                        source.content(), "things", form, null, csv, new Destination("things", List.of()))) {
             return new Importer(address, options, key.attributes(), Progress.NONE).run(records, source);
         }
     }

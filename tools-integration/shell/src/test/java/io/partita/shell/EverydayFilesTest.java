@@ -1,0 +1,191 @@
+package io.partita.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.StoreLocation;
+import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
+import io.partita.engine.server.PartitaServer;
+import io.partita.engine.server.ServerOptions;
+import io.partita.engine.server.protocol.Authentication;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Imports and exports files that invite a wrong guess, embedded and through a server. */
+@ParameterizedClass
+@ValueSource(booleans = {false, true})
+class EverydayFilesTest {
+    private static final String USER = "{'PutRequest':{'Item':{'id':{'S':'u1'}}}}";
+    private static final String ORDER = "{'PutRequest':{'Item':{'id':{'S':'o1'}}}}";
+
+    private static ItemStore store;
+    private static PartitaServer server;
+
+    private final String url;
+
+    @TempDir
+    private Path directory;
+
+    EverydayFilesTest(boolean isServed) {
+        url = isServed ? "http://127.0.0.1:" + server.address().getPort() : "mem:EverydayFilesTest";
+    }
+
+    @BeforeAll
+    static void startServer() throws IOException {
+        store = new EmbeddedItemStoreProvider().open(new StoreLocation.Memory());
+        server = PartitaServer.open(
+                store,
+                ServerOptions.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Authentication.NONE));
+    }
+
+    @AfterAll
+    static void stopServer() {
+        server.close();
+        store.close();
+    }
+
+    @AfterEach
+    void dropTable() {
+        sql("DROP TABLE IF EXISTS orders");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {'Item':{'id':{'N':'10'}}}~{'Item':{'id':{'N':'9'}}} | 9,"N" 10,"N"     | type number
+            [{'id':10},{'id':9.5}]                               | 9.5,"N" 10,"N"   | type number
+            {'Items':[{'id':{'B':'AP8='}}]}                      | "AP8=","B"       | type binary
+            {'id':'AP8=','$types':{'id':'B'}}                    | "AP8=","B"       | type binary
+            {'id':1}~{'id':'007'}                                | "007","S" "1","S" | several types
+            id~9~10                                              | "10","S" "9","S" | id:number
+            """)
+    void aKeyHasTheTypeOfTheFile(String file, String keys, String note) throws IOException {
+        assertThat(load(file, 0)).contains(note);
+        load(file, 0, "--on-conflict", "replace");
+        assertThat(select("id, TYPEOF(id)")).isEqualTo(keys);
+    }
+
+    @Test
+    void aGivenTypeWinsOverTheFile() throws IOException {
+        load("{'id':1}", 0, "--types", "id:text");
+        assertThat(load("{'id':2}", 0)).contains("the key id", "converted");
+        assertThat(select("id")).isEqualTo("\"1\" \"2\"");
+    }
+
+    @Test
+    void aLateTextKeyDoesNotBecomeANumber() throws IOException {
+        String first = ("{'id':1,'v':'" + "x".repeat(300_000) + "'}~").repeat(4);
+        assertThat(load(first + "{'id':'007'}", 1, "--on-conflict", "skip")).contains("line 5", "id:string");
+        assertThat(select("id")).isEqualTo("1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'users':[$U],'orders':[$O]}",
+                "{'orders':[$O],'users':[$U]}",
+                "{'users':[],'orders':[$O]}",
+                "{'users':[$U]}~{'orders':[$O]}",
+                "{'users':[$MANY],'orders':[$O]}",
+                "{'users':[{'DeleteRequest':{}}],'orders':[$O]}",
+                "{'RequestItems':{'users':[$U],'orders':[$O]}}",
+                "{'users':[$O]}",
+                "{'Responses':{'users':[{'id':'u1'}],'orders':[{'id':'o1'}]},'UnprocessedKeys':{}}"
+            })
+    void readsTheNamedTable(String file) throws IOException {
+        assertThat(load(file, 0)).contains("users", "--table");
+        assertThat(select("id")).isEqualTo("\"o1\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'Items':[{'id':'tea'}],'id':'o1'}",
+                "{~'Count':1,~'Items':[],~'id':'o1'}",
+                "{'Responses':[{'id':'tea'}],'id':'o1'}",
+                "{'Responses':{'a':[{'id':'tea'}]},'id':'o1'}",
+                "{'writes':[$U],'id':'o1'}"
+            })
+    void aRecordIsNoEnvelope(String file) throws IOException {
+        load(file, 0);
+        assertThat(select("id")).isEqualTo("\"o1\"");
+    }
+
+    @Test
+    void aRecordNeedsNoKeyThatTheTableGenerates() throws IOException {
+        sql("CREATE TABLE orders (id INT GENERATED BY DEFAULT AS IDENTITY PARTITION KEY)");
+        load("{'lines':[{'n':1}]}", 0);
+        assertThat(select("id")).isEqualTo("1");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {'users':[$U],'carts':[$O]}                            | users and carts
+            {'users':[$MANY],'carts':[$O]}                         | users and carts
+            {'orders':[{'DeleteRequest':{}}]}                      | DeleteRequest
+            {'Items':[{'id':'a'}]}~{'Items':[],'id':'b'}           | separate files
+            {'ModelName':'Shop','DataModel':[{'TableData':[]}]}    | NoSQL Workbench
+            {'Resources':{'T':{'Type':'AWS::DynamoDB::Table'}}}    | CloudFormation
+            Resources:~  T:~    Type: AWS::DynamoDB::Table         | CloudFormation
+            {'features':[{'id':1}],'type':'FeatureCollection'}     | GeoJSON
+            {'page':1,'results':[{'id':'a'}]}                      | list .results
+            {'page':1,'results':[$MANY]}                           | list .results
+            {~'data':{'all rows':[{'id':'a'}]}}                    | list .data."all rows"
+            $ion_1_0 {Item:{id:'a'}}                               | Amazon Ion
+            {Item:{id:'a',n:6.}}                                   | Amazon Ion
+            """)
+    void namesWhatItCannotRead(String file, String cause) throws IOException {
+        assertThat(load(file, 1)).contains(cause);
+        assertThat(sql("SHOW TABLES")).doesNotContain("orders");
+    }
+
+    /** Imports a text in which ' stands for a double quote and ~ for a line break. Returns the notes and errors. */
+    private String load(String text, int exitCode, String... options) throws IOException {
+        String content = text.replace("$MANY", "$U,".repeat(30_000) + "$U")
+                .replace("$U", USER)
+                .replace("$O", ORDER);
+        return load(
+                Files.writeString(
+                        directory.resolve("records"), content.replace('\'', '"').replace('~', '\n')),
+                exitCode,
+                options);
+    }
+
+    private String load(Path file, int exitCode, String... options) {
+        return run(exitCode, List.of("import", file, "--table", "orders", "--create", "--key", "id"), options)
+                .errors();
+    }
+
+    private String select(String columns) {
+        return sql("SELECT " + columns + " FROM orders ORDER BY id")
+                .lines()
+                .skip(1)
+                .collect(Collectors.joining(" "));
+    }
+
+    private String sql(String statement) {
+        return run(0, List.of("sql", "--format", "csv", "-e", statement)).output();
+    }
+
+    private CommandRun run(int exitCode, List<Object> command, String... options) {
+        CommandRun run = CommandRun.of(Stream.of(command, List.of("--url", url), List.of(options))
+                .flatMap(List::stream)
+                .toArray());
+        assertThat(run.code()).as(run.errors()).isEqualTo(exitCode);
+        return run;
+    }
+}
