@@ -19,6 +19,7 @@ import io.partita.shell.transfer.TableKey;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -144,9 +145,11 @@ final class ImportCommand implements Callable<Integer> {
                     records.compare(tableKey);
                 }
                 Progress progress = Progress.onErrors("importing " + table);
-                records.notes().forEach(progress::note);
+                List<String> first = records.notes();
+                first.forEach(progress::note);
                 ImportSummary summary =
                         new Importer(address, options, tableKey.attributes(), progress).run(records, source);
+                records.notes().stream().filter(note -> !first.contains(note)).forEach(progress::note);
                 if (found.isEmpty() && newTable != null && summary.written() == 0 && summary.failed() > 0) {
                     newTable.dropEmpty(connection);
                 }

@@ -153,6 +153,37 @@ class EverydayFilesTest {
         assertThat(sql("SHOW TABLES")).doesNotContain("orders");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            id,v~a,5000e1~b,336699                | 50000 336699    | --types v:text
+            id,v~a,1.9~b,1.10                     | 1.9 1.1         | --types v:text
+            id,v~a,'100,200,300'                  | 100200300       | --types v:text
+            id,v~a,NA                             | \\N             | --types v:text
+            id,v,sizes~a,1.250,'38,40'~b,2.125,42 | "1.250" "2.125" | --decimal
+            id,v,w~a,'38,40',1.5                  | 38.4            | decimal comma
+            id,v,w~a,'1,251',1.5                  | 1251            | --decimal , reads 1.251
+            id;v;w~a;1.251;2,5                    | 1251            | --decimal . reads 1.251
+            id;v~1,5;1.251                        | 1.251           | --decimal , reads 1251
+            """)
+    void namesTheColumnOfEachGuess(String file, String values, String cure) throws IOException {
+        assertThat(load(file, 0).lines()).anySatisfy(note -> assertThat(note).contains("column v", cure));
+        assertThat(select("v")).isEqualTo(values);
+    }
+
+    @Test
+    void reportsAGuessAfterTheSample() throws IOException {
+        String first = ("a,1," + "x".repeat(300_000) + "~").repeat(5);
+        assertThat(load("id,v,w~" + first + "b,12E3,x", 0, "--on-conflict", "skip"))
+                .containsOnlyOnce("column v: line 7");
+    }
+
+    @Test
+    void plainAndTypedNumbersNeedNoNote() throws IOException {
+        assertThat(load("id,v,w,n~a,1.10,1.10,-2.125", 0, "--types", "v:text,w:number"))
+                .doesNotContain("column");
+        assertThat(select("v, w, n")).isEqualTo("\"1.10\",1.1,-2.125");
+    }
+
     /** Imports a text in which ' stands for a double quote and ~ for a line break. Returns the notes and errors. */
     private String load(String text, int exitCode, String... options) throws IOException {
         String content = text.replace("$MANY", "$U,".repeat(30_000) + "$U")

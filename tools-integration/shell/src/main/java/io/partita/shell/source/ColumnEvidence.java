@@ -28,6 +28,7 @@ final class ColumnEvidence {
     private final NumberEvidence points = new NumberEvidence();
     private final NumberEvidence commas = new NumberEvidence();
 
+    private boolean hasUnsurePoint;
     private long wholeNumbers;
     private long measures;
     private long quotedNumbers;
@@ -86,6 +87,7 @@ final class ColumnEvidence {
         if (point && comma) {
             boolean isWhole = text.indexOf('.') < 0 && text.indexOf(',') < 0;
             wholeNumbers += isWhole ? 1 : 0;
+            hasUnsurePoint |= text.indexOf('.') >= 0;
             firstUnsure = firstUnsure == null && !isWhole ? new Sighting(line, text) : firstUnsure;
         } else if (!point && !comma) {
             boolean isDate = text.length() <= 40 && DATE.matcher(text).matches();
@@ -117,6 +119,11 @@ final class ColumnEvidence {
         return values == 0;
     }
 
+    /** Whether a field has a point that can be a decimal point or separate thousands. */
+    boolean hasUnsurePoint() {
+        return hasUnsurePoint;
+    }
+
     boolean isDocuments() {
         return values > 0 && documents == values;
     }
@@ -135,15 +142,17 @@ final class ColumnEvidence {
     /**
      * A number that is another one in the other style, where nothing in the column tells: 1,250 anywhere, and 1.250 beside
      * whole numbers in a file whose separator leaves the comma to numbers.
+     *
+     * @param isCommaSeen whether another column has a decimal comma, which puts 1.250 in doubt too
      */
     @Nullable
-    Sighting ambiguity(char separator) {
+    Sighting ambiguity(char separator, boolean isCommaSeen) {
         Sighting unsure = firstUnsure;
         if (unsure == null || points.proof != null || commas.proof != null) {
             return null;
         }
         boolean hasComma = unsure.text().indexOf(',') >= 0;
-        return hasComma || (separator != ',' && wholeNumbers > 0) ? unsure : null;
+        return hasComma || isCommaSeen || (separator != ',' && wholeNumbers > 0) ? unsure : null;
     }
 
     /** The first field that keeps a column from being one of numbers although at least half of it is; else null. */

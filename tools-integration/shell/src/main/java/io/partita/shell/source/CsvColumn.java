@@ -21,15 +21,18 @@ final class CsvColumn {
     private final ColumnType type;
     private final CsvDialect dialect;
     private final ColumnEvidence evidence = new ColumnEvidence();
+    private final ColumnChanges changes;
     private ColumnType found = ColumnType.AUTO;
     private DecimalStyle decimals = DecimalStyle.POINT;
+    private boolean isSignGuessed;
 
     /**
      * What a whole file has in common.
      *
      * @param nullText what stands for NULL without quotes
+     * @param isSignGiven whether the caller has named the decimal sign
      */
-    record CsvDialect(char separator, QuoteStyle quotes, String nullText) {
+    record CsvDialect(char separator, QuoteStyle quotes, String nullText, boolean isSignGiven) {
 
         boolean isNull(CsvField field) {
             return !field.quoted() && field.content().equals(nullText);
@@ -45,6 +48,7 @@ final class CsvColumn {
         this.name = name;
         this.type = type;
         this.dialect = dialect;
+        this.changes = new ColumnChanges(name);
     }
 
     String name() {
@@ -53,6 +57,15 @@ final class CsvColumn {
 
     ColumnEvidence evidence() {
         return evidence;
+    }
+
+    ColumnChanges changes() {
+        return changes;
+    }
+
+    /** Returns the field that proves this decimal sign, or null. A column that is declared as text proves nothing. */
+    ColumnEvidence.@Nullable Sighting proof(DecimalStyle style) {
+        return type == ColumnType.AUTO || type == ColumnType.NUMBER ? evidence.proof(style) : null;
     }
 
     void sample(CsvField field, long line) {
@@ -64,6 +77,7 @@ final class CsvColumn {
     /** Decides what the column holds, after the sample. */
     void settle(DecimalStyle style, boolean isAmbiguous) {
         decimals = style;
+        isSignGuessed = !dialect.isSignGiven() && evidence.proof(style) == null;
         if (type != ColumnType.AUTO || evidence.isEmpty()) {
             found = type;
         } else if (evidence.isDocuments()) {
@@ -94,17 +108,17 @@ final class CsvColumn {
      * @throws IllegalArgumentException if the field cannot have the column's type
      */
     @Nullable
-    Object value(CsvField field) {
+    Object value(CsvField field, long line) {
         if (dialect.isNull(field)) {
             return null;
         }
         if (type == ColumnType.AUTO) {
-            return found(field);
+            return found(field, line);
         }
         String text = field.content();
         return switch (type) {
             case AUTO, TEXT -> text;
-            case NUMBER -> number(text, "");
+            case NUMBER -> number(text, line, "");
             case BOOLEAN -> truth(text);
             case JSON -> json(text);
             case BINARY -> binary(text);
@@ -114,9 +128,9 @@ final class CsvColumn {
         };
     }
 
-    private @Nullable Object found(CsvField field) {
+    private @Nullable Object found(CsvField field, long line) {
         if (found == ColumnType.AUTO) {
-            sample(field, 0);
+            sample(field, line);
             settle(decimals, false);
         }
         String text = field.content();
@@ -128,14 +142,20 @@ final class CsvColumn {
         } else if (ColumnEvidence.isBoolean(text)) {
             return text.equalsIgnoreCase("true");
         }
-        return number(text, ", as all values before it are; --types " + name + ":text reads the column as text");
+        return number(text, line, ", as all values before it are; --types " + name + ":text reads the column as text");
     }
 
-    private @Nullable BigDecimal number(String text, String advice) {
+    private @Nullable BigDecimal number(String text, long line, String advice) {
         BigDecimal number = decimals.number(type == ColumnType.NUMBER ? withoutZeros(text) : text);
         if (number == null && !ColumnEvidence.isMissingNumber(text)) {
             throw new IllegalArgumentException(
                     column() + ColumnEvidence.excerpt(text) + " is not a number" + advice + style(text));
+        }
+        if (type == ColumnType.AUTO) {
+            changes.guessedType(text, number, decimals, line);
+        }
+        if (isSignGuessed && number != null) {
+            changes.guessedSign(text, number, decimals, dialect.separator(), line);
         }
         return number;
     }
@@ -151,7 +171,7 @@ final class CsvColumn {
 
     /** Advice for a number that the other style has. */
     private String style(String text) {
-        DecimalStyle other = decimals == DecimalStyle.POINT ? DecimalStyle.COMMA : DecimalStyle.POINT;
+        DecimalStyle other = decimals.other();
         if (other.number(text) == null) {
             return "";
         }

@@ -9,7 +9,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The columns of a CSV file: named by its header, and typed by a sample of its records. */
@@ -125,40 +127,43 @@ final class CsvColumns {
     }
 
     private void settle() throws IOException {
-        DecimalStyle style = options.decimals() != null ? options.decimals() : commonStyle();
+        DecimalStyle common = options.decimals() != null ? options.decimals() : commonStyle();
+        boolean isComma = options.decimals() == null && common == DecimalStyle.COMMA;
         for (CsvColumn column : columns) {
             if (column == null) {
                 continue;
             }
             ColumnEvidence evidence = column.evidence();
-            Sighting unsure = style == null ? evidence.ambiguity(dialect.separator()) : null;
+            // Between commas, "38,40" may be a list. It is too weak a proof to turn the 1.250 of another column into
+            // 1250.
+            boolean isWeak = isComma && dialect.separator() == ',' && evidence.hasUnsurePoint();
+            Sighting unsure = common == null || isWeak ? evidence.ambiguity(dialect.separator(), isWeak) : null;
             if (unsure != null && column.isDeclaredNumber()) {
                 throw new IOException("column " + column.name() + ": " + question(unsure));
             }
-            column.settle(style(evidence, style), unsure != null);
+            column.settle(style(evidence, common), unsure != null);
             note(column, unsure);
         }
     }
 
     /** The style that columns prove, if they prove only one; else null. */
     private @Nullable DecimalStyle commonStyle() {
-        CsvColumn point = proving(DecimalStyle.POINT);
-        CsvColumn comma = proving(DecimalStyle.COMMA);
-        if (comma == null || point != null) {
-            return comma == null && point != null ? DecimalStyle.POINT : null;
+        List<CsvColumn> commas = proving(DecimalStyle.COMMA);
+        for (CsvColumn column : commas) {
+            notes.add("column " + column.name() + " was read with a decimal comma: "
+                    + column.proof(DecimalStyle.COMMA).words() + "; --decimal . reads a decimal point, and --types "
+                    + column.name() + ":text keeps the text");
         }
-        notes.add("numbers have a decimal comma, as in column " + comma.name() + ": "
-                + comma.evidence().proof(DecimalStyle.COMMA).words() + "; --decimal . reads a decimal point");
-        return DecimalStyle.COMMA;
+        if (commas.isEmpty() == proving(DecimalStyle.POINT).isEmpty()) {
+            return null;
+        }
+        return commas.isEmpty() ? DecimalStyle.POINT : DecimalStyle.COMMA;
     }
 
-    private @Nullable CsvColumn proving(DecimalStyle style) {
-        for (CsvColumn column : columns) {
-            if (column != null && column.evidence().proof(style) != null) {
-                return column;
-            }
-        }
-        return null;
+    private List<CsvColumn> proving(DecimalStyle style) {
+        return columns.stream()
+                .filter(column -> column != null && column.proof(style) != null)
+                .toList();
     }
 
     private static DecimalStyle style(ColumnEvidence evidence, @Nullable DecimalStyle common) {
@@ -202,7 +207,10 @@ final class CsvColumns {
 
     /** What the caller should know of how the file was understood. */
     List<String> notes() {
-        return notes;
+        return Stream.concat(
+                        notes.stream(),
+                        columns.stream().filter(Objects::nonNull).flatMap(column -> column.changes().notes().stream()))
+                .toList();
     }
 
     /** The names of the columns that are read. */
@@ -231,7 +239,7 @@ final class CsvColumns {
             CsvColumn column = columns.get(i);
             CsvField field = record.fields().get(i);
             if (column != null && !column.isAbsent(field)) {
-                attributes.put(column.name(), column.value(field));
+                attributes.put(column.name(), column.value(field, record.line()));
             } else if (column == null && nameless.contains(i) && !field.isAbsent()) {
                 throw new IllegalArgumentException("field " + (i + 1) + " has the value "
                         + ColumnEvidence.excerpt(field.text()) + ", but its column has no name");

@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,8 +47,11 @@ public final class CsvRecords implements RecordSource {
         if (quotes == QuoteStyle.EVERYWHERE && options.otherwise() == ColumnType.AUTO) {
             notes.add("every field is in quotes, so numbers in quotes are read as numbers; --types text reads text");
         }
-        this.columns = new CsvColumns(names, options, new CsvDialect(separator, quotes, options.nullText()), sample);
-        notes.addAll(columns.notes());
+        this.columns = new CsvColumns(
+                names,
+                options,
+                new CsvDialect(separator, quotes, options.nullText(), options.decimals() != null),
+                sample);
         noteSpaces(header);
         if (isAll) {
             noteTotals();
@@ -187,7 +191,7 @@ public final class CsvRecords implements RecordSource {
 
     @Override
     public List<String> notes() {
-        return List.copyOf(notes);
+        return Stream.concat(notes.stream(), columns.notes().stream()).toList();
     }
 
     /**

@@ -23,6 +23,14 @@ public enum DecimalStyle {
         this.group = group;
     }
 
+    char sign() {
+        return decimal;
+    }
+
+    DecimalStyle other() {
+        return this == POINT ? COMMA : POINT;
+    }
+
     /** The number that a text is in this style, or null if it is none. */
     @Nullable
     BigDecimal number(String text) {

@@ -18,7 +18,7 @@ public interface RecordSource extends Closeable {
     @Nullable
     SourceRecord next() throws IOException;
 
-    /** What a person should know of how the file was understood, known before the first record is read. */
+    /** What a person should know of how the file was understood. Reading records can add notes. */
     default List<String> notes() {
         return List.of();
     }

@@ -1,0 +1,77 @@
+package io.partita.shell.source;
+
+import io.partita.shell.print.ValueText;
+import java.math.BigDecimal;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Notes the fields of a CSV column whose values are not what they spell, such as the version 1.10 read as 1.1. It sees
+ * every record, also those after the sample, and keeps the first field of each kind.
+ */
+final class ColumnChanges {
+    private enum Kind {
+        SPELLING,
+        DECIMAL_SIGN,
+        NULL_WORD
+    }
+
+    private final String column;
+    private final Map<Kind, String> notes = new EnumMap<>(Kind.class);
+
+    ColumnChanges(String column) {
+        this.column = column;
+    }
+
+    /** Looks at a field that was read as a number, or as a missing one, although no type was given. */
+    void guessedType(String text, @Nullable BigDecimal number, DecimalStyle style, long line) {
+        Kind kind = number == null ? Kind.NULL_WORD : Kind.SPELLING;
+        if (!notes.containsKey(kind) && (number == null || losesSpelling(text, style))) {
+            add(kind, text, line, words(number) + "; --types " + column + ":text keeps the text");
+        }
+    }
+
+    /** Codes look like exponents, versions like fractions that end in zero, and lists like groups of thousands. */
+    private static boolean losesSpelling(String text, DecimalStyle style) {
+        boolean hasPoint = text.indexOf('.') >= 0;
+        return text.indexOf('e') >= 0
+                || text.indexOf('E') >= 0
+                || text.equals("-0")
+                || (style == DecimalStyle.POINT && (hasPoint ? text.endsWith("0") : text.indexOf(',') >= 0));
+    }
+
+    /** Looks at a number whose decimal sign was neither given nor proved by its own column. */
+    void guessedSign(String text, BigDecimal number, DecimalStyle style, char separator, long line) {
+        // A decimal point is no guess in a file whose separator is the comma.
+        boolean isOpen =
+                text.indexOf(',') >= 0 || (text.indexOf('.') >= 0 && (style == DecimalStyle.COMMA || separator != ','));
+        if (isOpen && !notes.containsKey(Kind.DECIMAL_SIGN)) {
+            BigDecimal other = style.other().number(text);
+            add(
+                    Kind.DECIMAL_SIGN,
+                    text,
+                    line,
+                    words(number)
+                            + (other == null
+                                    ? "; --types " + column + ":text keeps the text"
+                                    : "; --decimal " + style.other().sign() + " reads " + words(other)));
+        }
+    }
+
+    private static String words(@Nullable BigDecimal number) {
+        return number == null ? "NULL" : ValueText.of(number.stripTrailingZeros());
+    }
+
+    private void add(Kind kind, String text, long line, String result) {
+        notes.put(
+                kind,
+                "column " + column + ": " + new ColumnEvidence.Sighting(line, text).words() + ", which was read as "
+                        + result);
+    }
+
+    List<String> notes() {
+        return notes.values().stream().distinct().toList();
+    }
+}
