@@ -71,6 +71,9 @@ final class CsvFlags {
             description = "The unquoted text that means NULL in CSV. Default: ${DEFAULT-VALUE}")
     private String nullText = CsvOptions.NULL_TEXT;
 
+    @Option(names = "--raw-text", description = "In CSV, keep the ' that an export puts before text such as =1+1.")
+    private boolean rawText;
+
     @Nullable
     FileForm format() {
         return format;
@@ -105,7 +108,7 @@ final class CsvFlags {
                 .forEach(column -> known.put(name(column), type(column)));
         List<String> names = columns.stream().map(CsvFlags::name).toList();
         char sign = arguments.hasMatchedOption("--separator") ? separatorSign() : CsvOptions.ANY_SEPARATOR;
-        return new CsvOptions(sign, !headless, names, known, otherwise, nullText, decimals());
+        return new CsvOptions(sign, !headless, names, known, otherwise, nullText, decimals(), rawText);
     }
 
     private char separatorSign() {

@@ -79,6 +79,11 @@ final class ExportCommand implements Callable<Integer> {
             description = "The format of the file. Default: by the ending of its name.")
     private @Nullable FileForm format;
 
+    @Option(
+            names = "--raw-text",
+            description = "In CSV, put no ' before text that a spreadsheet would take for a formula.")
+    private boolean rawText;
+
     /** What to export: one of the two. */
     private static final class Subject {
         @Option(names = "--table", paramLabel = "TABLE", description = "Export all items of this table.")
@@ -91,6 +96,9 @@ final class ExportCommand implements Callable<Integer> {
     @Override
     public Integer call() throws ConnectionFailedException, IOException, SQLException {
         FileForm form = form();
+        if (rawText && form != FileForm.CSV) {
+            throw new ParameterException(specification.commandLine(), "--raw-text is for CSV only; leave it out");
+        }
         DatabaseAddress address = database.address(url);
         try (Connection connection = database.open(address)) {
             if (output.equals("-")) {
@@ -128,7 +136,7 @@ final class ExportCommand implements Callable<Integer> {
         Progress progress = Progress.onErrors(title);
         PrintWriter writer =
                 new PrintWriter(new BufferedWriter(new OutputStreamWriter(target, StandardCharsets.UTF_8)));
-        Exporter exporter = new Exporter(connection, writer, progress);
+        Exporter exporter = new Exporter(connection, writer, progress, rawText);
         long rows = 0;
         try {
             rows = subject.table != null

@@ -189,6 +189,9 @@ final class ImportCommand implements Callable<Integer> {
                 new Destination(table, tableKey.required()));
         if (records instanceof CsvRecords table) {
             table.requireColumns(tableKey.attributes());
+        } else if (options.rawText()) {
+            records.close();
+            throw wrong("--raw-text is for CSV only; leave it out");
         }
         return records;
     }

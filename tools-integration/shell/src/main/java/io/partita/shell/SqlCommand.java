@@ -113,6 +113,11 @@ final class SqlCommand implements Callable<Integer> {
         private Format format = Format.TABLE;
 
         @Option(
+                names = "--raw-text",
+                description = "In CSV, put no ' before text that a spreadsheet would take for a formula.")
+        private boolean rawText;
+
+        @Option(
                 names = {"-x", "--expanded"},
                 description = "Show each column on its own line.")
         private boolean expanded;
@@ -241,6 +246,7 @@ final class SqlCommand implements Callable<Integer> {
 
     private DisplaySettings configured(DisplaySettings settings) {
         settings.setFormat(display.format);
+        settings.setRawText(display.rawText);
         settings.setExpanded(display.expanded);
         settings.setTiming(display.timing);
         settings.setPlan(display.plan);

@@ -184,6 +184,52 @@ class EverydayFilesTest {
         assertThat(select("v, w, n")).isEqualTo("\"1.10\",1.1,-2.125");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"=1+1", "+49 30", "-5", "@SUM(A1)", "\t=1", "\r=1", " =1", "'=1", "''-"})
+    void escapesFormulasAndReadsThemBack(String text) throws IOException {
+        sql("CREATE TABLE orders (id STRING PARTITION KEY)");
+        sql("INSERT INTO orders VALUE {'id': $, $: $, 'n': -5, 'v': '''tis'}"
+                .replace("$", "'" + text.replace("'", "''") + "'"));
+        String columns = "id, \"" + text + "\", n, v";
+        String query = "SELECT " + columns + " FROM orders";
+        String escaped = "id,\"'$\",n,v\n\"'$\",\"'$\",-5,\"'tis\"\n";
+        Path file = directory.resolve("orders.csv");
+
+        for (String[] options : new String[][] {{}, {"--raw-text"}}) {
+            String expected = escaped.replace(options.length == 0 ? "$" : "'$", text);
+            assertThat(run(0, List.of("sql", "--format", "csv", "-e", query), options)
+                            .output())
+                    .isEqualTo(expected);
+            assertThat(run(0, List.of("export", "--query", query, "-o", file), options)
+                            .errors())
+                    .contains("WARNING 01P01");
+            assertThat(Files.readString(file)).isEqualTo(expected.replace("\n", "\r\n"));
+            run(0, List.of("export", "--table", "orders", "-o", file), options);
+            dropTable();
+            load(file, 0, options);
+            assertThat(sql(query)).isEqualTo(escaped.replace("$", text));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            'plain'        | {'name': 'Ann'} | column v has several types
+            [1]            | 5               | column v has several types
+            <<'a'>>        | ['a']           | column v has several types
+            {'t': <<'a'>>} | {'t': 1}        | column v has sets or binaries
+            '[1]'          | '{}'            | --types v:text
+            <<1>>          | NULL            | --types v:number-set
+            """)
+    void namesAColumnThatCsvDoesNotKeep(String first, String second, String note) {
+        sql("CREATE TABLE orders (id STRING PARTITION KEY)");
+        sql("INSERT INTO orders VALUE {'id': 'a', 'v': " + first + "}; INSERT INTO orders VALUE {'id': 'b', 'v': "
+                + second + "}");
+        List<Object> export = List.of("export", "-o", directory.resolve("orders.csv"));
+
+        assertThat(run(0, export, "--table", "orders").errors()).contains(note);
+        assertThat(run(0, export, "--query", "SELECT v FROM orders").errors()).contains(note);
+    }
+
     /** Imports a text in which ' stands for a double quote and ~ for a line break. Returns the notes and errors. */
     private String load(String text, int exitCode, String... options) throws IOException {
         String content = text.replace("$MANY", "$U,".repeat(30_000) + "$U")

@@ -64,6 +64,19 @@ public final class JsonValues {
         }
     }
 
+    /** Whether the text is a JSON map or list. */
+    public static boolean isDocument(String text) {
+        if (!text.startsWith("{") && !text.startsWith("[")) {
+            return false;
+        }
+        try {
+            parse(text);
+            return true;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
     /** A parser for a stream of UTF-8 that holds any number of values. */
     public static JsonParser parser(InputStream text) throws IOException {
         return FACTORY.createParser(text);

@@ -11,14 +11,21 @@ import java.util.List;
 public final class CsvPrinter implements RowPrinter {
     private final PrintWriter output;
     private final String lineBreak;
+    private final boolean rawText;
+    private boolean hasEscaped;
 
     /** CSV for a file. */
     public CsvPrinter(PrintWriter output) {
-        this(output, "\r\n");
+        this(output, "\r\n", false);
     }
 
-    /** CSV with other line ends than the standard has, for programs that read lines. */
-    public CsvPrinter(PrintWriter output, String lineBreak) {
+    /**
+     * CSV with any line ends.
+     *
+     * @param rawText whether text is written without a {@link FormulaEscape}
+     */
+    public CsvPrinter(PrintWriter output, String lineBreak, boolean rawText) {
+        this.rawText = rawText;
         this.output = output;
         this.lineBreak = lineBreak;
     }
@@ -59,10 +66,20 @@ public final class CsvPrinter implements RowPrinter {
         }
     }
 
-    private static String quoted(String text) {
+    private String quoted(String value) {
+        String text = rawText ? value : FormulaEscape.escaped(value);
+        hasEscaped |= text.length() != value.length();
         return '"' + text.replace("\"", "\"\"") + '"';
     }
 
     @Override
     public void end() {}
+
+    @Override
+    public List<String> notes() {
+        return hasEscaped
+                ? List.of(
+                        "text that a spreadsheet would take for a formula has a ' before it, which partita import removes; --raw-text writes it unchanged")
+                : List.of();
+    }
 }

@@ -13,4 +13,9 @@ public interface RowPrinter {
 
     /** The last row has come. */
     void end();
+
+    /** Describes changes that the printer has made to values. */
+    default List<String> notes() {
+        return List.of();
+    }
 }

@@ -16,6 +16,7 @@ public final class DisplaySettings {
     private boolean expanded;
     private boolean timing;
     private boolean plan;
+    private boolean rawText;
 
     /** The forms of rows. */
     public enum Format {
@@ -40,7 +41,7 @@ public final class DisplaySettings {
 
     RowPrinter printer(PrintWriter output) {
         return switch (format) {
-            case CSV -> new CsvPrinter(output, "\n");
+            case CSV -> new CsvPrinter(output, "\n", rawText);
             case JSON -> new JsonLinesPrinter(output);
             case TABLE ->
                 expanded ? new ExpandedPrinter(output, styled) : new TablePrinter(output, columns.getAsInt(), styled);
@@ -62,6 +63,11 @@ public final class DisplaySettings {
 
     public void setFormat(Format newFormat) {
         format = newFormat;
+    }
+
+    /** Sets whether CSV leaves text that looks like a formula unescaped. */
+    public void setRawText(boolean newRawText) {
+        rawText = newRawText;
     }
 
     public boolean expanded() {

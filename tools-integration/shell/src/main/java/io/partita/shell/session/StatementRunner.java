@@ -104,6 +104,7 @@ final class StatementRunner {
             count++;
         }
         printer.end();
+        printer.notes().forEach(this::warn);
         if (settings.isForPeople()) {
             output.println(count == 1 ? "(1 row)" : String.format(Locale.ROOT, "(%,d rows)", count));
         }

@@ -15,7 +15,8 @@ final class ColumnChanges {
     private enum Kind {
         SPELLING,
         DECIMAL_SIGN,
-        NULL_WORD
+        NULL_WORD,
+        ESCAPE
     }
 
     private final String column;
@@ -57,6 +58,12 @@ final class ColumnChanges {
                             + (other == null
                                     ? "; --types " + column + ":text keeps the text"
                                     : "; --decimal " + style.other().sign() + " reads " + words(other)));
+        }
+    }
+
+    void unescaped(String text, long line) {
+        if (!notes.containsKey(Kind.ESCAPE)) {
+            add(Kind.ESCAPE, text, line, "an escaped formula, without the first '; --raw-text keeps it");
         }
     }
 

@@ -62,7 +62,7 @@ final class ColumnEvidence {
     void add(CsvField field, boolean isText, long line) {
         String text = field.content();
         values++;
-        boolean isAnotherDocument = documents == values - 1 && isDocument(text);
+        boolean isAnotherDocument = documents == values - 1 && JsonValues.isDocument(text);
         documents += isAnotherDocument ? 1 : 0;
         if (isText) {
             texts++;
@@ -188,17 +188,5 @@ final class ColumnEvidence {
 
     private static boolean isNumber(String text) {
         return DecimalStyle.POINT.number(text) != null || DecimalStyle.COMMA.number(text) != null;
-    }
-
-    private static boolean isDocument(String text) {
-        if (!text.startsWith("{") && !text.startsWith("[")) {
-            return false;
-        }
-        try {
-            JsonValues.parse(text);
-            return true;
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
     }
 }

@@ -2,6 +2,7 @@ package io.partita.shell.source;
 
 import io.partita.shell.json.DynamoValues;
 import io.partita.shell.json.JsonValues;
+import io.partita.shell.print.FormulaEscape;
 import java.math.BigDecimal;
 import java.util.Base64;
 import java.util.List;
@@ -31,8 +32,15 @@ final class CsvColumn {
      *
      * @param nullText what stands for NULL without quotes
      * @param isSignGiven whether the caller has named the decimal sign
+     * @param rawText whether text keeps the apostrophe that escapes a formula
      */
-    record CsvDialect(char separator, QuoteStyle quotes, String nullText, boolean isSignGiven) {
+    record CsvDialect(char separator, QuoteStyle quotes, String nullText, boolean isSignGiven, boolean rawText) {
+        /** Removes the escape of a formula, but only in a file that is quoted as an export is. */
+        CsvField restored(CsvField field) {
+            return rawText || quotes != QuoteStyle.TEXTS || !field.quoted()
+                    ? field
+                    : new CsvField(FormulaEscape.restored(field.text()), true);
+        }
 
         boolean isNull(CsvField field) {
             return !field.quoted() && field.content().equals(nullText);
@@ -108,7 +116,11 @@ final class CsvColumn {
      * @throws IllegalArgumentException if the field cannot have the column's type
      */
     @Nullable
-    Object value(CsvField field, long line) {
+    Object value(CsvField written, long line) {
+        CsvField field = dialect.restored(written);
+        if (!field.equals(written)) {
+            changes.unescaped(written.text(), line);
+        }
         if (dialect.isNull(field)) {
             return null;
         }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param otherwise AUTO or TEXT
  * @param nullText what stands for NULL if it is not in quotes
  * @param decimals how numbers are written; null to find it out
+ * @param rawText whether text keeps the apostrophe that escapes a formula
  */
 public record CsvOptions(
         char separator,
@@ -22,7 +23,8 @@ public record CsvOptions(
         Map<String, ColumnType> types,
         ColumnType otherwise,
         String nullText,
-        @Nullable DecimalStyle decimals) {
+        @Nullable DecimalStyle decimals,
+        boolean rawText) {
     /** What stands for NULL in the files that an export writes. */
     public static final String NULL_TEXT = "\\N";
 
@@ -48,7 +50,7 @@ public record CsvOptions(
             Map<String, ColumnType> types,
             ColumnType otherwise,
             String nullText) {
-        this(separator, header, columns, types, otherwise, nullText, null);
+        this(separator, header, columns, types, otherwise, nullText, null, false);
     }
 
     /** Returns the type that is given for a column, or AUTO. */

@@ -38,20 +38,21 @@ public final class CsvRecords implements RecordSource {
         this.reader = new CsvRecordReader(new TextLines(EncodedText.lenient(head, null), TextLines.lineEnd(head)));
         char separator = layOut(options);
         CsvRecord header = options.header() ? header() : null;
+        boolean isAll = takeSample();
+        QuoteStyle quotes = quotes(header, sample);
+        CsvDialect dialect =
+                new CsvDialect(separator, quotes, options.nullText(), options.decimals() != null, options.rawText());
         List<String> names = header == null
                 ? options.columns()
-                : header.fields().stream().map(CsvRecords::name).toList();
-        boolean isAll = takeSample();
+                : header.fields().stream()
+                        .map(dialect::restored)
+                        .map(CsvRecords::name)
+                        .toList();
         requireWidth(names);
-        QuoteStyle quotes = quotes(header, sample);
         if (quotes == QuoteStyle.EVERYWHERE && options.otherwise() == ColumnType.AUTO) {
             notes.add("every field is in quotes, so numbers in quotes are read as numbers; --types text reads text");
         }
-        this.columns = new CsvColumns(
-                names,
-                options,
-                new CsvDialect(separator, quotes, options.nullText(), options.decimals() != null),
-                sample);
+        this.columns = new CsvColumns(names, options, dialect, sample);
         noteSpaces(header);
         if (isAll) {
             noteTotals();

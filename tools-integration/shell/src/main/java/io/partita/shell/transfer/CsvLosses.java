@@ -1,46 +1,95 @@
 package io.partita.shell.transfer;
 
+import io.partita.shell.json.JsonValues;
 import io.partita.shell.source.ColumnType;
 import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The types that CSV has no form for, so that an import has to be told of them, unless the table declares them. */
+/** Finds the columns of a CSV export whose types an import does not restore by itself. */
 final class CsvLosses {
-    private final Map<String, ColumnType> types = new LinkedHashMap<>();
+    /** Quotes tell these types apart, even within one column. */
+    private static final Set<ColumnType> SCALARS = Set.of(ColumnType.TEXT, ColumnType.NUMBER, ColumnType.BOOLEAN);
 
-    void add(Map<?, ?> item) {
-        item.forEach((name, value) -> {
-            ColumnType type = type(value);
-            if (type != null) {
-                types.putIfAbsent(String.valueOf(name), type);
-            }
-        });
+    private final Map<String, Column> columns = new LinkedHashMap<>();
+
+    private static final class Column {
+        private final Set<ColumnType> types = EnumSet.noneOf(ColumnType.class);
+
+        /** An import judges by the first values, so it may take such a column for maps and lists. */
+        private boolean beginsWithJsonText;
+
+        private boolean hasNestedLoss;
     }
 
-    private static @Nullable ColumnType type(@Nullable Object value) {
+    void add(String name, @Nullable Object value) {
+        if (value == null) {
+            return;
+        }
+        Column column = columns.computeIfAbsent(name, unused -> new Column());
+        if (column.types.isEmpty() && value instanceof String text) {
+            column.beginsWithJsonText = JsonValues.isDocument(text);
+        }
+        ColumnType type = type(value);
+        column.types.add(type);
+        column.hasNestedLoss |= type == ColumnType.JSON && hasSetOrBinary(value);
+    }
+
+    private static ColumnType type(Object value) {
         if (value instanceof Set<?> set && !set.isEmpty()) {
             Object element = set.iterator().next();
             if (element instanceof BigDecimal) {
                 return ColumnType.NUMBER_SET;
             }
             return element instanceof byte[] ? ColumnType.BINARY_SET : ColumnType.STRING_SET;
+        } else if (value instanceof Map || value instanceof List) {
+            return ColumnType.JSON;
+        } else if (value instanceof Number) {
+            return ColumnType.NUMBER;
+        } else if (value instanceof Boolean) {
+            return ColumnType.BOOLEAN;
         }
-        return value instanceof byte[] ? ColumnType.BINARY : null;
+        return value instanceof byte[] ? ColumnType.BINARY : ColumnType.TEXT;
     }
 
-    /** What an import has to be told; nothing if CSV says it all. */
-    Optional<String> note() {
-        String list = types.entrySet().stream()
-                .map(type -> type.getKey() + ":" + type.getValue().word())
-                .collect(Collectors.joining(","));
-        return types.isEmpty()
-                ? Optional.empty()
-                : Optional.of("CSV has no binaries and no sets; to read them back, import with --types " + list
-                        + ", or export as .jsonl");
+    private static boolean hasSetOrBinary(@Nullable Object value) {
+        if (value instanceof Map<?, ?> map) {
+            return map.values().stream().anyMatch(CsvLosses::hasSetOrBinary);
+        } else if (value instanceof List<?> list) {
+            return list.stream().anyMatch(CsvLosses::hasSetOrBinary);
+        }
+        return value instanceof Set || value instanceof byte[];
+    }
+
+    /** Names each such column, with the option or the format that keeps its values. */
+    List<String> notes() {
+        List<String> notes = new ArrayList<>();
+        List<String> needed = new ArrayList<>();
+        columns.forEach((name, column) -> {
+            boolean isPlain = SCALARS.containsAll(column.types) && !column.beginsWithJsonText;
+            String types = column.types.stream().map(ColumnType::word).collect(Collectors.joining(", "));
+            if (!isPlain && column.types.size() > 1) {
+                notes.add("column " + name + " has several types (" + types
+                        + "), which an import of CSV cannot tell apart; export as .jsonl to keep them");
+            } else if (column.hasNestedLoss) {
+                notes.add(
+                        "column " + name
+                                + " has sets or binaries within maps or lists, which CSV turns into lists and text; export as .jsonl to keep them");
+            } else if (!isPlain && !column.types.contains(ColumnType.JSON)) {
+                needed.add(name + ":" + types);
+            }
+        });
+        if (!needed.isEmpty()) {
+            notes.add(
+                    "CSV does not mark binaries, sets and text that looks like JSON; to read them back, import with --types "
+                            + String.join(",", needed) + ", or export as .jsonl");
+        }
+        return notes;
     }
 }

@@ -31,17 +31,20 @@ public final class Exporter {
     private final Connection connection;
     private final PrintWriter output;
     private final Progress progress;
+    private final CsvPrinter printer;
     private final CsvLosses losses = new CsvLosses();
     private long expectedRows = -1;
     private long rows;
 
     /**
      * @param progress also told of warnings
+     * @param rawText whether CSV leaves text that looks like a formula unescaped
      */
-    public Exporter(Connection connection, PrintWriter output, Progress progress) {
+    public Exporter(Connection connection, PrintWriter output, Progress progress, boolean rawText) {
         this.connection = connection;
         this.output = output;
         this.progress = progress;
+        this.printer = new CsvPrinter(output, "\r\n", rawText);
     }
 
     /**
@@ -65,10 +68,14 @@ public final class Exporter {
 
     private void writeRecords(ResultSet result) throws SQLException, IOException {
         CellReader reader = new CellReader(result);
-        CsvPrinter printer = new CsvPrinter(output);
-        printer.columns(reader.labels());
+        PartitaResultSet stored = result.unwrap(PartitaResultSet.class);
+        List<String> labels = reader.labels();
+        printer.columns(labels);
         while (result.next()) {
             printer.row(reader.cells());
+            for (int i = 0; i < labels.size(); i++) {
+                losses.add(labels.get(i), stored.getStored(i + 1));
+            }
             wroteRow();
         }
     }
@@ -106,11 +113,10 @@ public final class Exporter {
             forEachItem(table, item -> write(item, form));
         } else {
             List<String> columns = attributes(table);
-            CsvPrinter printer = new CsvPrinter(output);
             printer.columns(columns);
             forEachItem(table, item -> {
                 printer.row(cells(item, columns));
-                losses.add(item);
+                item.forEach((name, value) -> losses.add(String.valueOf(name), value));
                 wroteRow();
             });
         }
@@ -120,7 +126,8 @@ public final class Exporter {
 
     private void finish() throws IOException {
         checkOutput();
-        losses.note().ifPresent(progress::note);
+        printer.notes().forEach(progress::note);
+        losses.notes().forEach(progress::note);
     }
 
     private interface ItemAction {

@@ -200,7 +200,14 @@ class CsvFormsTest {
 
     private static CsvOptions decimals(DecimalStyle style) {
         return new CsvOptions(
-                CsvOptions.ANY_SEPARATOR, true, List.of(), Map.of(), ColumnType.AUTO, CsvOptions.NULL_TEXT, style);
+                CsvOptions.ANY_SEPARATOR,
+                true,
+                List.of(),
+                Map.of(),
+                ColumnType.AUTO,
+                CsvOptions.NULL_TEXT,
+                style,
+                false);
     }
 
     private static CsvOptions separator(char separator) {

@@ -114,7 +114,7 @@ class RoundTripTest {
         }
         StringWriter file = new StringWriter();
         try (PrintWriter writer = new PrintWriter(file)) {
-            new Exporter(connection, writer, Progress.NONE).table("things", form);
+            new Exporter(connection, writer, Progress.NONE, false).table("things", form);
         }
         ImportSummary summary = read(file.toString(), form);
         assertThat(summary.failed()).as("seed %d", seed).isZero();
