@@ -178,6 +178,11 @@ class EverydayFilesTest {
     }
 
     @Test
+    void reportsALastLineOfTotals() throws IOException {
+        assertThat(load("id,v,w~a,1,2~b,3,4~Total,4,6~,,", 0)).containsOnlyOnce("line 4 looks like a total");
+    }
+
+    @Test
     void plainAndTypedNumbersNeedNoNote() throws IOException {
         assertThat(load("id,v,w,n~a,1.10,1.10,-2.125", 0, "--types", "v:text,w:number"))
                 .doesNotContain("column");

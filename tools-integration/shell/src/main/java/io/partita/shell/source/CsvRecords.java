@@ -27,6 +27,7 @@ public final class CsvRecords implements RecordSource {
     private final Deque<CsvRecord> sample = new ArrayDeque<>();
     private final List<String> notes = new ArrayList<>();
     private final CsvColumns columns;
+    private @Nullable CsvRecord last;
 
     /**
      * Reads the header and a sample of the records.
@@ -38,7 +39,7 @@ public final class CsvRecords implements RecordSource {
         this.reader = new CsvRecordReader(new TextLines(EncodedText.lenient(head, null), TextLines.lineEnd(head)));
         char separator = layOut(options);
         CsvRecord header = options.header() ? header() : null;
-        boolean isAll = takeSample();
+        takeSample();
         QuoteStyle quotes = quotes(header, sample);
         CsvDialect dialect =
                 new CsvDialect(separator, quotes, options.nullText(), options.decimals() != null, options.rawText());
@@ -54,9 +55,6 @@ public final class CsvRecords implements RecordSource {
         }
         this.columns = new CsvColumns(names, options, dialect, sample);
         noteSpaces(header);
-        if (isAll) {
-            noteTotals();
-        }
     }
 
     /** Finds the separator, and passes over what stands above the header. */
@@ -95,20 +93,18 @@ public final class CsvRecords implements RecordSource {
         return field.quoted() ? field.text() : SPACES.matcher(field.text()).replaceAll("");
     }
 
-    /** Returns whether the file has no records after the sample. */
-    private boolean takeSample() throws IOException {
+    private void takeSample() throws IOException {
         long characters = 0;
         while (characters < Head.LENGTH) {
             CsvRecord record = reader.read();
             if (record == null) {
-                return true;
+                return;
             }
             sample.add(record);
             for (CsvField field : record.fields()) {
                 characters += field.text().length() + 1;
             }
         }
-        return false;
     }
 
     /** Refuses a file whose header belongs to other records than it has. */
@@ -173,8 +169,7 @@ public final class CsvRecords implements RecordSource {
     }
 
     private void noteTotals() {
-        CsvRecord last = sample.peekLast();
-        if (last != null && sample.size() > 1 && 2 * last.filled() <= columns.count()) {
+        if (last != null) {
             String first = last.fields().stream()
                     .filter(field -> !field.isAbsent())
                     .findFirst()
@@ -219,8 +214,11 @@ public final class CsvRecords implements RecordSource {
             record = sample.isEmpty() ? reader.read() : sample.remove();
         }
         if (record == null) {
+            noteTotals();
+            last = null;
             return null;
         }
+        last = record;
         if (record.problem() != null) {
             return new SourceRecord.Malformed(record.line(), record.problem());
         }
