@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * every record, also those after the sample, and keeps the first field of each kind.
  */
 final class ColumnChanges {
-    private enum Kind {
+    private enum ChangeKind {
         SPELLING,
         DECIMAL_SIGN,
         NULL_WORD,
@@ -20,7 +20,7 @@ final class ColumnChanges {
     }
 
     private final String column;
-    private final Map<Kind, String> notes = new EnumMap<>(Kind.class);
+    private final Map<ChangeKind, String> notes = new EnumMap<>(ChangeKind.class);
 
     ColumnChanges(String column) {
         this.column = column;
@@ -28,7 +28,7 @@ final class ColumnChanges {
 
     /** Looks at a field that was read as a number, or as a missing one, although no type was given. */
     void guessedType(String text, @Nullable BigDecimal number, DecimalStyle style, long line) {
-        Kind kind = number == null ? Kind.NULL_WORD : Kind.SPELLING;
+        ChangeKind kind = number == null ? ChangeKind.NULL_WORD : ChangeKind.SPELLING;
         if (!notes.containsKey(kind) && (number == null || losesSpelling(text, style))) {
             add(kind, text, line, words(number) + "; --types " + column + ":text keeps the text");
         }
@@ -48,10 +48,10 @@ final class ColumnChanges {
         // A decimal point is no guess in a file whose separator is the comma.
         boolean isOpen =
                 text.indexOf(',') >= 0 || (text.indexOf('.') >= 0 && (style == DecimalStyle.COMMA || separator != ','));
-        if (isOpen && !notes.containsKey(Kind.DECIMAL_SIGN)) {
+        if (isOpen && !notes.containsKey(ChangeKind.DECIMAL_SIGN)) {
             BigDecimal other = style.other().number(text);
             add(
-                    Kind.DECIMAL_SIGN,
+                    ChangeKind.DECIMAL_SIGN,
                     text,
                     line,
                     words(number)
@@ -62,8 +62,8 @@ final class ColumnChanges {
     }
 
     void unescaped(String text, long line) {
-        if (!notes.containsKey(Kind.ESCAPE)) {
-            add(Kind.ESCAPE, text, line, "an escaped formula, without the first '; --raw-text keeps it");
+        if (!notes.containsKey(ChangeKind.ESCAPE)) {
+            add(ChangeKind.ESCAPE, text, line, "an escaped formula, without the first '; --raw-text keeps it");
         }
     }
 
@@ -71,7 +71,7 @@ final class ColumnChanges {
         return number == null ? "NULL" : ValueText.of(number.stripTrailingZeros());
     }
 
-    private void add(Kind kind, String text, long line, String result) {
+    private void add(ChangeKind kind, String text, long line, String result) {
         notes.put(
                 kind,
                 "column " + column + ": " + new ColumnEvidence.Sighting(line, text).words() + ", which was read as "

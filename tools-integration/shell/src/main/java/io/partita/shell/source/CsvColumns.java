@@ -134,8 +134,7 @@ final class CsvColumns {
                 continue;
             }
             ColumnEvidence evidence = column.evidence();
-            // Between commas, "38,40" may be a list. It is too weak a proof to turn the 1.250 of another column into
-            // 1250.
+            // Between commas, "38,40" may be a list. It must not turn the 1.250 of another column into 1250.
             boolean isWeak = isComma && dialect.separator() == ',' && evidence.hasUnsurePoint();
             Sighting unsure = common == null || isWeak ? evidence.ambiguity(dialect.separator(), isWeak) : null;
             if (unsure != null && column.isDeclaredNumber()) {

@@ -17,9 +17,9 @@ final class CsvLosses {
     /** Quotes tell these types apart, even within one column. */
     private static final Set<ColumnType> SCALARS = Set.of(ColumnType.TEXT, ColumnType.NUMBER, ColumnType.BOOLEAN);
 
-    private final Map<String, Column> columns = new LinkedHashMap<>();
+    private final Map<String, SeenValues> columns = new LinkedHashMap<>();
 
-    private static final class Column {
+    private static final class SeenValues {
         private final Set<ColumnType> types = EnumSet.noneOf(ColumnType.class);
 
         /** An import judges by the first values, so it may take such a column for maps and lists. */
@@ -32,7 +32,7 @@ final class CsvLosses {
         if (value == null) {
             return;
         }
-        Column column = columns.computeIfAbsent(name, unused -> new Column());
+        SeenValues column = columns.computeIfAbsent(name, unused -> new SeenValues());
         if (column.types.isEmpty() && value instanceof String text) {
             column.beginsWithJsonText = JsonValues.isDocument(text);
         }
