@@ -5,6 +5,7 @@ import io.partita.shell.session.DatabaseAddress;
 import io.partita.shell.source.ColumnType;
 import io.partita.shell.source.CsvOptions;
 import io.partita.shell.source.CsvRecords;
+import io.partita.shell.source.Destination;
 import io.partita.shell.source.RecordSource;
 import io.partita.shell.source.Records;
 import io.partita.shell.source.SourceFile;
@@ -12,11 +13,13 @@ import io.partita.shell.transfer.ConflictRule;
 import io.partita.shell.transfer.ImportOptions;
 import io.partita.shell.transfer.ImportSummary;
 import io.partita.shell.transfer.Importer;
+import io.partita.shell.transfer.KeySample;
 import io.partita.shell.transfer.NewTable;
 import io.partita.shell.transfer.TableKey;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -77,7 +80,8 @@ final class ImportCommand implements Callable<Integer> {
     @Option(
             names = "--key",
             paramLabel = "NAME[:TYPE][,NAME[:TYPE]]",
-            description = "The partition key and sort key of the new table; TYPE is string, number or binary.")
+            description = "The partition key and sort key of the new table; TYPE is string, number or binary."
+                    + " Default: the type that a JSON file has; string for CSV.")
     private @Nullable String key;
 
     @ArgGroup(exclusive = false, heading = "%nSay how to read the file, where the detection is wrong:%n")
@@ -128,20 +132,24 @@ final class ImportCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         ImportOptions options = usable(() -> writing.options(table));
         NewTable newTable = newTable();
-        usable(() -> csvOptions(Map.of()));
+        CsvOptions given = usable(() -> csvOptions(Map.of()));
         DatabaseAddress address = database.address(url);
-        try (Connection connection = DatabaseOptions.open(address)) {
+        try (Connection connection = database.open(address)) {
             Optional<TableKey> found = TableKey.of(connection, table);
             TableKey tableKey = tableKey(found, newTable);
             try (SourceFile source = SourceFile.open(file, System.in);
-                    RecordSource records = records(source, tableKey)) {
-                Progress progress = Progress.onErrors("importing " + table);
-                records.notes().forEach(progress::note);
+                    KeySample records = new KeySample(records(source, tableKey))) {
                 if (found.isEmpty() && newTable != null) {
-                    newTable.create(connection);
+                    newTable.withTypes(given::type).withTypes(records::choose).create(connection);
+                } else {
+                    records.compare(tableKey);
                 }
+                Progress progress = Progress.onErrors("importing " + table);
+                List<String> first = records.notes();
+                first.forEach(progress::note);
                 ImportSummary summary =
                         new Importer(address, options, tableKey.attributes(), progress).run(records, source);
+                records.notes().stream().filter(note -> !first.contains(note)).forEach(progress::note);
                 if (found.isEmpty() && newTable != null && summary.written() == 0 && summary.failed() > 0) {
                     newTable.dropEmpty(connection);
                 }
@@ -172,9 +180,18 @@ final class ImportCommand implements Callable<Integer> {
 
     private RecordSource records(SourceFile source, TableKey tableKey) throws IOException {
         CsvOptions options = csvOptions(tableKey.types());
-        RecordSource records = Records.open(source.content(), file, csv.format(), csv.encoding(), options);
+        RecordSource records = Records.open(
+                source.content(),
+                file,
+                csv.format(),
+                csv.encoding(),
+                options,
+                new Destination(table, tableKey.required()));
         if (records instanceof CsvRecords table) {
             table.requireColumns(tableKey.attributes());
+        } else if (options.rawText()) {
+            records.close();
+            throw wrong("--raw-text is for CSV only; leave it out");
         }
         return records;
     }

@@ -2,6 +2,7 @@ package io.partita.shell.source;
 
 import io.partita.shell.json.DynamoValues;
 import io.partita.shell.json.JsonValues;
+import io.partita.shell.print.FormulaEscape;
 import java.math.BigDecimal;
 import java.util.Base64;
 import java.util.List;
@@ -21,15 +22,25 @@ final class CsvColumn {
     private final ColumnType type;
     private final CsvDialect dialect;
     private final ColumnEvidence evidence = new ColumnEvidence();
+    private final ColumnChanges changes;
     private ColumnType found = ColumnType.AUTO;
     private DecimalStyle decimals = DecimalStyle.POINT;
+    private boolean isSignGuessed;
 
     /**
      * What a whole file has in common.
      *
      * @param nullText what stands for NULL without quotes
+     * @param isSignGiven whether the caller has named the decimal sign
+     * @param rawText whether text keeps the apostrophe that escapes a formula
      */
-    record CsvDialect(char separator, QuoteStyle quotes, String nullText) {
+    record CsvDialect(char separator, QuoteStyle quotes, String nullText, boolean isSignGiven, boolean rawText) {
+        /** Removes the escape of a formula, but only in a file that is quoted as an export is. */
+        CsvField restored(CsvField field) {
+            return rawText || quotes != QuoteStyle.TEXTS || !field.quoted()
+                    ? field
+                    : new CsvField(FormulaEscape.restored(field.text()), true);
+        }
 
         boolean isNull(CsvField field) {
             return !field.quoted() && field.content().equals(nullText);
@@ -45,6 +56,7 @@ final class CsvColumn {
         this.name = name;
         this.type = type;
         this.dialect = dialect;
+        this.changes = new ColumnChanges(name);
     }
 
     String name() {
@@ -53,6 +65,15 @@ final class CsvColumn {
 
     ColumnEvidence evidence() {
         return evidence;
+    }
+
+    ColumnChanges changes() {
+        return changes;
+    }
+
+    /** Returns the field that proves this decimal sign, or null. A column that is declared as text proves nothing. */
+    ColumnEvidence.@Nullable Sighting proof(DecimalStyle style) {
+        return type == ColumnType.AUTO || type == ColumnType.NUMBER ? evidence.proof(style) : null;
     }
 
     void sample(CsvField field, long line) {
@@ -64,6 +85,7 @@ final class CsvColumn {
     /** Decides what the column holds, after the sample. */
     void settle(DecimalStyle style, boolean isAmbiguous) {
         decimals = style;
+        isSignGuessed = !dialect.isSignGiven() && evidence.proof(style) == null;
         if (type != ColumnType.AUTO || evidence.isEmpty()) {
             found = type;
         } else if (evidence.isDocuments()) {
@@ -94,17 +116,21 @@ final class CsvColumn {
      * @throws IllegalArgumentException if the field cannot have the column's type
      */
     @Nullable
-    Object value(CsvField field) {
+    Object value(CsvField written, long line) {
+        CsvField field = dialect.restored(written);
+        if (!field.equals(written)) {
+            changes.unescaped(written.text(), line);
+        }
         if (dialect.isNull(field)) {
             return null;
         }
         if (type == ColumnType.AUTO) {
-            return found(field);
+            return found(field, line);
         }
         String text = field.content();
         return switch (type) {
             case AUTO, TEXT -> text;
-            case NUMBER -> number(text, "");
+            case NUMBER -> number(text, line, "");
             case BOOLEAN -> truth(text);
             case JSON -> json(text);
             case BINARY -> binary(text);
@@ -114,9 +140,9 @@ final class CsvColumn {
         };
     }
 
-    private @Nullable Object found(CsvField field) {
+    private @Nullable Object found(CsvField field, long line) {
         if (found == ColumnType.AUTO) {
-            sample(field, 0);
+            sample(field, line);
             settle(decimals, false);
         }
         String text = field.content();
@@ -128,14 +154,20 @@ final class CsvColumn {
         } else if (ColumnEvidence.isBoolean(text)) {
             return text.equalsIgnoreCase("true");
         }
-        return number(text, ", as all values before it are; --types " + name + ":text reads the column as text");
+        return number(text, line, ", as all values before it are; --types " + name + ":text reads the column as text");
     }
 
-    private @Nullable BigDecimal number(String text, String advice) {
+    private @Nullable BigDecimal number(String text, long line, String advice) {
         BigDecimal number = decimals.number(type == ColumnType.NUMBER ? withoutZeros(text) : text);
         if (number == null && !ColumnEvidence.isMissingNumber(text)) {
             throw new IllegalArgumentException(
                     column() + ColumnEvidence.excerpt(text) + " is not a number" + advice + style(text));
+        }
+        if (type == ColumnType.AUTO) {
+            changes.guessedType(text, number, decimals, line);
+        }
+        if (isSignGuessed && number != null) {
+            changes.guessedSign(text, number, decimals, dialect.separator(), line);
         }
         return number;
     }
@@ -151,7 +183,7 @@ final class CsvColumn {
 
     /** Advice for a number that the other style has. */
     private String style(String text) {
-        DecimalStyle other = decimals == DecimalStyle.POINT ? DecimalStyle.COMMA : DecimalStyle.POINT;
+        DecimalStyle other = decimals.other();
         if (other.number(text) == null) {
             return "";
         }

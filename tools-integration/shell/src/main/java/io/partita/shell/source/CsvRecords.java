@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,7 @@ public final class CsvRecords implements RecordSource {
     private final Deque<CsvRecord> sample = new ArrayDeque<>();
     private final List<String> notes = new ArrayList<>();
     private final CsvColumns columns;
+    private @Nullable CsvRecord last;
 
     /**
      * Reads the header and a sample of the records.
@@ -37,21 +39,22 @@ public final class CsvRecords implements RecordSource {
         this.reader = new CsvRecordReader(new TextLines(EncodedText.lenient(head, null), TextLines.lineEnd(head)));
         char separator = layOut(options);
         CsvRecord header = options.header() ? header() : null;
+        takeSample();
+        QuoteStyle quotes = quotes(header, sample);
+        CsvDialect dialect =
+                new CsvDialect(separator, quotes, options.nullText(), options.decimals() != null, options.rawText());
         List<String> names = header == null
                 ? options.columns()
-                : header.fields().stream().map(CsvRecords::name).toList();
-        boolean isAll = takeSample();
+                : header.fields().stream()
+                        .map(dialect::restored)
+                        .map(CsvRecords::name)
+                        .toList();
         requireWidth(names);
-        QuoteStyle quotes = quotes(header, sample);
         if (quotes == QuoteStyle.EVERYWHERE && options.otherwise() == ColumnType.AUTO) {
             notes.add("every field is in quotes, so numbers in quotes are read as numbers; --types text reads text");
         }
-        this.columns = new CsvColumns(names, options, new CsvDialect(separator, quotes, options.nullText()), sample);
-        notes.addAll(columns.notes());
+        this.columns = new CsvColumns(names, options, dialect, sample);
         noteSpaces(header);
-        if (isAll) {
-            noteTotals();
-        }
     }
 
     /** Finds the separator, and passes over what stands above the header. */
@@ -90,20 +93,18 @@ public final class CsvRecords implements RecordSource {
         return field.quoted() ? field.text() : SPACES.matcher(field.text()).replaceAll("");
     }
 
-    /** Returns whether the file has no records after the sample. */
-    private boolean takeSample() throws IOException {
+    private void takeSample() throws IOException {
         long characters = 0;
         while (characters < Head.LENGTH) {
             CsvRecord record = reader.read();
             if (record == null) {
-                return true;
+                return;
             }
             sample.add(record);
             for (CsvField field : record.fields()) {
                 characters += field.text().length() + 1;
             }
         }
-        return false;
     }
 
     /** Refuses a file whose header belongs to other records than it has. */
@@ -168,8 +169,7 @@ public final class CsvRecords implements RecordSource {
     }
 
     private void noteTotals() {
-        CsvRecord last = sample.peekLast();
-        if (last != null && sample.size() > 1 && 2 * last.filled() <= columns.count()) {
+        if (last != null) {
             String first = last.fields().stream()
                     .filter(field -> !field.isAbsent())
                     .findFirst()
@@ -187,7 +187,7 @@ public final class CsvRecords implements RecordSource {
 
     @Override
     public List<String> notes() {
-        return List.copyOf(notes);
+        return Stream.concat(notes.stream(), columns.notes().stream()).toList();
     }
 
     /**
@@ -214,8 +214,11 @@ public final class CsvRecords implements RecordSource {
             record = sample.isEmpty() ? reader.read() : sample.remove();
         }
         if (record == null) {
+            noteTotals();
+            last = null;
             return null;
         }
+        last = record;
         if (record.problem() != null) {
             return new SourceRecord.Malformed(record.line(), record.problem());
         }

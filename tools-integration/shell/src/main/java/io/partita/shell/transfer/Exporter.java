@@ -6,13 +6,13 @@ import io.partita.shell.print.Cell;
 import io.partita.shell.print.CsvPrinter;
 import io.partita.shell.progress.Progress;
 import io.partita.shell.session.CellReader;
+import io.partita.shell.session.StatementWarnings;
 import io.partita.shell.source.FileForm;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -31,17 +31,20 @@ public final class Exporter {
     private final Connection connection;
     private final PrintWriter output;
     private final Progress progress;
+    private final CsvPrinter printer;
     private final CsvLosses losses = new CsvLosses();
     private long expectedRows = -1;
     private long rows;
 
     /**
      * @param progress also told of warnings
+     * @param rawText whether CSV leaves text that looks like a formula unescaped
      */
-    public Exporter(Connection connection, PrintWriter output, Progress progress) {
+    public Exporter(Connection connection, PrintWriter output, Progress progress, boolean rawText) {
         this.connection = connection;
         this.output = output;
         this.progress = progress;
+        this.printer = new CsvPrinter(output, "\r\n", rawText);
     }
 
     /**
@@ -51,13 +54,13 @@ public final class Exporter {
      */
     public long query(String sql, FileForm form) throws SQLException, IOException {
         try (Statement statement = connection.createStatement();
-                ResultSet result = statement.executeQuery(sql)) {
+                StatementWarnings warnings = new StatementWarnings(statement, progress::note)) {
+            ResultSet result = warnings.watch(statement.executeQuery(sql));
             if (form == FileForm.CSV) {
                 writeRecords(result);
             } else {
                 writeItems(result, form);
             }
-            noteWarnings(statement.getWarnings());
         }
         finish();
         return rows;
@@ -65,10 +68,14 @@ public final class Exporter {
 
     private void writeRecords(ResultSet result) throws SQLException, IOException {
         CellReader reader = new CellReader(result);
-        CsvPrinter printer = new CsvPrinter(output);
-        printer.columns(reader.labels());
+        PartitaResultSet stored = result.unwrap(PartitaResultSet.class);
+        List<String> labels = reader.labels();
+        printer.columns(labels);
         while (result.next()) {
             printer.row(reader.cells());
+            for (int i = 0; i < labels.size(); i++) {
+                losses.add(labels.get(i), stored.getStored(i + 1));
+            }
             wroteRow();
         }
     }
@@ -106,11 +113,10 @@ public final class Exporter {
             forEachItem(table, item -> write(item, form));
         } else {
             List<String> columns = attributes(table);
-            CsvPrinter printer = new CsvPrinter(output);
             printer.columns(columns);
             forEachItem(table, item -> {
                 printer.row(cells(item, columns));
-                losses.add(item);
+                item.forEach((name, value) -> losses.add(String.valueOf(name), value));
                 wroteRow();
             });
         }
@@ -120,7 +126,8 @@ public final class Exporter {
 
     private void finish() throws IOException {
         checkOutput();
-        losses.note().ifPresent(progress::note);
+        printer.notes().forEach(progress::note);
+        losses.notes().forEach(progress::note);
     }
 
     private interface ItemAction {
@@ -177,12 +184,6 @@ public final class Exporter {
     private void checkOutput() throws IOException {
         if (output.checkError()) {
             throw new IOException("cannot write the output; check the free space of the disk");
-        }
-    }
-
-    private void noteWarnings(SQLWarning first) {
-        for (SQLWarning warning = first; warning != null; warning = warning.getNextWarning()) {
-            progress.note("WARNING " + warning.getSQLState() + ": " + warning.getMessage());
         }
     }
 }
