@@ -44,7 +44,7 @@ abstract class StatementResults extends StatementSettings implements PartitaStat
     private @Nullable Batch batch;
     private @Nullable GeneratedKeys keys;
     private long updateCount = -1;
-    private List<Execution.Warning> clearedWarnings = List.of();
+    private int clearedWarnings;
 
     StatementResults(SessionConnection connection, ResultKind kind) {
         super(connection.settings(), kind);
@@ -172,7 +172,7 @@ abstract class StatementResults extends StatementSettings implements PartitaStat
     private Execution begin() throws SQLException {
         requireOpen();
         dropResults();
-        clearedWarnings = List.of();
+        clearedWarnings = 0;
         keys = null;
         Execution begun =
                 newExecution(connection.options(), connection.settings().timeZone(), connection.nanoClock());
@@ -327,7 +327,7 @@ abstract class StatementResults extends StatementSettings implements PartitaStat
     public final void clearWarnings() throws SQLException {
         requireOpen();
         Execution last = execution;
-        clearedWarnings = last == null ? List.of() : last.warnings();
+        clearedWarnings = last == null ? 0 : last.warnings().size();
     }
 
     /** Stops what is executed or read, also while it waits for an endpoint; what is executed later is not touched. */

@@ -10,16 +10,13 @@ public final class Warnings {
     private Warnings() {}
 
     /**
-     * The chain of the warnings that were not cleared, or null if there are none.
+     * The chain of the warnings from a number on, or null if there are none.
      *
-     * @param cleared compared by value, because an execution can reword or reorder its warnings while rows are read
+     * @param first how many at the beginning were cleared
      */
-    public static @Nullable SQLWarning chain(List<Warning> warnings, List<Warning> cleared) {
+    public static @Nullable SQLWarning chain(List<Warning> warnings, int first) {
         SQLWarning chain = null;
-        for (Warning warning : warnings) {
-            if (cleared.contains(warning)) {
-                continue;
-            }
+        for (Warning warning : warnings.subList(Math.min(first, warnings.size()), warnings.size())) {
             SQLWarning next = new SQLWarning(warning.message(), warning.sqlState());
             if (chain == null) {
                 chain = next;

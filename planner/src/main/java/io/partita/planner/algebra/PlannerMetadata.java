@@ -32,6 +32,8 @@ final class PlannerMetadata {
     public static final class NoPredicates implements BuiltInMetadata.Predicates.Handler {
         @Override
         public RelOptPredicateList getPredicates(RelNode relation, RelMetadataQuery query) {
+            // Calcite asks this at each step of its search for unique columns, which can take seconds.
+            StoppablePlanner.checkRunning();
             return RelOptPredicateList.EMPTY;
         }
 

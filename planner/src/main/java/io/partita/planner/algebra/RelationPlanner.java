@@ -116,7 +116,13 @@ public final class RelationPlanner {
         } catch (RuntimeException noJoin) {
             // Calcite fails in many ways where it can make no join of a subquery. Other failures come again below.
         }
-        return new RelationPlanner(known, options, false).statement(relation);
+        try {
+            return new RelationPlanner(known, options, false).statement(relation);
+        } catch (RuntimeException failure) {
+            // Calcite wraps a time-out or cancellation that is thrown inside a rule.
+            StoppablePlanner.checkRunning();
+            throw failure;
+        }
     }
 
     private RowNode statement(BoundRelation relation) {

@@ -76,7 +76,10 @@ final class TableAlteration {
             tags.putAll(TableOptions.tags(set.options()));
         } else if (alteration instanceof Statement.RenameTo rename) {
             name = rename.name().text();
-            tags.putIfAbsent(NameCase.TAG, NameCase.of(rename.name()).text());
+            // A table of the protocol stays case-sensitive, so renaming it needs no permission for tags.
+            if (!table.columns().isEmpty() || table.tags().containsKey(NameCase.TAG)) {
+                tags.putIfAbsent(NameCase.TAG, NameCase.of(rename.name()).text());
+            }
         } else {
             throw Refusal.notYet("this change of a table is", alteration.position());
         }
