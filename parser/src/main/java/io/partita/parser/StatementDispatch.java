@@ -109,7 +109,14 @@ final class StatementDispatch {
                         ShowCreateTable.class,
                         (f, show) -> f.sql.add("SHOW CREATE TABLE ").name(show.table()))
                 .on(Describe.class, (f, describe) -> f.sql.add("DESCRIBE ").name(describe.table()))
-                .on(Begin.class, (f, begin) -> f.sql.add("BEGIN").addIf(begin.readOnly(), " READ ONLY"))
+                .on(
+                        Begin.class,
+                        (f, begin) -> f.sql.add("BEGIN"
+                                        + begin.isolation()
+                                                .map(level -> " ISOLATION LEVEL "
+                                                        + level.name().replace('_', ' '))
+                                                .orElse(""))
+                                .addIf(begin.readOnly(), " READ ONLY"))
                 .on(Commit.class, (f, commit) -> f.sql.add("COMMIT"))
                 .on(Rollback.class, (f, rollback) -> f.sql.add("ROLLBACK"))
                 .on(Savepoint.class, (f, savepoint) -> f.sql.add("SAVEPOINT ").name(savepoint.name()))

@@ -69,6 +69,9 @@ class FormatterTest {
                     update t set a = 1 set b = 2 remove c        | UPDATE t SET a = 1, b = 2 REMOVE c
                     replace into t value {'a':1}                 | REPLACE INTO t VALUE {'a': 1}
                     start transaction read only                  | BEGIN READ ONLY
+                    begin isolation level serializable           | BEGIN ISOLATION LEVEL SERIALIZABLE
+                    begin read only, isolation level repeatable read | BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY
+                    with /*+ CONSISTENT */ t as (select 1) (select 2) union select 3 | WITH t AS (SELECT 1) (SELECT /*+ CONSISTENT */ 2) UNION SELECT 3
                     rollback work to savepoint a                 | ROLLBACK TO a
                     explain (format text) select 1               | EXPLAIN SELECT 1
                     create table t (a int, primary key (a))      | CREATE TABLE t (a INT, PRIMARY KEY (a))

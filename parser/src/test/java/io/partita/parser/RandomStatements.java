@@ -277,7 +277,8 @@ final class RandomStatements {
             case 1 -> new ShowIndexes(dice.maybe(50, dice::name), NONE);
             case 2 -> new ShowCreateTable(dice.name(), NONE);
             case 3 -> new Describe(dice.name(), NONE);
-            case 4 -> new Begin(dice.chance(50), NONE);
+            case 4 ->
+                new Begin(dice.chance(50), dice.maybe(50, () -> dice.pick(Statement.IsolationLevel.values())), NONE);
             case 5 -> new Commit(NONE);
             case 6 -> new Rollback(NONE);
             case 7 -> new Savepoint(dice.name(), NONE);

@@ -129,6 +129,9 @@ final class PredicateBuilder {
             Expression list = builders.literals().parameter(context.PARAMETER().getSymbol());
             return new InCollection(left, list, negated, position);
         }
+        if (context.collection() != null) {
+            return new InCollection(left, builders.expressions().collection(context.collection()), negated, position);
+        }
         return new InList(left, builders.expressions().optional(context.list().expressions()), negated, position);
     }
 

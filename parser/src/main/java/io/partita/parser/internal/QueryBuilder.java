@@ -64,11 +64,46 @@ final class QueryBuilder {
         return new Query(
                 with == null ? List.of() : commonTables(with),
                 with != null && with.RECURSIVE() != null,
-                body(context.body),
+                with == null || with.hints() == null ? body(context.body) : hinted(body(context.body), with.hints()),
                 orderBy(context.order),
                 bounds == null ? Optional.empty() : limit(bounds),
                 bounds == null ? Optional.empty() : offset(bounds),
                 source.position(context));
+    }
+
+    /** Adds the hints after WITH to the first SELECT of the main query. */
+    private QueryBody hinted(QueryBody body, PartitaParser.HintsContext written) {
+        if (body instanceof SetOperation set) {
+            return new SetOperation(
+                    set.operator(), set.all(), hinted(set.left(), written), set.right(), set.position());
+        } else if (body instanceof Nested nested) {
+            Query inner = nested.query();
+            return new Nested(
+                    new Query(
+                            inner.with(),
+                            inner.recursive(),
+                            hinted(inner.body(), written),
+                            inner.orderBy(),
+                            inner.limit(),
+                            inner.offset(),
+                            inner.position()),
+                    nested.position());
+        } else if (body instanceof Select select) {
+            List<Hint> hints = new ArrayList<>(hints(written));
+            hints.addAll(select.hints());
+            return new Select(
+                    hints,
+                    select.distinct(),
+                    select.items(),
+                    select.value(),
+                    select.from(),
+                    select.where(),
+                    select.groupBy(),
+                    select.having(),
+                    select.windows(),
+                    select.position());
+        }
+        throw source.failure(written.start, "VALUES takes no hints; write them directly after a SELECT");
     }
 
     private List<CommonTable> commonTables(PartitaParser.WithContext context) {

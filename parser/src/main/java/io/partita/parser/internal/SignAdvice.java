@@ -42,7 +42,7 @@ final class SignAdvice {
             case PartitaLexer.INTEGER -> onInteger(at);
             case PartitaLexer.LBRACE -> onBrace(at);
             case PartitaLexer.LBRACKET -> isNameOnly() ? "A name stands in double quotes, not in brackets." : "";
-            case PartitaLexer.HINT_OPEN -> "Hints stand directly after SELECT, INSERT, UPDATE or DELETE.";
+            case PartitaLexer.HINT_OPEN -> "Hints stand directly after WITH, SELECT, INSERT, UPDATE or DELETE.";
             default -> "";
         };
     }

@@ -47,8 +47,7 @@ final class StatementBuilder {
             case PartitaParser.RULE_show -> show((PartitaParser.ShowContext) statement);
             case PartitaParser.RULE_describe ->
                 new Describe(name(((PartitaParser.DescribeContext) statement).identifier()), position);
-            case PartitaParser.RULE_begin ->
-                new Begin(((PartitaParser.BeginContext) statement).ONLY() != null, position);
+            case PartitaParser.RULE_begin -> begin((PartitaParser.BeginContext) statement, position);
             case PartitaParser.RULE_commit -> new Commit(position);
             case PartitaParser.RULE_rollback -> rollback((PartitaParser.RollbackContext) statement);
             case PartitaParser.RULE_savepoint ->
@@ -120,5 +119,21 @@ final class StatementBuilder {
 
     private Identifier name(PartitaParser.IdentifierContext context) {
         return builders.names().name(context);
+    }
+
+    private static Begin begin(PartitaParser.BeginContext context, Position position) {
+        return new Begin(
+                context.ONLY() != null,
+                Optional.ofNullable(context.isolation()).map(StatementBuilder::level),
+                position);
+    }
+
+    private static Statement.IsolationLevel level(PartitaParser.IsolationContext context) {
+        return switch (context.stop.getType()) {
+            case PartitaParser.UNCOMMITTED -> Statement.IsolationLevel.READ_UNCOMMITTED;
+            case PartitaParser.COMMITTED -> Statement.IsolationLevel.READ_COMMITTED;
+            case PartitaParser.READ -> Statement.IsolationLevel.REPEATABLE_READ;
+            default -> Statement.IsolationLevel.SERIALIZABLE;
+        };
     }
 }

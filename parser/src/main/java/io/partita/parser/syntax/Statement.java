@@ -358,7 +358,15 @@ public sealed interface Statement extends Node {
 
     record Describe(Identifier table, Position position) implements Statement {}
 
-    record Begin(boolean readOnly, Position position) implements Statement {}
+    record Begin(boolean readOnly, Optional<IsolationLevel> isolation, Position position) implements Statement {}
+
+    /** The level after ISOLATION LEVEL. */
+    enum IsolationLevel {
+        READ_UNCOMMITTED,
+        READ_COMMITTED,
+        REPEATABLE_READ,
+        SERIALIZABLE
+    }
 
     record Commit(Position position) implements Statement {}
 
