@@ -1,8 +1,10 @@
 package io.partita.jdbc.value;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.expression.TextReadings;
 import io.partita.planner.type.SqlType;
 import java.sql.SQLException;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,9 @@ public final class DeclaredReading {
         return switch (declared) {
             case INTEGER -> orNatural(value, Integer.class, times);
             case BIGINT -> orNatural(value, Long.class, times);
+            case BOOLEAN ->
+                NaturalReading.of(Objects.requireNonNullElse(
+                        TextReadings.bool(((AttributeValue.NumberValue) value).text()), value));
             case DOUBLE -> ScalarReading.floating(value);
             case DATE, TIMESTAMP -> temporal(value, declared, times);
             default -> NaturalReading.of(value);

@@ -58,13 +58,14 @@ public record JdbcType(String name, int code, Class<?> javaClass, int precision,
      */
     public static JdbcType of(SqlType type, boolean nativeDocuments) {
         String name = switch (type) {
-            case STRING -> "VARCHAR";
+            case STRING, INTERVAL -> "VARCHAR";
             case NUMBER -> "DECIMAL";
             case BINARY -> "VARBINARY";
             default -> type.sqlName();
         };
         return switch (type) {
-            case STRING -> new JdbcType(name, Types.VARCHAR, String.class, ITEM_BYTES, 0);
+            // JDBC has no type for intervals, and a tool that copies a result needs one that a column can have.
+            case STRING, INTERVAL -> new JdbcType(name, Types.VARCHAR, String.class, ITEM_BYTES, 0);
             case NUMBER -> new JdbcType(name, Types.DECIMAL, BigDecimal.class, 38, NUMBER_SCALE);
             case INTEGER -> new JdbcType(name, Types.INTEGER, Integer.class, 10, 0);
             case BIGINT -> new JdbcType(name, Types.BIGINT, Long.class, 19, 0);
@@ -74,6 +75,7 @@ public record JdbcType(String name, int code, Class<?> javaClass, int precision,
             case DATE -> new JdbcType(name, Types.DATE, Date.class, 10, 0);
             case TIME -> new JdbcType(name, Types.TIME, Time.class, 18, 9);
             case TIMESTAMP -> new JdbcType(name, Types.TIMESTAMP, Timestamp.class, 35, 9);
+
             case MAP ->
                 nativeDocuments ? new JdbcType(name, Types.OTHER, Map.class, JSON_CHARACTERS, 0) : document(name);
             case LIST, STRING_SET, NUMBER_SET, BINARY_SET ->

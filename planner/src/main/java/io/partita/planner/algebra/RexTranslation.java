@@ -3,6 +3,7 @@ package io.partita.planner.algebra;
 import io.partita.engine.api.expression.Path;
 import io.partita.planner.expression.Scalar;
 import io.partita.planner.expression.ScalarFunction;
+import io.partita.planner.expression.SourceName;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.type.RelDataType;
@@ -92,7 +93,11 @@ final class RexTranslation {
         if (function == null) {
             throw new IllegalStateException("an operator without a meaning: " + operator);
         }
-        return new Scalar.Call(function, operands(call, fields));
+        List<Scalar> operands = operands(call, fields);
+        // An attribute has a name of its own, and access paths must recognize it.
+        return function instanceof SourceName && operands.get(0) instanceof Scalar.Attribute
+                ? operands.get(0)
+                : new Scalar.Call(function, operands);
     }
 
     private static Scalar at(Path path, Scalar document) {

@@ -1,10 +1,14 @@
 package io.partita.planner.algebra;
 
 import io.partita.engine.api.expression.Path;
+import io.partita.planner.expression.Coercion;
 import io.partita.planner.expression.Scalar;
 import io.partita.planner.expression.ScalarFunction;
+import io.partita.planner.expression.ScalarFunctions;
 import io.partita.planner.path.PredicateKinds;
 import java.util.List;
+import java.util.function.Supplier;
+import org.apache.calcite.plan.Strong;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlSpecialOperator;
 import org.apache.calcite.sql.type.OperandTypes;
@@ -63,6 +67,14 @@ final class ScalarOperator extends SqlSpecialOperator {
     @Nullable
     Scalar constant() {
         return meaning instanceof Scalar constant ? constant : null;
+    }
+
+    /** Lets Calcite turn an outer join into an inner one where a condition rejects NULL. */
+    @Override
+    public @Nullable Supplier<Strong.Policy> getStrongPolicyInference() {
+        return meaning == ScalarFunctions.EQUAL || (meaning instanceof Coercion && meaning != Coercion.AS_PARAMETER)
+                ? () -> Strong.Policy.ANY
+                : null;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.partita.planner.algebra;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.expression.Scalar;
 import io.partita.planner.expression.ScalarFunctions;
+import io.partita.planner.expression.UntypedText;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +48,11 @@ final class StandardOperators {
 
     /** Calcite's operator for a function that its rules must see, or null. */
     static @Nullable SqlOperator of(Scalar.Call call) {
-        return call.function() instanceof ScalarFunctions function ? SEEN.get(function) : null;
+        // Calcite would move untyped text out of its comparison, and assume that only one value equals it.
+        return call.function() instanceof ScalarFunctions function
+                        && call.operands().stream().noneMatch(UntypedText::isMarked)
+                ? SEEN.get(function)
+                : null;
     }
 
     static boolean takesConditions(SqlOperator operator) {

@@ -9,6 +9,7 @@ import io.partita.parser.syntax.Expression.IndexStep;
 import io.partita.parser.syntax.Expression.NameStep;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Expression.PathStep;
+import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.error.QueryErrorCode;
 import io.partita.planner.error.QueryException;
@@ -31,7 +32,11 @@ final class ExpressionBinder {
     private final FunctionBinder functions;
     private final TimeBinder times;
     private final TimeComparison comparison;
-    private final DifferenceBinder differences;
+    private final ScalarTypes types;
+    private final IntervalBinder intervals;
+    private final OperandCoercion coercion;
+    private final ComparedOperands compared;
+    private final CommonType common;
     private final PredicateBinder predicates;
 
     /**
@@ -41,10 +46,14 @@ final class ExpressionBinder {
         this.binding = binding;
         this.scope = scope;
         this.literals = new LiteralBinder(this);
+        this.types = new ScalarTypes(scope);
         this.functions = new FunctionBinder(binding, this);
-        this.differences = new DifferenceBinder(this, functions, new ScalarTypes(scope));
-        this.times = new TimeBinder(functions, new ScalarTypes(scope), differences);
-        this.comparison = new TimeComparison(new ScalarTypes(scope));
+        this.intervals = new IntervalBinder(this, types);
+        this.times = new TimeBinder(functions, types);
+        this.comparison = new TimeComparison(types);
+        this.coercion = new OperandCoercion(this, scope);
+        this.compared = new ComparedOperands(this, types);
+        this.common = new CommonType(types, coercion);
         this.predicates = new PredicateBinder(binding, this);
     }
 
@@ -59,11 +68,23 @@ final class ExpressionBinder {
 
     /** The literal as what it means beside a value, which is bound already. */
     Expression quoted(Expression written, Scalar beside) {
-        return QuotedValues.read(written, new ScalarTypes(scope).of(beside));
+        return QuotedValues.read(written, types.of(beside));
     }
 
-    DifferenceBinder differences() {
-        return differences;
+    ScalarTypes types() {
+        return types;
+    }
+
+    OperandCoercion coercion() {
+        return coercion;
+    }
+
+    ComparedOperands compared() {
+        return compared;
+    }
+
+    CommonType common() {
+        return common;
     }
 
     /** Whether a sum or difference is one of a date or time. */
@@ -93,6 +114,11 @@ final class ExpressionBinder {
         return literal == null ? bindOther(expression) : binding.literals().liftable(literal, expression.position());
     }
 
+    /** Binds an expression that stands where a truth value is expected, as in WHERE. */
+    Scalar condition(Expression expression) {
+        return coercion.truth(expression, bind(expression));
+    }
+
     List<Scalar> bindAll(List<Expression> expressions) {
         List<Scalar> scalars = new ArrayList<>(expressions.size());
         expressions.forEach(expression -> scalars.add(bind(expression)));
@@ -109,7 +135,7 @@ final class ExpressionBinder {
         } else if (expression instanceof Expression.FunctionCall call) {
             return functions.bind(call);
         } else if (predicates.binds(expression)) {
-            return predicates.bind(expression);
+            return coercion.withinCondition(() -> predicates.bind(expression));
         } else if (isCollection(expression)) {
             return collection(expression);
         }
@@ -145,8 +171,9 @@ final class ExpressionBinder {
         if (expression instanceof Arithmetic arithmetic) {
             return arithmetic(arithmetic);
         } else if (expression instanceof Expression.Signed signed) {
-            Scalar operand = bind(signed.operand());
-            return signed.negative() ? new Scalar.Call(ScalarFunctions.NEGATE, List.of(operand)) : operand;
+            return signed.negative() ? negated(signed.operand()) : bind(signed.operand());
+        } else if (expression instanceof Expression.IntervalLiteral interval) {
+            return IntervalBinder.constant(IntervalBinder.value(interval));
         } else if (expression instanceof Case conditional) {
             return conditional(conditional);
         } else if (expression instanceof Expression.Cast cast) {
@@ -172,11 +199,15 @@ final class ExpressionBinder {
         if (expression instanceof Expression.RowValue) {
             return BindingRefusals.invalid(
                     "a row of values can only be compared to another row, or by IN to several", expression.position());
-        } else if (expression instanceof Expression.IntervalLiteral) {
-            return BindingRefusals.invalid(
-                    "an interval can only be added to a date or time, or subtracted from one", expression.position());
         }
         return BindingRefusals.notYet("expressions of this kind are", expression.position());
+    }
+
+    private Scalar negated(Expression written) {
+        Scalar operand = bind(written);
+        return types.of(operand) == SqlType.INTERVAL
+                ? IntervalBinder.negated(operand)
+                : ScalarFunctions.NEGATE.of(number(written, operand));
     }
 
     private Scalar arithmetic(Arithmetic arithmetic) {
@@ -188,32 +219,39 @@ final class ExpressionBinder {
             case REMAINDER -> ScalarFunctions.REMAINDER;
             case CONCATENATE -> ScalarFunctions.CONCATENATE;
         };
-        SqlType operands = function == ScalarFunctions.CONCATENATE ? SqlType.STRING : SqlType.NUMBER;
-        Scalar shifted = times.interval(arithmetic);
-        if (shifted != null) {
-            return shifted;
-        }
         Scalar left = bind(arithmetic.left());
         Scalar right = bind(arithmetic.right());
-        Scalar dates = operands == SqlType.NUMBER ? times.sum(arithmetic, left, right) : null;
-        if (dates != null) {
-            return dates;
+        if (function != ScalarFunctions.CONCATENATE) {
+            Scalar temporal = temporal(arithmetic, left, right);
+            if (temporal != null) {
+                return temporal;
+            }
         }
-        if (operands == SqlType.NUMBER) {
-            left = number(arithmetic.left(), left);
-            right = number(arithmetic.right(), right);
+        return function.of(
+                operand(arithmetic, arithmetic.left(), left), operand(arithmetic, arithmetic.right(), right));
+    }
+
+    /** Binds arithmetic on dates, times and intervals. Returns null for arithmetic on numbers. */
+    private @Nullable Scalar temporal(Arithmetic arithmetic, Scalar left, Scalar right) {
+        Scalar result = times.interval(arithmetic, left, right);
+        if (result == null) {
+            result = intervals.arithmetic(arithmetic, left, right);
         }
-        checkOperand(arithmetic, arithmetic.left(), left);
-        checkOperand(arithmetic, arithmetic.right(), right);
-        binding.parameters().expect(arithmetic.left(), operands, null);
-        binding.parameters().expect(arithmetic.right(), operands, null);
-        return new Scalar.Call(function, List.of(left, right));
+        return result == null ? times.sum(arithmetic, left, right) : result;
+    }
+
+    private Scalar operand(Arithmetic arithmetic, Expression written, Scalar bound) {
+        boolean joins = arithmetic.operator() == Expression.ArithmeticOperator.CONCATENATE;
+        Scalar operand = joins ? coercion.named(written, bound) : number(written, bound);
+        checkOperand(arithmetic, written, operand);
+        binding.parameters().expect(written, joins ? SqlType.STRING : SqlType.NUMBER, null);
+        return operand;
     }
 
     /** {@code '5' + 3} is 8: there is nothing but numbers that a literal in quotes could mean. */
-    private Scalar number(Expression written, Scalar operand) {
+    Scalar number(Expression written, Scalar operand) {
         Expression number = QuotedValues.read(written, SqlType.NUMBER);
-        return number == written ? operand : bind(number);
+        return number == written ? coercion.number(written, operand) : bind(number);
     }
 
     /** What cannot be a number, whatever the items hold, is a mistake. */
@@ -236,12 +274,12 @@ final class ExpressionBinder {
         for (Expression.When branch : conditional.branches()) {
             operands.add(
                     conditional.operand().isEmpty()
-                            ? bind(branch.condition())
+                            ? condition(branch.condition())
                             : equal(conditional.operand().get(), branch.condition()));
             operands.add(bind(branch.result()));
         }
         conditional.otherwise().ifPresent(otherwise -> operands.add(bind(otherwise)));
-        return new Scalar.Call(ScalarFunctions.CASE, operands);
+        return common.call(ScalarFunctions.CASE, operands);
     }
 
     /** {@code CASE operand WHEN candidate}. */
@@ -249,14 +287,22 @@ final class ExpressionBinder {
         Scalar bound = bind(operand);
         Expression written = quoted(candidate, bound);
         return new Scalar.Call(
-                ScalarFunctions.EQUAL, comparison.operands(List.of(operand, written), List.of(bound, bind(written))));
+                ScalarFunctions.EQUAL, compared.of(List.of(operand, written), List.of(bound, bind(written))));
     }
 
     private Scalar cast(Expression.Cast cast) {
-        SqlType type = TypeNames.find(cast.type().name());
+        SqlType type = cast.type().name().equals("INTERVAL")
+                ? SqlType.INTERVAL
+                : TypeNames.find(cast.type().name());
         if (type == null) {
             throw BindingRefusals.invalid(
                     "there is no type " + cast.type().name(), cast.type().position());
+        }
+        if (type == SqlType.INTERVAL && !cast.type().arguments().isEmpty()) {
+            throw BindingRefusals.invalid(
+                    "INTERVAL takes no precision; leave it out", cast.type().position());
+        } else if (type == SqlType.INTERVAL && !cast.lenient() && cast.operand() instanceof StringLiteral text) {
+            return IntervalBinder.constant(IntervalBinder.parse(text.value(), text.position()));
         }
         Scalar operand = bind(cast.operand());
         binding.parameters().expect(cast.operand(), type, null);

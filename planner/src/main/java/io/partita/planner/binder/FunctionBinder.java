@@ -1,20 +1,26 @@
 package io.partita.planner.binder;
 
+import io.partita.engine.api.error.EditDistance;
 import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.FunctionCall;
+import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.planner.definition.SequenceBinder;
 import io.partita.planner.error.QueryErrorCode;
 import io.partita.planner.error.QueryException;
 import io.partita.planner.expression.AttributeTypes;
 import io.partita.planner.expression.Scalar;
 import io.partita.planner.expression.ScalarFunctions;
+import io.partita.planner.expression.UntypedText;
 import io.partita.planner.function.FunctionLibrary;
+import io.partita.planner.function.IntervalOperator;
 import io.partita.planner.function.LibraryFunction;
+import io.partita.planner.function.ListedFunction;
 import io.partita.planner.function.NamedFunction;
 import io.partita.planner.function.Parameter;
 import io.partita.planner.function.Signature;
+import io.partita.planner.interval.Interval;
 import io.partita.planner.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +50,12 @@ final class FunctionBinder {
         if (named == null) {
             throw new QueryException(
                     QueryErrorCode.UNKNOWN_FUNCTION,
-                    "there is no function " + name,
+                    "there is no function " + name
+                            + suggestion(
+                                    name,
+                                    ListedFunction.all().stream()
+                                            .map(ListedFunction::name)
+                                            .toList()),
                     call.name().position());
         }
         if (call.distinct()
@@ -62,6 +73,13 @@ final class FunctionBinder {
         return named.operator() instanceof ScalarFunctions operator
                 ? bind(call, operator)
                 : bind(call, (LibraryFunction) named.operator());
+    }
+
+    /** Returns the end of a message that names the nearest function, or an empty text if none is near. */
+    static String suggestion(String written, List<String> names) {
+        return EditDistance.nearest(written, names, written.length() > 5 ? 2 : 1)
+                .map(name -> "; did you mean " + name + "?")
+                .orElse("");
     }
 
     private void checkCount(FunctionCall call, Signature signature) {
@@ -87,15 +105,23 @@ final class FunctionBinder {
             case HAS_TYPE -> hasType(call);
             case BEGINS_WITH, CONTAINS -> search(call, function);
             case MAP -> map(call);
-            case NULLIF -> nullIfEqual(expressions.bindAll(arguments));
+            case NULLIF -> nullIfEqual(arguments.get(0), arguments.get(1));
+            case COALESCE -> expressions.common().call(function, expressions.bindAll(arguments));
+            case REMAINDER ->
+                new Scalar.Call(
+                        function,
+                        arguments.stream()
+                                .map(argument -> expressions.number(argument, expressions.bind(argument)))
+                                .toList());
             default -> new Scalar.Call(function, expressions.bindAll(arguments));
         };
     }
 
-    private Scalar nullIfEqual(List<Scalar> operands) {
-        List<Scalar> compared = expressions.comparison().operands(operands);
-        return compared.equals(operands)
-                ? new Scalar.Call(ScalarFunctions.NULLIF, operands)
+    private Scalar nullIfEqual(Expression value, Expression other) {
+        List<Scalar> operands = expressions.bindAll(List.of(value, other));
+        List<Scalar> compared = expressions.compared().of(List.of(value, other), operands);
+        return compared.stream().map(UntypedText::strip).toList().equals(operands)
+                ? new Scalar.Call(ScalarFunctions.NULLIF, compared)
                 : new Scalar.Call(
                         ScalarFunctions.CASE,
                         List.of(
@@ -143,9 +169,26 @@ final class FunctionBinder {
 
     private Scalar bind(FunctionCall call, LibraryFunction function) {
         if (function.symbol().equals("DATE_PART")) {
-            TimeBinder.requirePart(call.arguments().get(0));
+            return datePart(call.arguments().get(0), call.arguments().get(1));
         }
         return call(function, TimeBinder.arguments(call));
+    }
+
+    /** Binds EXTRACT and DATE_PART, of a date, a time or an interval. */
+    Scalar datePart(Expression part, Expression written) {
+        Scalar name = expressions.bind(part);
+        Scalar operand = IntervalBinder.ofDateDifference(expressions.bind(written));
+        if (expressions.types().of(operand) != SqlType.INTERVAL) {
+            TimeBinder.requirePart(part);
+            return call("DATE_PART", List.of(part, written), List.of(name, operand));
+        } else if (part instanceof StringLiteral text) {
+            try {
+                Interval.ZERO.part(text.value());
+            } catch (QueryException unknown) {
+                throw BindingRefusals.at(unknown, part.position());
+            }
+        }
+        return IntervalOperator.PART.of(name, operand);
     }
 
     /** A call of a function that the language has a grammar of its own for. */
@@ -153,15 +196,31 @@ final class FunctionBinder {
         return call((LibraryFunction) FunctionLibrary.get(name).operator(), arguments);
     }
 
+    /** Binds a call whose arguments are bound already. */
+    Scalar call(String name, List<Expression> arguments, List<Scalar> bound) {
+        return call((LibraryFunction) FunctionLibrary.get(name).operator(), arguments, bound);
+    }
+
     private Scalar call(LibraryFunction function, List<Expression> arguments) {
+        List<Scalar> bound = new ArrayList<>(arguments.size());
+        for (int i = 0; i < arguments.size(); i++) {
+            bound.add(
+                    function.signature().parameter(i).isUnit()
+                            ? TimeBinder.unit(arguments.get(i))
+                            : expressions.bind(arguments.get(i)));
+        }
+        return call(function, arguments, bound);
+    }
+
+    private Scalar call(LibraryFunction function, List<Expression> arguments, List<Scalar> bound) {
         List<Scalar> operands = new ArrayList<>(arguments.size());
         for (int i = 0; i < arguments.size(); i++) {
-            operands.add(argument(function.signature(), i, arguments.get(i)));
+            operands.add(argument(function.signature(), i, arguments.get(i), bound.get(i)));
         }
         if (operands.isEmpty() && isOfNow(function.signature())) {
             operands.add(new Scalar.Now(SqlType.TIMESTAMP));
         }
-        return new Scalar.Call(function, operands);
+        return expressions.common().call(function, operands);
     }
 
     /** Whether it is of the current time if no other is given. */
@@ -171,12 +230,14 @@ final class FunctionBinder {
                 && signature.parameter(0).expected() == SqlType.TIMESTAMP;
     }
 
-    private Scalar argument(Signature signature, int place, Expression argument) {
+    /** Converts an argument to the type of its parameter, or refuses it. */
+    Scalar argument(Signature signature, int place, Expression argument, Scalar bound) {
         Parameter parameter = signature.parameter(place);
-        if (parameter.isUnit()) {
-            return TimeBinder.unit(argument);
-        }
-        Scalar operand = expressions.bind(argument);
+        Scalar operand = switch (parameter.type()) {
+            case "NUMBER" -> expressions.number(argument, bound);
+            case "BOOLEAN" -> expressions.coercion().truth(argument, bound);
+            default -> expressions.coercion().named(argument, bound);
+        };
         binding.parameters().expect(argument, parameter.expected(), null);
         SqlType type = ScalarTypes.certain(operand);
         if (!parameter.mayBe(type)) {

@@ -1,5 +1,6 @@
 package io.partita.planner.binder;
 
+import io.partita.engine.api.item.AttributeType;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.FunctionCall;
 import io.partita.parser.syntax.Query.NamedWindow;
@@ -10,6 +11,7 @@ import io.partita.planner.expression.AggregateFunction;
 import io.partita.planner.expression.RankingFunction;
 import io.partita.planner.expression.Scalar;
 import io.partita.planner.expression.WindowFunction;
+import io.partita.planner.function.FunctionLibrary;
 import io.partita.planner.plan.AggregateCall;
 import io.partita.planner.plan.RowNode.SortTerm;
 import io.partita.planner.plan.WindowCall;
@@ -90,7 +92,15 @@ final class GroupBinder {
         if (named == null) {
             throw new QueryException(
                     QueryErrorCode.UNKNOWN_FUNCTION,
-                    "there is no window function " + call.name().text(),
+                    "there is no window function " + call.name().text()
+                            + FunctionBinder.suggestion(
+                                    call.name().text(),
+                                    AggregateNames.all().stream()
+                                            .filter(name -> FunctionLibrary.find(
+                                                            call.name().text())
+                                                    == null)
+                                            .sorted()
+                                            .toList()),
                     call.name().position());
         }
         checkArguments(call, named);
@@ -143,12 +153,18 @@ final class GroupBinder {
         Allowed before = allowed;
         String placeBefore = place;
         allow(Allowed.NOTHING, "the argument of an aggregate");
+        List<Scalar> operands = operands(function, call);
+        // A percentile sorts the numbers that it interpolates, even if they were converted from text.
+        List<SortTerm> order = function == AggregateFunction.PERCENTILE_CONT
+                ? List.of(OrderBinder.term(
+                        call.withinGroup().get(0), expressions.comparison().ordered(operands.get(0))))
+                : order(call.withinGroup());
         AggregateCall bound = new AggregateCall(
-                function,
-                compared(function, call.distinct(), expressions.bindAll(call.arguments())),
+                variant(function, operands),
+                operands,
                 call.distinct(),
-                call.filter().map(expressions::bind).orElse(null),
-                order(call.withinGroup()));
+                call.filter().map(expressions::condition).orElse(null),
+                order);
         allow(before, placeBefore);
         if (function == AggregateFunction.GROUPING) {
             requireKeys(call, bound.operands());
@@ -162,15 +178,52 @@ final class GroupBinder {
         }
         int column = index;
         return scope.field(
-                bound, () -> new BoundField.Grouped(keys.size() + column), type(function, bound.operands()), call);
+                bound, () -> new BoundField.Grouped(keys.size() + column), type(bound.function(), operands), call);
+    }
+
+    /** Returns the variant of an aggregate for the type of its operand. */
+    AggregateFunction variant(AggregateFunction function, List<Scalar> operands) {
+        return !operands.isEmpty() && types.of(operands.get(0)) == SqlType.INTERVAL ? function.ofIntervals() : function;
+    }
+
+    /** Binds the arguments of an aggregate or a window function, converted to the types that it takes. */
+    List<Scalar> operands(WindowFunction function, FunctionCall call) {
+        List<Scalar> operands = new ArrayList<>(expressions.bindAll(call.arguments()));
+        if (function instanceof AggregateFunction aggregate && !operands.isEmpty()) {
+            operands.set(
+                    0, aggregated(variant(aggregate, operands), call.arguments().get(0), operands.get(0)));
+        } else if (operands.size() == 3) {
+            // The third operand is the default of LAG or LEAD.
+            operands.set(2, expressions.common().converted(operands.get(2), types.of(operands.get(0))));
+        }
+        return compared(function, call.distinct(), operands);
+    }
+
+    private Scalar aggregated(AggregateFunction function, Expression written, Scalar operand) {
+        List<AttributeType> taken = function.operandTypes();
+        if (taken.isEmpty()) {
+            boolean mayMix = function.extremeOrder() != null && types.of(operand) == SqlType.ANY;
+            return mayMix ? expressions.coercion().named(written, operand) : operand;
+        } else if (taken.get(0) == AttributeType.N && types.of(operand) == SqlType.INTERVAL) {
+            throw new QueryException(
+                    QueryErrorCode.TYPE_MISMATCH,
+                    function + " does not take an interval; EXTRACT(EPOCH FROM …) gives its seconds",
+                    written.position());
+        }
+        return switch (taken.get(0)) {
+            case N -> expressions.number(written, operand);
+            case BOOL ->
+                expressions.coercion().named(written, expressions.coercion().truth(written, operand));
+            default -> expressions.coercion().named(written, operand);
+        };
     }
 
     /** The operands of a function, which of dates and times takes one form where it compares them. */
-    List<Scalar> compared(WindowFunction function, boolean distinct, List<Scalar> operands) {
+    private List<Scalar> compared(WindowFunction function, boolean distinct, List<Scalar> operands) {
         if (function == AggregateFunction.MIN || function == AggregateFunction.MAX) {
             return List.of(expressions.comparison().known(operands.get(0)));
         }
-        boolean compares = distinct || function == AggregateFunction.GROUPING;
+        boolean compares = distinct || function == AggregateFunction.MODE || function == AggregateFunction.GROUPING;
         return compares ? expressions.comparison().formed(operands) : operands;
     }
 
@@ -197,6 +250,7 @@ final class GroupBinder {
         return switch (function) {
             case COUNT, GROUPING -> SqlType.BIGINT;
             case SUM, AVG, STDDEV_POP, STDDEV_SAMP, VAR_POP, VAR_SAMP, PERCENTILE_CONT -> SqlType.NUMBER;
+            case INTERVAL_SUM, INTERVAL_AVG, INTERVAL_MIN, INTERVAL_MAX, INTERVAL_PERCENTILE -> SqlType.INTERVAL;
             case LISTAGG -> SqlType.STRING;
             case ARRAY_AGG -> SqlType.LIST;
             case EVERY, SOME -> SqlType.BOOLEAN;
@@ -224,7 +278,7 @@ final class GroupBinder {
             return scalar;
         }
         int key = keys.indexOf(expressions.comparison().formed(scalar));
-        if (key >= 0 && !scalar.isConstant()) {
+        if (key >= 0 && (!scalar.isConstant() || !sets.isEmpty())) {
             return scope.field(new BoundField.Grouped(key), types.of(scalar), written(scalar));
         }
         if (scalar instanceof Scalar.Column column && scope.isOfRow(column)) {
@@ -236,10 +290,16 @@ final class GroupBinder {
                     written.position());
         }
         if (scalar instanceof Scalar.Call call) {
-            return new Scalar.Call(
-                    call.function(), call.operands().stream().map(this::ofGroup).toList());
+            return new Scalar.Call(call.function(), operandsOfGroup(call.operands()));
         }
         return scalar instanceof Scalar.Column column ? subqueryOfGroup(column) : scalar;
+    }
+
+    /** A constant operand stays a constant, even if a grouping set leaves out a key that equals it. */
+    private List<Scalar> operandsOfGroup(List<Scalar> operands) {
+        return operands.stream()
+                .map(operand -> operand.isConstant() ? operand : ofGroup(operand))
+                .toList();
     }
 
     /** What a subquery is compared with is of the group; what it reads of the rows around it is found with its stage. */
@@ -296,7 +356,7 @@ final class GroupBinder {
             List<WindowCall> bound = group.calls().stream()
                     .map(call -> new WindowCall(
                             call.function(),
-                            ofGroup(call.operands()),
+                            operandsOfGroup(call.operands()),
                             call.distinct(),
                             call.filter() == null ? null : ofGroup(call.filter()),
                             call.ignoreNulls(),

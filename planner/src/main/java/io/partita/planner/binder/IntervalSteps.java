@@ -9,6 +9,7 @@ import io.partita.parser.syntax.Position;
 import io.partita.planner.expression.Scalar;
 import io.partita.planner.function.FunctionLibrary;
 import io.partita.planner.function.TimeUnit;
+import io.partita.planner.interval.Interval;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +50,7 @@ final class IntervalSteps {
      * @param backwards whether they are subtracted
      */
     static List<Step> of(IntervalLiteral interval, boolean backwards) {
-        IntervalLength length = IntervalLength.of(interval);
+        Interval length = IntervalBinder.value(interval);
         Position position = interval.position();
         List<Step> steps = new ArrayList<>();
         add(steps, length.months(), position, TimeUnit.YEAR, 12, TimeUnit.MONTH);
@@ -63,7 +64,7 @@ final class IntervalSteps {
                 ofHours ? 3600 : 60,
                 TimeUnit.SECOND);
         if (steps.isEmpty()) {
-            steps.add(new Step(length.unit(), BigDecimal.ZERO, position));
+            steps.add(new Step(namesHours(interval) ? TimeUnit.SECOND : TimeUnit.DAY, BigDecimal.ZERO, position));
         }
         return backwards ? steps.stream().map(Step::negated).toList() : steps;
     }
@@ -80,5 +81,13 @@ final class IntervalSteps {
 
     private static boolean isMultiple(BigDecimal count, int size) {
         return count.remainder(BigDecimal.valueOf(size)).signum() == 0;
+    }
+
+    /** A date plus zero hours is a timestamp, and a date plus zero days is a date. */
+    private static boolean namesHours(IntervalLiteral interval) {
+        String text = interval.text().strip();
+        TimeUnit last =
+                TimeUnit.find(interval.field().map(Enum::name).orElse(text.substring(text.lastIndexOf(' ') + 1)));
+        return last == null || !last.isOfDates();
     }
 }

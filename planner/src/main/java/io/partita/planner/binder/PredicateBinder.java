@@ -10,6 +10,9 @@ import io.partita.parser.syntax.Expression.InList;
 import io.partita.parser.syntax.Expression.Is;
 import io.partita.parser.syntax.Expression.Like;
 import io.partita.parser.syntax.Expression.StringLiteral;
+import io.partita.planner.error.QueryErrorCode;
+import io.partita.planner.error.QueryException;
+import io.partita.planner.expression.Coercion;
 import io.partita.planner.expression.OperandTypes;
 import io.partita.planner.expression.Scalar;
 import io.partita.planner.expression.ScalarFunctions;
@@ -53,11 +56,15 @@ final class PredicateBinder {
         if (ofValues != null) {
             return bind(ofValues);
         } else if (expression instanceof Expression.And and) {
-            return new Scalar.Call(ScalarFunctions.AND, expressions.bindAll(and.operands()));
+            return new Scalar.Call(
+                    ScalarFunctions.AND,
+                    and.operands().stream().map(expressions::condition).toList());
         } else if (expression instanceof Expression.Or or) {
-            return new Scalar.Call(ScalarFunctions.OR, expressions.bindAll(or.operands()));
+            return new Scalar.Call(
+                    ScalarFunctions.OR,
+                    or.operands().stream().map(expressions::condition).toList());
         } else if (expression instanceof Expression.Not not) {
-            return not(expressions.bind(not.operand()));
+            return not(expressions.condition(not.operand()));
         } else if (expression instanceof Comparison comparison) {
             return comparison(comparison);
         } else if (expression instanceof Between between) {
@@ -87,10 +94,7 @@ final class PredicateBinder {
     // ---- comparisons ----
 
     private Scalar comparison(Comparison comparison) {
-        List<Scalar> lengths = expressions.differences().lengths(List.of(comparison.left(), comparison.right()));
-        if (lengths != null) {
-            return new Scalar.Call(ComparisonFunctions.of(comparison.operator()), lengths);
-        }
+
         boolean constant = isLiteral(comparison.left()) && isLiteral(comparison.right());
         // What is in quotes takes the type of the other side, which is bound first.
         if (comparison.left() instanceof StringLiteral) {
@@ -115,7 +119,7 @@ final class PredicateBinder {
             checkOrdered(comparison.operator().symbol(), writtenRight, right);
         }
         return new Scalar.Call(
-                function, expressions.comparison().operands(List.of(writtenLeft, writtenRight), List.of(left, right)));
+                function, expressions.compared().of(List.of(writtenLeft, writtenRight), List.of(left, right)));
     }
 
     private Scalar operand(Expression expression, boolean constant) {
@@ -135,6 +139,12 @@ final class PredicateBinder {
     private void checkKey(Scalar key, Expression expression, Scalar value) {
         KeyType type = expressions.keyType(key);
         if (type != null) {
+            if (type.type() == AttributeType.N
+                    && value.isConstant()
+                    && expressions.comparison().isTime(value)) {
+                throw BindingRefusals.at(
+                        Coercion.timeForNumber("key attribute " + type.attribute()), expression.position());
+            }
             AttributeType known = binding.literals().type(value);
             boolean isComputed = known == null && value.isConstant();
             type.check(isComputed ? ScalarTypes.certain(value).stored() : known, expression.position());
@@ -174,8 +184,8 @@ final class PredicateBinder {
             checkOrdered("BETWEEN", bound.expression(), bound.scalar());
         }
         List<Scalar> compared = expressions
-                .comparison()
-                .operands(List.of(between.operand(), between.low(), between.high()), List.of(operand, low, high));
+                .compared()
+                .of(List.of(between.operand(), between.low(), between.high()), List.of(operand, low, high));
         Scalar ordered = new Scalar.Call(ScalarFunctions.BETWEEN, compared);
         if (!between.symmetric()) {
             return ordered;
@@ -208,24 +218,35 @@ final class PredicateBinder {
             checkKey(operand, candidate, value);
             operands.add(value);
         }
-        return membership(expressions.comparison().operands(written, operands));
+        return membership(expressions.compared().of(written, operands));
     }
 
     private Scalar membership(List<Scalar> operands) {
         return new Scalar.Call(ScalarFunctions.IN, operands);
     }
 
-    /** {@code x IN ?}: the elements of what is bound. */
+    /** Binds {@code x IN ?} and {@code x IN tags}, which look among the elements of a list or a set. */
     private Scalar in(Expression.InCollection in) {
-        if (!(in.collection() instanceof Expression.Parameter parameter)) {
-            throw BindingRefusals.notYet(
-                    "IN over a collection that is not a parameter is",
-                    in.collection().position());
-        }
         Scalar operand = operand(in.operand(), false);
-        Scalar elements = binding.parameters().bind(parameter, true);
-        expressions.expect(parameter, operand);
-        return membership(expressions.comparison().operands(List.of(operand, elements)));
+        Scalar elements = in.collection() instanceof Expression.Parameter parameter
+                ? binding.parameters().bind(parameter, true)
+                : elements(in.collection());
+        expressions.expect(in.collection(), operand);
+        return membership(
+                expressions.compared().of(List.of(in.operand(), in.collection()), List.of(operand, elements)));
+    }
+
+    private Scalar elements(Expression written) {
+        Scalar collection = expressions.bind(written);
+        SqlType type = expressions.types().of(collection);
+        if (type.stored() != null && OperandTypes.isOrdered(type.stored())) {
+            throw new QueryException(
+                    QueryErrorCode.TYPE_MISMATCH,
+                    "IN and ANY take a list or a set, not a value of type " + type.sqlName()
+                            + "; compare with = or CONTAINS",
+                    written.position());
+        }
+        return Coercion.ELEMENTS.of(collection);
     }
 
     private Scalar like(Like like) {
@@ -241,7 +262,8 @@ final class PredicateBinder {
     // ---- IS ----
 
     private Scalar is(Is is) {
-        Scalar operand = expressions.bind(is.operand());
+        boolean testsTruth = is.test() == Expression.IsState.TRUE || is.test() == Expression.IsState.FALSE;
+        Scalar operand = testsTruth ? expressions.condition(is.operand()) : expressions.bind(is.operand());
         if (is.test() instanceof Expression.IsType type) {
             return isType(type, operand);
         }
@@ -275,7 +297,7 @@ final class PredicateBinder {
         expressions.expect(writtenRight, left);
         Scalar equal = new Scalar.Call(
                 ScalarFunctions.EQUAL,
-                expressions.comparison().operands(List.of(distinct.left(), writtenRight), List.of(left, right)));
+                expressions.compared().of(List.of(distinct.left(), writtenRight), List.of(left, right)));
         return negated(!distinct.negated(), PredicateKinds.notDistinct(equal, left, right));
     }
 }

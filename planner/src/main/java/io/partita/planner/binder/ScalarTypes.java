@@ -1,16 +1,17 @@
 package io.partita.planner.binder;
 
-import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.planner.expression.Scalar;
 import io.partita.planner.expression.ScalarFunctions;
+import io.partita.planner.expression.SourceName;
 import io.partita.planner.function.LibraryFunction;
 import io.partita.planner.function.Signature;
 import io.partita.planner.function.TimeUnit;
 import io.partita.planner.path.PredicateKinds;
 import io.partita.planner.type.SqlType;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The types of scalars, as far as the statement and the declared columns say them. */
@@ -23,7 +24,7 @@ final class ScalarTypes {
 
     SqlType of(Scalar scalar) {
         if (scalar instanceof Scalar.Constant constant) {
-            return constant.type() == null ? of(constant.value().type()) : constant.type();
+            return constant.type() == null ? SqlType.of(constant.value().type()) : constant.type();
         } else if (scalar instanceof Scalar.Now now) {
             return now.type();
         }
@@ -48,8 +49,13 @@ final class ScalarTypes {
         if (PredicateKinds.isPredicate(call)) {
             return SqlType.BOOLEAN;
         }
-        if (call.function() instanceof LibraryFunction library) {
-            return of(library.signature(), call.operands());
+        SqlType fixed = call.function().resultType();
+        if (fixed != null) {
+            return fixed;
+        } else if (call.function() instanceof SourceName) {
+            return of(call.operands().get(0));
+        } else if (call.function() instanceof LibraryFunction library) {
+            return library.signature().result().equals("T") ? commonOf(call) : of(library.signature(), call.operands());
         }
         if (!(call.function() instanceof ScalarFunctions function)) {
             return SqlType.ANY;
@@ -61,8 +67,7 @@ final class ScalarTypes {
             case MAP -> SqlType.MAP;
             case LIST -> SqlType.LIST;
             case CAST, TRY_CAST, TIME_FORM -> castTarget(call);
-            case COALESCE -> commonOf(call, 0, 1);
-            case CASE -> commonOf(call, 1, 2);
+            case COALESCE, CASE -> commonOf(call);
             case NULLIF -> of(call.operands().get(0));
             case STEP -> scope == null ? SqlType.ANY : scope.type(call);
             default -> SqlType.ANY;
@@ -70,10 +75,9 @@ final class ScalarTypes {
     }
 
     private SqlType of(Signature signature, List<Scalar> operands) {
-        List<SqlType> types = operands.stream().map(this::of).toList();
-        SqlType result = signature.result(types);
+        SqlType result = SqlType.valueOf(signature.result());
         return result == SqlType.TIMESTAMP && signature.parameter(0).isUnit()
-                ? shifted(operands.get(0), types.get(types.size() - 1))
+                ? shifted(operands.get(0), of(operands.get(operands.size() - 1)))
                 : result;
     }
 
@@ -85,57 +89,33 @@ final class ScalarTypes {
         return moment == SqlType.TIME || (moment == SqlType.DATE && ofDates) ? moment : SqlType.TIMESTAMP;
     }
 
-    private static SqlType castTarget(Scalar.Call cast) {
+    static SqlType castTarget(Scalar.Call cast) {
         return cast.operands().get(1) instanceof Scalar.Constant constant
                         && constant.value() instanceof StringValue name
                 ? SqlType.valueOf(name.value())
                 : SqlType.ANY;
     }
 
-    /**
-     * The type that the operands share, from one on and with a step; an odd one at the end is the ELSE of a CASE. Beside a
-     * date or time a text without a type of its own, a parameter or NULL is one, too.
-     */
-    private SqlType commonOf(Scalar.Call call, int from, int step) {
-        List<Scalar> operands = new ArrayList<>();
-        for (int i = from; i < call.operands().size(); i += step) {
-            operands.add(call.operands().get(i));
-        }
-        if (step == 2 && call.operands().size() % 2 == 1) {
-            operands.add(call.operands().get(call.operands().size() - 1));
-        }
-        List<SqlType> types = operands.stream().map(this::of).distinct().toList();
-        if (types.size() == 1) {
-            return types.get(0);
-        }
-        List<SqlType> stated = operands.stream()
-                .filter(operand -> !isOpen(operand))
-                .map(this::of)
-                .distinct()
-                .toList();
-        return stated.size() == 1 && TimeComparison.isTime(stated.get(0)) ? stated.get(0) : SqlType.ANY;
+    private SqlType commonOf(Scalar.Call call) {
+        return CommonType.of(
+                CommonType.resultPlaces(call.function(), call.operands().size()).stream()
+                        .map(call.operands()::get)
+                        .toList(),
+                this);
     }
 
-    private static boolean isOpen(Scalar operand) {
-        return operand instanceof Scalar.Argument
-                || (operand instanceof Scalar.Constant constant
-                        && constant.type() == null
-                        && (constant.value().type() == AttributeType.S
-                                || constant.value().type() == AttributeType.NULL));
+    /** Returns the top-level attribute that a scalar reads unchanged, or null. */
+    @Nullable
+    String attribute(Scalar scalar) {
+        return scope == null ? null : scope.attribute(scalar);
     }
 
-    private static SqlType of(AttributeType type) {
-        return switch (type) {
-            case S -> SqlType.STRING;
-            case N -> SqlType.NUMBER;
-            case B -> SqlType.BINARY;
-            case BOOL -> SqlType.BOOLEAN;
-            case M -> SqlType.MAP;
-            case L -> SqlType.LIST;
-            case SS -> SqlType.STRING_SET;
-            case NS -> SqlType.NUMBER_SET;
-            case BS -> SqlType.BINARY_SET;
-            case NULL -> SqlType.ANY;
-        };
+    /** Gives a column the name that it was written with, for warnings. Returns other scalars unchanged. */
+    Scalar named(Scalar scalar) {
+        return scalar instanceof Scalar.Column column
+                        && scope instanceof RelationScope relation
+                        && relation.written(column) instanceof PathExpression path
+                ? new SourceName(Objects.requireNonNullElse(attribute(column), ColumnLabels.of(path))).around(column)
+                : scalar;
     }
 }

@@ -12,8 +12,10 @@ import io.partita.parser.syntax.Identifier;
 import io.partita.planner.error.QueryErrorCode;
 import io.partita.planner.error.QueryException;
 import io.partita.planner.expression.Scalar;
+import io.partita.planner.function.FunctionLibrary;
 import io.partita.planner.function.TimeParts;
 import io.partita.planner.function.TimeUnit;
+import io.partita.planner.interval.IntervalText;
 import io.partita.planner.type.SqlType;
 import java.util.Arrays;
 import java.util.List;
@@ -25,12 +27,10 @@ import org.jspecify.annotations.Nullable;
 final class TimeBinder {
     private final FunctionBinder functions;
     private final ScalarTypes types;
-    private final DifferenceBinder differences;
 
-    TimeBinder(FunctionBinder functions, ScalarTypes types, DifferenceBinder differences) {
+    TimeBinder(FunctionBinder functions, ScalarTypes types) {
         this.functions = functions;
         this.types = types;
-        this.differences = differences;
     }
 
     Scalar now(Expression.CurrentTime now) {
@@ -40,9 +40,7 @@ final class TimeBinder {
 
     Scalar extract(Expression.Extract extract) {
         StringLiteral part = new StringLiteral(extract.part(), extract.position());
-        requirePart(part);
-        Scalar ofDifference = differences.extract(extract);
-        return ofDifference == null ? functions.call("DATE_PART", List.of(part, extract.operand())) : ofDifference;
+        return functions.datePart(part, extract.operand());
     }
 
     /** Requires that a text, if it is a literal, names a part of dates or times. */
@@ -103,9 +101,19 @@ final class TimeBinder {
         return steps.get(steps.size() - 1).of(shifted);
     }
 
-    private Scalar added(Expression moment, IntervalLiteral interval, boolean backwards) {
-        Identifier function = new Identifier("DATE_ADD", false, interval.position());
-        return functions.call("DATE_ADD", shift(function, moment, IntervalSteps.of(interval, backwards)));
+    /** Returns null if the other operand is an interval, too. */
+    private @Nullable Scalar added(Expression written, Scalar moment, IntervalLiteral interval, boolean backwards) {
+        if (types.of(moment) == SqlType.INTERVAL
+                || (written instanceof StringLiteral text
+                        && !text.value().contains(":")
+                        && IntervalText.tryParse(text.value()) != null)) {
+            return null;
+        }
+        Scalar shifted = functions.argument(FunctionLibrary.get("DATE_ADD").signature(), 2, written, moment);
+        for (IntervalSteps.Step step : IntervalSteps.of(interval, backwards)) {
+            shifted = step.of(shifted);
+        }
+        return shifted;
     }
 
     /** The sum or difference of what are dates by the text or by declaration; null if it is one of numbers. */
@@ -118,21 +126,26 @@ final class TimeBinder {
         SqlType leftType = types.of(left);
         SqlType rightType = types.of(right);
         // In a difference, a literal in quotes is of the type of the other side, as in PostgreSQL.
-        if (minus && sum.left() instanceof StringLiteral && TimeComparison.isTime(rightType)) {
+        // So is an operand without a type, unless it may be the days to take from a date.
+        if (minus
+                && TimeComparison.isTime(rightType)
+                && (sum.left() instanceof StringLiteral || (leftType == SqlType.ANY && isComputed(right)))) {
             leftType = rightType;
-        } else if (minus && sum.right() instanceof StringLiteral && TimeComparison.isTime(leftType)) {
+        } else if (minus
+                && TimeComparison.isTime(leftType)
+                && (sum.right() instanceof StringLiteral
+                        || (rightType == SqlType.ANY && leftType != SqlType.DATE && isComputed(left)))) {
             rightType = leftType;
         }
         if (leftType == SqlType.DATE && rightType == SqlType.DATE && minus) {
-            StringLiteral days = new StringLiteral("DAY", sum.position());
-            return functions.call("DATEDIFF", List.of(days, sum.right(), sum.left()));
-        } else if (leftType == SqlType.DATE && isNumber(rightType)) {
-            return functions.call(minus ? "DATE_SUB" : "DATE_ADD", days(sum, sum.right(), sum.left()));
-        } else if (isNumber(leftType) && rightType == SqlType.DATE && !minus) {
-            return functions.call("DATE_ADD", days(sum, sum.left(), sum.right()));
+            return inDays("DATEDIFF", sum.right(), right, sum.left(), left);
+        } else if (leftType == SqlType.DATE && mayBeNumber(rightType)) {
+            return inDays(minus ? "DATE_SUB" : "DATE_ADD", sum.right(), right, sum.left(), left);
+        } else if (mayBeNumber(leftType) && rightType == SqlType.DATE && !minus) {
+            return inDays("DATE_ADD", sum.left(), left, sum.right(), right);
         } else if (TimeComparison.isTime(leftType) && TimeComparison.isTime(rightType)) {
             if (minus) {
-                return functions.call("INTERVAL_BETWEEN", List.of(sum.right(), sum.left()));
+                return functions.call("INTERVAL_BETWEEN", List.of(sum.right(), sum.left()), List.of(right, left));
             }
             throw new QueryException(
                     QueryErrorCode.TYPE_MISMATCH,
@@ -144,21 +157,30 @@ final class TimeBinder {
 
     /** {@code x + INTERVAL '1' DAY}, {@code x - INTERVAL '1' DAY} or {@code INTERVAL '1' DAY + x}; null for other sums. */
     @Nullable
-    Scalar interval(Arithmetic sum) {
+    Scalar interval(Arithmetic sum, Scalar left, Scalar right) {
         boolean minus = sum.operator() == ArithmeticOperator.MINUS;
         if (sum.operator() != ArithmeticOperator.PLUS && !minus) {
             return null;
         } else if (sum.right() instanceof IntervalLiteral interval) {
-            return added(sum.left(), interval, minus);
+            return added(sum.left(), left, interval, minus);
         }
-        return sum.left() instanceof IntervalLiteral interval && !minus ? added(sum.right(), interval, false) : null;
+        return sum.left() instanceof IntervalLiteral interval && !minus
+                ? added(sum.right(), right, interval, false)
+                : null;
     }
 
-    private static List<Expression> days(Arithmetic sum, Expression count, Expression moment) {
-        return List.of(new StringLiteral("DAY", sum.position()), count, moment);
+    /** A declared column may hold seconds since 1970, from which a number can be subtracted. A computed time is text. */
+    private static boolean isComputed(Scalar time) {
+        return TimeComparison.isTime(ScalarTypes.certain(time));
     }
 
-    private static boolean isNumber(SqlType type) {
-        return type == SqlType.NUMBER || type == SqlType.INTEGER || type == SqlType.BIGINT;
+    private Scalar inDays(
+            String function, Expression writtenFirst, Scalar first, Expression writtenSecond, Scalar second) {
+        Expression days = new StringLiteral("DAY", writtenFirst.position());
+        return functions.call(function, List.of(days, writtenFirst, writtenSecond), List.of(unit(days), first, second));
+    }
+
+    private static boolean mayBeNumber(SqlType type) {
+        return type == SqlType.ANY || type == SqlType.NUMBER || type == SqlType.INTEGER || type == SqlType.BIGINT;
     }
 }

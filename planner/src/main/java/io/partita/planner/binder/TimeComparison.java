@@ -2,23 +2,31 @@ package io.partita.planner.binder;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Expression.NumberLiteral;
 import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.parser.syntax.Operands;
 import io.partita.planner.error.QueryErrorCode;
 import io.partita.planner.error.QueryException;
+import io.partita.planner.expression.Coercion;
 import io.partita.planner.expression.Scalar;
 import io.partita.planner.expression.ScalarFunctions;
+import io.partita.planner.expression.Spread;
 import io.partita.planner.expression.TimeValues;
+import io.partita.planner.path.ComputedKey;
 import io.partita.planner.plan.RowNode.SortTerm;
+import io.partita.planner.type.ColumnDescription;
 import io.partita.planner.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has dates and times compared, ordered and grouped as such, not by their text. It is so wherever a column takes part
- * that is declared as one; and where something else is a date or time, unless it stands beside what is data without such
- * a type: that is compared with the text of the date.
+ * Compares, orders and groups dates, times and intervals by their values instead of their text. An operand of another
+ * type is read as a time, too. The exception is known text beside a computed date, which is compared with the text of
+ * the date, so that a key such as {@code 2024-05-17#42} keeps its range.
  */
 final class TimeComparison {
 
@@ -31,6 +39,18 @@ final class TimeComparison {
 
     static boolean isTime(SqlType type) {
         return type == SqlType.DATE || type == SqlType.TIME || type == SqlType.TIMESTAMP;
+    }
+
+    /** Tests whether values of a type are held as text that does not sort as they do. */
+    static boolean hasOwnOrder(SqlType type) {
+        return isTime(type) || type == SqlType.INTERVAL;
+    }
+
+    /** Returns the type of the value that a sort key was made of, or null if the value is its own key. */
+    static @Nullable SqlType orderedAs(Scalar key) {
+        return key instanceof Scalar.Call call && call.function() == ScalarFunctions.TIME_ORDER
+                ? ScalarTypes.castTarget(call)
+                : null;
     }
 
     boolean isTime(Scalar scalar) {
@@ -57,12 +77,13 @@ final class TimeComparison {
         }
         List<Scalar> compared = new ArrayList<>(operands.size());
         for (int i = 0; i < operands.size(); i++) {
-            check(written.get(i), operands.get(i), type);
+            Scalar operand =
+                    type == SqlType.INTERVAL ? IntervalBinder.ofDateDifference(operands.get(i)) : operands.get(i);
+            check(written.get(i), operand, type);
             // A text between quotes takes the type of what it is compared with, so that of a timestamp only the day
             // counts.
             boolean isText = written.get(i) instanceof StringLiteral;
-            compared.add(
-                    isText ? call(ScalarFunctions.TIME_ORDER, operands.get(i), type) : ordered(operands.get(i), type));
+            compared.add(isText ? call(ScalarFunctions.TIME_ORDER, operand, type) : ordered(operand, type));
         }
         return compared;
     }
@@ -74,6 +95,15 @@ final class TimeComparison {
                 TimeValues.require(text.value(), type);
             } catch (QueryException refused) {
                 throw BindingRefusals.at(refused, written.position());
+            }
+        } else if (type == SqlType.INTERVAL || types.of(operand) == SqlType.INTERVAL) {
+            SqlType own = written instanceof NumberLiteral ? SqlType.NUMBER : types.of(operand);
+            if (own != type && own != SqlType.STRING && own != SqlType.ANY) {
+                throw new QueryException(
+                        QueryErrorCode.TYPE_MISMATCH,
+                        "an interval cannot be compared with a " + (own == SqlType.INTERVAL ? type : own).sqlName()
+                                + "; compare it with an interval, such as INTERVAL '2 days'",
+                        written.position());
             }
         } else if (written instanceof Expression.Arithmetic
                 && operand.isConstant()
@@ -91,52 +121,84 @@ final class TimeComparison {
     private @Nullable SqlType common(List<Scalar> operands) {
         SqlType common = null;
         boolean isDeclared = false;
-        boolean hasText = false;
+        List<Scalar> others = new ArrayList<>();
         for (Scalar operand : operands) {
             SqlType type = types.of(operand);
-            if (isTime(type)) {
+            if (hasOwnOrder(type)) {
                 common = common == null ? type : common;
                 isDeclared |= operand instanceof Scalar.Attribute || operand instanceof Scalar.Column;
-            } else {
-                hasText |= !operand.isConstant();
+            } else if (!operand.isConstant()) {
+                others.add(operand);
             }
         }
-        return hasText && !isDeclared ? null : common;
+        if (common == null || common == SqlType.INTERVAL || isDeclared || others.isEmpty()) {
+            return common;
+        }
+        for (Scalar other : others) {
+            if (types.of(other) == SqlType.STRING && (common != SqlType.TIMESTAMP || mayBePartOfKey(other))) {
+                return null;
+            }
+        }
+        return common == SqlType.DATE ? SqlType.TIMESTAMP : common;
+    }
+
+    /** The planner turns a comparison of such text into a key condition only if it compares text. */
+    boolean mayBePartOfKey(Scalar text) {
+        return text instanceof Scalar.Call call
+                ? ComputedKey.isInvertible(call.function())
+                : types.attribute(text) == null;
     }
 
     private Scalar ordered(Scalar operand, SqlType common) {
         SqlType own = types.of(operand);
+        if (common == SqlType.TIMESTAMP && !hasOwnOrder(own) && !operand.isConstant() && !Spread.isSpread(operand)) {
+            return ScalarFunctions.TIME_ORDER.of(
+                    types.named(operand),
+                    new Scalar.Constant(AttributeValue.of(common.name())),
+                    new Scalar.Constant(AttributeValue.of(true)));
+        }
         return call(
                 ScalarFunctions.TIME_ORDER,
-                operand,
+                types.named(operand),
                 isTime(own) ? own : common == SqlType.DATE && operand.isConstant() ? SqlType.TIMESTAMP : common);
     }
 
     /** What the value is sorted by. */
     Scalar ordered(Scalar value) {
         SqlType type = types.of(value);
-        return isTime(type) ? call(ScalarFunctions.TIME_ORDER, value, type) : value;
+        return hasOwnOrder(type) ? call(ScalarFunctions.TIME_ORDER, types.named(value), type) : flag(value);
     }
 
     /** The value in the one form that all have which name the same time, as groups and distinct rows need it. */
     Scalar formed(Scalar value) {
         SqlType type = types.of(value);
-        return formed(value, type);
+        return formed(flag(value), type);
+    }
+
+    /** A declared BOOLEAN may hold 0 and 1, which sort and group as FALSE and TRUE. */
+    private Scalar flag(Scalar value) {
+        return types.attribute(value) != null && types.of(value) == SqlType.BOOLEAN ? Coercion.FLAG.of(value) : value;
     }
 
     static Scalar formed(Scalar value, SqlType type) {
-        return isTime(type) && !value.isConstant() ? call(ScalarFunctions.TIME_FORM, value, type) : value;
+        return hasOwnOrder(type) && !value.isConstant() ? call(ScalarFunctions.TIME_FORM, value, type) : value;
     }
 
     /** The same, and NULL for data that is no date or time. */
     Scalar known(Scalar value) {
+        if (!isTime(value)) {
+            return flag(value);
+        }
         Scalar formed = formed(value);
         if (formed == value || !(formed instanceof Scalar.Call call)) {
             return value;
         }
         return new Scalar.Call(
                 call.function(),
-                List.of(call.operands().get(0), call.operands().get(1), new Scalar.Constant(AttributeValue.of(true))));
+                List.of(
+                        types.named(call.operands().get(0)),
+                        call.operands().get(1),
+                        new Scalar.Constant(AttributeValue.of(true))));
     }
 
     List<Scalar> formed(List<Scalar> values) {
@@ -147,12 +209,19 @@ final class TimeComparison {
     List<SortTerm> terms(List<SortTerm> terms, boolean ofDistinct) {
         return terms.stream()
                 .map(term -> new SortTerm(
-                        ofDistinct ? formed(term.value()) : ordered(term.value()), term.ascending(), term.nullsFirst()))
+                        ofDistinct ? sortKey(formed(term.value()), types.of(term.value())) : ordered(term.value()),
+                        term.ascending(),
+                        term.nullsFirst()))
                 .toList();
     }
 
-    private static Scalar call(ScalarFunctions function, Scalar value, SqlType type) {
-        return value instanceof Scalar.Call call && call.function() == function
+    /** Returns the sort key of a value that has its one form. Only an interval does not sort by that form. */
+    static Scalar sortKey(Scalar formed, SqlType type) {
+        return type == SqlType.INTERVAL ? call(ScalarFunctions.TIME_ORDER, formed, type) : formed;
+    }
+
+    static Scalar call(ScalarFunctions function, Scalar value, SqlType type) {
+        return value instanceof Scalar.Call call && call.function() == function && ScalarTypes.castTarget(call) == type
                 ? value
                 : new Scalar.Call(function, List.of(value, new Scalar.Constant(AttributeValue.of(type.name()))));
     }
@@ -164,15 +233,22 @@ final class TimeComparison {
 
     WithQuery withQuery(List<Scalar> operands, BoundRelation.Query query) {
         List<Scalar> compared = new ArrayList<>();
-        List<@Nullable SqlType> columns = new ArrayList<>();
+        List<@Nullable UnaryOperator<Scalar>> columns = new ArrayList<>();
         for (int i = 0; i < operands.size(); i++) {
-            SqlType own = types.of(operands.get(i));
+            Scalar operand = operands.get(i);
+            SqlType own = types.of(operand);
             SqlType other = query.columns().get(i).type();
-            SqlType common = isTime(own) ? own : isTime(other) ? other : null;
-            columns.add(common == null || isTime(other) ? (common == null ? null : other) : common);
-            compared.add(common == null ? operands.get(i) : ordered(operands.get(i), common));
+            if (hasOwnOrder(own) || hasOwnOrder(other)) {
+                compared.add(ordered(operand, hasOwnOrder(own) ? own : other));
+                columns.add(column -> call(ScalarFunctions.TIME_ORDER, column, hasOwnOrder(other) ? other : own));
+            } else {
+                Coercion ofOperand = Coercion.between(operand instanceof Scalar.Argument ? SqlType.STRING : own, other);
+                Coercion ofColumn = Coercion.between(other, own);
+                compared.add(ofOperand == null ? operand : ofOperand.of(operand));
+                columns.add(ofColumn == null ? null : ofColumn::of);
+            }
         }
-        return new WithQuery(compared, outputs(query.relation(), columns, ScalarFunctions.TIME_ORDER));
+        return new WithQuery(compared, outputs(query.relation(), columns));
     }
 
     /**
@@ -181,15 +257,48 @@ final class TimeComparison {
      * @param columns their types
      */
     static BoundRelation formed(BoundRelation relation, List<SqlType> columns) {
-        List<@Nullable SqlType> times = new ArrayList<>();
-        columns.forEach(type -> times.add(isTime(type) ? type : null));
-        return outputs(relation, times, ScalarFunctions.TIME_FORM);
+        List<@Nullable UnaryOperator<Scalar>> forms = new ArrayList<>();
+        columns.forEach(
+                type -> forms.add(hasOwnOrder(type) ? column -> call(ScalarFunctions.TIME_FORM, column, type) : null));
+        return outputs(relation, forms);
     }
 
-    /** The relation with a function of some of its columns, those with a type, in their place. */
-    private static BoundRelation outputs(
-            BoundRelation relation, List<@Nullable SqlType> columns, ScalarFunctions function) {
-        if (columns.stream().allMatch(type -> type == null)) {
+    /**
+     * Sorts and cuts the rows of a set operation.
+     *
+     * @param order whose terms are columns of the query
+     */
+    static BoundRelation sorted(BoundRelation.Query query, List<SortTerm> order, BoundRelation.Bounds bounds) {
+        List<SqlType> columns =
+                query.columns().stream().map(ColumnDescription::type).toList();
+        BoundRelation rows = order.isEmpty()
+                ? query.relation()
+                : formed(
+                        query.relation(),
+                        columns.stream()
+                                .map(type -> isTime(type) ? type : SqlType.ANY)
+                                .toList());
+        List<SortTerm> keys = order.stream()
+                .map(term -> new SortTerm(
+                        sortKey(term.value(), columns.get(((Scalar.Column) term.value()).index())),
+                        term.ascending(),
+                        term.nullsFirst()))
+                .toList();
+        if (keys.equals(order)) {
+            return new BoundRelation.Ordered(rows, order, bounds);
+        }
+        List<BoundField> fields = IntStream.range(0, columns.size())
+                .<BoundField>mapToObj(BoundField.Input::new)
+                .toList();
+        List<Scalar> outputs = IntStream.range(0, columns.size())
+                .<Scalar>mapToObj(Scalar.Column::new)
+                .toList();
+        return new BoundRelation.Block(rows, fields, null, null, List.of(), outputs, false, keys, bounds);
+    }
+
+    /** Applies a function to each column that has one. */
+    private static BoundRelation outputs(BoundRelation relation, List<@Nullable UnaryOperator<Scalar>> columns) {
+        if (columns.stream().allMatch(Objects::isNull)) {
             return relation;
         } else if (relation instanceof BoundRelation.Block block) {
             return new BoundRelation.Block(
@@ -198,7 +307,7 @@ final class TimeComparison {
                     block.where(),
                     block.grouping(),
                     block.windows(),
-                    row(block.outputs(), columns, function),
+                    row(block.outputs(), columns),
                     block.distinct(),
                     block.order(),
                     block.bounds());
@@ -206,26 +315,22 @@ final class TimeComparison {
             return new BoundRelation.Combined(
                     combined.kind(),
                     combined.all(),
-                    outputs(combined.left(), columns, function),
-                    outputs(combined.right(), columns, function));
+                    outputs(combined.left(), columns),
+                    outputs(combined.right(), columns));
         } else if (relation instanceof BoundRelation.Ordered ordered) {
-            return new BoundRelation.Ordered(
-                    outputs(ordered.input(), columns, function), ordered.order(), ordered.bounds());
+            return new BoundRelation.Ordered(outputs(ordered.input(), columns), ordered.order(), ordered.bounds());
         } else if (relation instanceof BoundRelation.Constants constants) {
             return new BoundRelation.Constants(
-                    constants.rows().stream()
-                            .map(row -> row(row, columns, function))
-                            .toList(),
-                    constants.width());
+                    constants.rows().stream().map(row -> row(row, columns)).toList(), constants.width());
         }
         return relation;
     }
 
-    private static List<Scalar> row(List<Scalar> row, List<@Nullable SqlType> columns, ScalarFunctions function) {
+    private static List<Scalar> row(List<Scalar> row, List<@Nullable UnaryOperator<Scalar>> columns) {
         List<Scalar> changed = new ArrayList<>(row.size());
         for (int i = 0; i < row.size(); i++) {
-            SqlType type = columns.get(i);
-            changed.add(type == null ? row.get(i) : call(function, row.get(i), type));
+            UnaryOperator<Scalar> function = columns.get(i);
+            changed.add(function == null ? row.get(i) : function.apply(row.get(i)));
         }
         return changed;
     }

@@ -9,6 +9,9 @@ import io.partita.planner.error.QueryException;
 import io.partita.planner.expression.AggregateFunction;
 import io.partita.planner.expression.RankingFunction;
 import io.partita.planner.expression.Scalar;
+import io.partita.planner.expression.ScalarFunctions;
+import io.partita.planner.expression.WindowFunction;
+import io.partita.planner.function.IntervalOperator;
 import io.partita.planner.plan.RowNode.SortTerm;
 import io.partita.planner.plan.WindowCall;
 import io.partita.planner.plan.WindowCall.Frame;
@@ -43,17 +46,19 @@ final class WindowBinder {
     Scalar bind(FunctionCall call, AggregateNames.Named function) {
         checkFunction(call, function);
         groups.allow(GroupBinder.Allowed.AGGREGATES, GroupBinder.WINDOW);
-        List<Scalar> operands =
-                groups.compared(function.function(), call.distinct(), expressions.bindAll(call.arguments()));
-        Scalar filter = call.filter().map(expressions::bind).orElse(null);
+        List<Scalar> operands = groups.operands(function.function(), call);
+        Scalar filter = call.filter().map(expressions::condition).orElse(null);
         Window window = resolved(call.over().orElseThrow(), 0);
         List<Scalar> partition = expressions.comparison().formed(expressions.bindAll(window.partitionBy()));
         List<SortTerm> order = groups.order(window.orderBy());
         groups.allow(GroupBinder.Allowed.AGGREGATES_AND_WINDOWS, "SELECT");
         Frame frame = window.frame().map(each -> frame(each, order)).orElse(Frame.DEFAULT);
         checkFrame(window, frame, order);
-        WindowCall bound = new WindowCall(function.function(), operands, call.distinct(), filter, false, frame);
-        SqlType type = function.function() instanceof AggregateFunction aggregate
+        WindowFunction variant = function.function() instanceof AggregateFunction written
+                ? groups.variant(written, operands)
+                : function.function();
+        WindowCall bound = new WindowCall(variant, operands, call.distinct(), filter, false, frame);
+        SqlType type = variant instanceof AggregateFunction aggregate
                 ? groups.type(aggregate, operands)
                 : groups.type((RankingFunction) function.function(), operands);
         return add(new WindowKey(partition, order, bound), type, call);
@@ -143,29 +148,38 @@ final class WindowBinder {
 
     private FrameBound bound(Expression.FrameBound bound, FrameUnit unit, List<SortTerm> order) {
         FrameBoundKind kind = FrameBoundKind.valueOf(bound.kind().name());
-        if (bound.offset().isPresent() && bound.offset().get() instanceof Expression.IntervalLiteral interval) {
-            return new FrameBound(kind, distant(interval, kind, unit, order));
-        }
+
         Scalar offset = bound.offset().map(expressions::bind).orElse(null);
         if (offset != null && !offset.isConstant()) {
             throw BindingRefusals.invalid("the bound of a frame is a constant number or an interval", bound.position());
         }
-        return new FrameBound(kind, offset);
+        if (offset == null) {
+            return new FrameBound(kind, null);
+        }
+        SqlType ordered = order.size() == 1 && unit == FrameUnit.RANGE
+                ? TimeComparison.orderedAs(order.get(0).value())
+                : null;
+        if (ordered == SqlType.INTERVAL) {
+            return new FrameBound(kind, TimeComparison.call(ScalarFunctions.TIME_ORDER, offset, ordered));
+        }
+        Scalar distance = ordered == null ? offset : expressions.common().converted(offset, SqlType.INTERVAL);
+        return new FrameBound(
+                kind,
+                expressions.types().of(distance) == SqlType.INTERVAL
+                        ? distant(bound.offset().orElseThrow(), distance, kind, unit, order)
+                        : offset);
     }
 
     /** What is an interval before or behind the value that is ordered by, which is the only column. */
     private static Scalar distant(
-            Expression.IntervalLiteral interval, FrameBoundKind kind, FrameUnit unit, List<SortTerm> order) {
+            Expression written, Scalar interval, FrameBoundKind kind, FrameUnit unit, List<SortTerm> order) {
         if (unit != FrameUnit.RANGE) {
-            throw BindingRefusals.invalid(
-                    unit + " counts: its bound is a number, not an interval", interval.position());
+            throw BindingRefusals.invalid(unit + " counts: its bound is a number, not an interval", written.position());
         }
         boolean ascending = order.isEmpty() || order.get(0).ascending();
-        Scalar moment = new Scalar.Column(0);
-        for (IntervalSteps.Step step : IntervalSteps.of(interval, (kind == FrameBoundKind.PRECEDING) == ascending)) {
-            moment = step.of(moment);
-        }
-        return moment;
+        boolean backwards = (kind == FrameBoundKind.PRECEDING) == ascending;
+        return IntervalOperator.SHIFT_TIMESTAMP.of(
+                new Scalar.Column(0), backwards ? IntervalBinder.negated(interval) : interval);
     }
 
     private static void checkFrame(Window window, Frame frame, List<SortTerm> order) {

@@ -1,5 +1,12 @@
 package io.partita.planner.expression;
 
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.interval.Interval;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Functions over the rows of a group (SQL:2016, 10.9). NULL and MISSING do not count, except for COUNT(*), ARRAY_AGG
  * and ANY_VALUE; of no values the result is NULL, except for COUNT.
@@ -20,6 +27,12 @@ public enum AggregateFunction implements WindowFunction {
     PERCENTILE_DISC,
     /** The most frequent value, of several the first. */
     MODE,
+    /** The variants for intervals, which the binder chooses by the type of the operand. */
+    INTERVAL_SUM,
+    INTERVAL_AVG,
+    INTERVAL_MIN,
+    INTERVAL_MAX,
+    INTERVAL_PERCENTILE,
     STDDEV_POP,
     STDDEV_SAMP,
     VAR_POP,
@@ -30,5 +43,40 @@ public enum AggregateFunction implements WindowFunction {
     /** The only value of a scalar subquery; more than one row is an error (SQLSTATE 21000). */
     SINGLE_VALUE,
     /** Of the places of keys: a bit for each, the last one lowest, which is set where the grouping set leaves it out. */
-    GROUPING
+    GROUPING;
+
+    /** Returns the function that computes this one over intervals. */
+    public AggregateFunction ofIntervals() {
+        return switch (this) {
+            case SUM -> INTERVAL_SUM;
+            case AVG -> INTERVAL_AVG;
+            case MIN -> INTERVAL_MIN;
+            case MAX -> INTERVAL_MAX;
+            case PERCENTILE_CONT -> INTERVAL_PERCENTILE;
+            default -> this;
+        };
+    }
+
+    /** Returns the types that the first operand may have; empty if it may have any. */
+    public List<AttributeType> operandTypes() {
+        return switch (this) {
+            case SUM, AVG, STDDEV_POP, STDDEV_SAMP, VAR_POP, VAR_SAMP, PERCENTILE_CONT -> List.of(AttributeType.N);
+            case EVERY, SOME -> List.of(AttributeType.BOOL);
+            case LISTAGG -> List.of(AttributeType.S, AttributeType.N);
+            default -> List.of();
+        };
+    }
+
+    /** Returns the order in which the result is the greatest value, or null unless this is a MIN or a MAX. */
+    public @Nullable Comparator<AttributeValue> extremeOrder() {
+        return switch (this) {
+            case MAX -> ValueOrder.ASCENDING;
+            case MIN -> ValueOrder.ASCENDING.reversed();
+            case INTERVAL_MAX ->
+                Comparator.comparing(value -> Interval.of(value).length());
+            case INTERVAL_MIN ->
+                Comparator.comparing(value -> Interval.of(value).length().negate());
+            default -> null;
+        };
+    }
 }

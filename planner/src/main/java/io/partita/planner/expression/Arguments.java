@@ -1,14 +1,17 @@
 package io.partita.planner.expression;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
 import io.partita.planner.error.QueryErrorCode;
 import io.partita.planner.error.QueryException;
 import io.partita.planner.session.Execution;
+import io.partita.planner.session.Execution.Warning;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param subqueries executes those that are no joins
  * @param stopCheck throws a {@link QueryException} if a long computation has to stop
  * @param candidates of the long IN lists, for these values
+ * @param execution receives warnings about values of the wrong type; null if there are to be none
  */
 public record Arguments(
         List<@Nullable AttributeValue> values,
@@ -34,7 +38,8 @@ public record Arguments(
         @Nullable ZoneId zone,
         Subqueries subqueries,
         Runnable stopCheck,
-        CandidateSets candidates) {
+        CandidateSets candidates,
+        @Nullable Execution execution) {
     /** From so many steps on, a look at the clock costs nothing beside them. */
     public static final int LONG_WORK = 4_096;
 
@@ -51,7 +56,7 @@ public record Arguments(
 
     /** Arguments of something that does not ask for the time. */
     public Arguments(List<@Nullable AttributeValue> values) {
-        this(values, List.of(), List.of(), Instant.EPOCH, null, Subqueries.NONE, () -> {}, new CandidateSets());
+        this(values, List.of(), List.of(), Instant.EPOCH, null, Subqueries.NONE, () -> {}, new CandidateSets(), null);
     }
 
     /** Arguments of an execution that cannot be stopped. */
@@ -61,12 +66,21 @@ public record Arguments(
 
     /** Arguments of one execution. */
     public Arguments(List<@Nullable AttributeValue> values, Instant now, ZoneId zone, Runnable stopCheck) {
-        this(values, List.of(), List.of(), now, zone, Subqueries.NONE, stopCheck, new CandidateSets());
+        this(values, List.of(), List.of(), now, zone, Subqueries.NONE, stopCheck, new CandidateSets(), null);
     }
 
     /** Arguments with the time zone and the limits of an execution. */
     public static Arguments of(List<@Nullable AttributeValue> values, Instant now, Execution execution) {
-        return new Arguments(values, now, execution.timeZone(), execution::checkRunning);
+        return new Arguments(
+                values,
+                List.of(),
+                List.of(),
+                now,
+                execution.timeZone(),
+                Subqueries.NONE,
+                execution::checkRunning,
+                new CandidateSets(),
+                execution.warnsOfTypes() ? execution : null);
     }
 
     /** As {@link #NONE}, for a planner that evaluates the same scalars many times. */
@@ -80,7 +94,7 @@ public record Arguments(
                     QueryErrorCode.VALUE_TOO_LARGE, "this is computed only when the statement is executed");
         };
         return new Arguments(
-                List.of(), List.of(), List.of(), Instant.EPOCH, null, Subqueries.NONE, refusal, candidates);
+                List.of(), List.of(), List.of(), Instant.EPOCH, null, Subqueries.NONE, refusal, candidates, null);
     }
 
     /**
@@ -107,16 +121,51 @@ public record Arguments(
         return zone;
     }
 
+    /**
+     * Reports that an expression cannot use a value because of its type. NULL and MISSING are not reported.
+     *
+     * @param expression tells the expression apart from others that see the same values
+     * @param operand the scalar that gave the value
+     * @param expected the name of the type that the expression takes
+     */
+    public void reportType(
+            Item row, Object expression, Scalar operand, @Nullable AttributeValue value, String expected) {
+        if (execution == null || !Truth.isKnown(value)) {
+            return;
+        }
+        if (operand.isConstant()) {
+            String name = SourceName.of(operand);
+            execution.warn(new Warning(
+                    Warning.OTHER_TYPE,
+                    "a " + value.type().words() + (name == null ? "" : " beside " + name)
+                            + " could not be used, because it is not of type " + expected
+                            + "; correct the literal or the parameter"));
+        } else {
+            execution.countOtherType(name(operand), expected, List.of(expression, operand), row);
+        }
+    }
+
+    /** Reports that MIN or MAX compares values of an operand that differ in type. */
+    public void reportMixedTypes(Scalar operand) {
+        if (execution != null) {
+            execution.warnOfMixedTypes(name(operand));
+        }
+    }
+
+    private static String name(Scalar operand) {
+        return Objects.requireNonNullElse(SourceName.of(operand), "an expression");
+    }
+
     /** The same with one more slot below zero. */
     public Arguments with(AttributeValue value) {
         List<AttributeValue> longer = new ArrayList<>(batch);
         longer.add(value);
-        return new Arguments(values, longer, keys, now, zone, subqueries, stopCheck, candidates);
+        return new Arguments(values, longer, keys, now, zone, subqueries, stopCheck, candidates, execution);
     }
 
     /** The same with others that execute subqueries. */
     public Arguments with(Subqueries others) {
-        return new Arguments(values, batch, keys, now, zone, others, stopCheck, candidates);
+        return new Arguments(values, batch, keys, now, zone, others, stopCheck, candidates, execution);
     }
 
     /**
@@ -130,7 +179,7 @@ public record Arguments(
             AttributeValue value = outer.value(i);
             lists.add(AttributeValue.of(value == null ? List.<AttributeValue>of() : List.of(value)));
         }
-        return new Arguments(values, lists, List.of(), now, zone, subqueries, stopCheck, candidates);
+        return new Arguments(values, lists, List.of(), now, zone, subqueries, stopCheck, candidates, execution);
     }
 
     /**
@@ -149,7 +198,7 @@ public record Arguments(
         }
         List<Keys> more = new ArrayList<>(keys);
         more.add(new Keys(batch.size(), rows));
-        return new Arguments(values, longer, more, now, zone, subqueries, stopCheck, candidates);
+        return new Arguments(values, longer, more, now, zone, subqueries, stopCheck, candidates, execution);
     }
 
     /** The value of a slot: NULL if it was bound to SQL NULL. */

@@ -20,14 +20,23 @@ public final class Arithmetic {
     private Arithmetic() {}
 
     static Evaluation unary(OfNumber function) {
-        return Evaluation.strict(
-                value -> value instanceof NumberValue number ? number(function.of(number.value())) : null);
+        return (operands, item, arguments) -> {
+            AttributeValue value = operands.get(0).evaluate(item, arguments);
+            if (value instanceof NumberValue number) {
+                return number(function.of(number.value()));
+            }
+            arguments.reportType(item, function, operands.get(0), value, "NUMBER");
+            return Truth.isKnown(value) ? null : value;
+        };
     }
 
     static Evaluation binary(OfNumbers function) {
-        return Evaluation.strict((left, right) -> left instanceof NumberValue l && right instanceof NumberValue r
-                ? number(function.of(l.value(), r.value()))
-                : null);
+        return Evaluation.strict(
+                "NUMBER",
+                value -> value instanceof NumberValue,
+                (left, right) -> left instanceof NumberValue l && right instanceof NumberValue r
+                        ? number(function.of(l.value(), r.value()))
+                        : null);
     }
 
     /**

@@ -104,7 +104,9 @@ public final class CandidateSets {
         List<AttributeValue> values = new ArrayList<>(scalars.size());
         for (Scalar scalar : scalars) {
             AttributeValue value = scalar.evaluate(item, arguments);
-            if (!Truth.isKnown(value) || isLongResult(scalar, value)) {
+            if (!Truth.isKnown(value)
+                    || isLongResult(scalar, value)
+                    || (UntypedText.isMarked(scalar) && UntypedText.isAmbiguous(value))) {
                 return null;
             }
             values.add(value);
@@ -144,14 +146,19 @@ public final class CandidateSets {
             if (value == null || isLongResult(operand, value)) {
                 return null;
             }
-            candidates.addAll(Spread.isSpread(operand) ? Spread.elements(value) : List.of(value));
+            for (AttributeValue each : Spread.isSpread(operand) ? Spread.elements(value) : List.of(value)) {
+                candidates.addAll(UntypedText.equalValues(operand, each, arguments));
+            }
         }
         return candidates;
     }
 
     /** Literals and parameters are on the heap anyway; what functions make of them could fill it. */
     private static boolean isLongResult(Scalar operand, AttributeValue value) {
-        return operand instanceof Scalar.Call && ItemSize.of(value) > MAX_RESULT_BYTES;
+        return operand instanceof Scalar.Call call
+                && (call.function().isImplicit()
+                        ? isLongResult(call.operands().get(0), value)
+                        : ItemSize.of(value) > MAX_RESULT_BYTES);
     }
 
     /** Whether the value is the same throughout the execution; the slots below zero change. */

@@ -3,6 +3,7 @@ package io.partita.planner.expression;
 import io.partita.engine.api.expression.Condition.Comparator;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +20,16 @@ public final class Comparisons {
             if (!Truth.isKnown(left) || !Truth.isKnown(right)) {
                 return Truth.UNKNOWN;
             }
-            return Truth.of(left.equals(right) == whenEqual);
+            return Truth.of(areEqual(operands.get(0), left, operands.get(1), right, arguments) == whenEqual);
         };
+    }
+
+    /** Compares the known values of two operands, either of which may be {@link UntypedText}. */
+    static boolean areEqual(
+            Scalar left, AttributeValue leftValue, Scalar right, AttributeValue rightValue, Arguments arguments) {
+        return Objects.equals(
+                UntypedText.beside(rightValue, left, leftValue, arguments),
+                UntypedText.beside(leftValue, right, rightValue, arguments));
     }
 
     static Evaluation equalExact(boolean whenEqual) {
@@ -37,8 +46,9 @@ public final class Comparisons {
             Scalar right = operands.get(1);
             AttributeValue leftValue = left.evaluate(item, arguments);
             AttributeValue rightValue = right.evaluate(item, arguments);
-            if (areComparable(leftValue, rightValue)) {
-                return Truth.of(holds(comparator, ValueOrder.ASCENDING.compare(leftValue, rightValue)));
+            Integer order = order(left, leftValue, right, rightValue, arguments);
+            if (order != null) {
+                return Truth.of(holds(comparator, order));
             }
             refuseUnordered(comparator.symbol(), left, leftValue);
             refuseUnordered(comparator.symbol(), right, rightValue);
@@ -52,13 +62,12 @@ public final class Comparisons {
             AttributeValue value = operands.get(0).evaluate(item, arguments);
             AttributeValue low = bound(operands.get(1), item, arguments);
             AttributeValue high = bound(operands.get(2), item, arguments);
-            boolean knowsLow = areComparable(value, low);
-            boolean knowsHigh = areComparable(value, high);
-            ValueOrder order = ValueOrder.ASCENDING;
-            if ((knowsLow && order.compare(value, low) < 0) || (knowsHigh && order.compare(value, high) > 0)) {
+            Integer toLow = order(operands.get(0), value, operands.get(1), low, arguments);
+            Integer toHigh = order(operands.get(0), value, operands.get(2), high, arguments);
+            if ((toLow != null && toLow < 0) || (toHigh != null && toHigh > 0)) {
                 return Truth.FALSE;
             }
-            return knowsLow && knowsHigh ? Truth.TRUE : Truth.UNKNOWN;
+            return toLow != null && toHigh != null ? Truth.TRUE : Truth.UNKNOWN;
         };
     }
 
@@ -85,6 +94,18 @@ public final class Comparisons {
         AttributeValue value = operand.evaluate(item, arguments);
         refuseUnordered("BETWEEN", operand, value);
         return value;
+    }
+
+    /** Returns the sign of the comparison, or null if it is unknown. */
+    private static @Nullable Integer order(
+            Scalar left,
+            @Nullable AttributeValue leftValue,
+            Scalar right,
+            @Nullable AttributeValue rightValue,
+            Arguments arguments) {
+        AttributeValue first = UntypedText.beside(rightValue, left, leftValue, arguments);
+        AttributeValue second = UntypedText.beside(leftValue, right, rightValue, arguments);
+        return areComparable(first, second) ? Integer.signum(ValueOrder.ASCENDING.compare(first, second)) : null;
     }
 
     private static boolean areComparable(@Nullable AttributeValue left, @Nullable AttributeValue right) {

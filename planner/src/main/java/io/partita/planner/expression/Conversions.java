@@ -9,6 +9,7 @@ import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.engine.api.item.Item;
 import io.partita.planner.error.QueryErrorCode;
 import io.partita.planner.error.QueryException;
+import io.partita.planner.interval.Interval;
 import io.partita.planner.type.IntegerRange;
 import io.partita.planner.type.SqlType;
 import io.partita.planner.type.ValueJson;
@@ -90,6 +91,7 @@ public final class Conversions {
             case BOOLEAN -> AttributeValue.of(bool(value));
             case BINARY -> binary(value);
             case DATE, TIME, TIMESTAMP -> time(value, type, arguments);
+            case INTERVAL -> Interval.of(value).value();
             case MAP, LIST -> document(value, type);
             case STRING_SET, NUMBER_SET, BINARY_SET -> set(value, type);
         };

@@ -15,32 +15,37 @@ interface Evaluation {
     @Nullable
     AttributeValue of(List<Scalar> operands, Item item, Arguments arguments);
 
-    /** A function of one value: MISSING gives MISSING and NULL gives NULL without asking it. */
-    static Evaluation strict(OfOne function) {
-        return (operands, item, arguments) -> {
-            AttributeValue value = operands.get(0).evaluate(item, arguments);
-            return Truth.isKnown(value) ? function.of(value) : value;
-        };
-    }
-
-    /** A function of two values: MISSING on one side gives MISSING, otherwise NULL on one side gives NULL. */
-    static Evaluation strict(OfTwo function) {
+    /**
+     * A function of two values: MISSING on one side gives MISSING, otherwise NULL on one side gives NULL. An operand that
+     * the function does not take is reported.
+     *
+     * @param expected the name of the type that it takes
+     * @param function returns MISSING for an operand of another type
+     */
+    static Evaluation strict(String expected, TypeTest takes, OfTwo function) {
         return (operands, item, arguments) -> {
             AttributeValue left = operands.get(0).evaluate(item, arguments);
             AttributeValue right = operands.get(1).evaluate(item, arguments);
             if (left == null || right == null) {
                 return null;
             }
-            return Truth.isKnown(left) && Truth.isKnown(right) ? function.of(left, right) : Truth.UNKNOWN;
+            AttributeValue result =
+                    Truth.isKnown(left) && Truth.isKnown(right) ? function.of(left, right) : Truth.UNKNOWN;
+            if (result == null && !takes.test(left)) {
+                arguments.reportType(item, List.of(function, operands), operands.get(0), left, expected);
+            }
+            if (result == null && !takes.test(right) && !operands.get(1).equals(operands.get(0))) {
+                arguments.reportType(item, List.of(function, operands), operands.get(1), right, expected);
+            }
+            return result;
         };
     }
 
-    /** A function of a value that is neither NULL nor MISSING. */
+    /** Tests whether a function takes a value. */
     @Immutable
     @FunctionalInterface
-    interface OfOne {
-        @Nullable
-        AttributeValue of(AttributeValue value);
+    interface TypeTest {
+        boolean test(AttributeValue value);
     }
 
     /** A function of two values that are neither NULL nor MISSING. */

@@ -23,13 +23,15 @@ final class InPredicate {
             for (int i = 1; i < operands.size(); i++) {
                 Scalar operand = operands.get(i);
                 AttributeValue candidate = operand.evaluate(item, arguments);
-                AttributeValue found = Spread.isSpread(operand)
-                        ? equalsAny(value, Spread.elements(candidate))
-                        : equals(value, candidate);
-                if (found == Truth.TRUE) {
-                    return found;
+                for (AttributeValue each : Spread.isSpread(operand) || candidate == null
+                        ? Spread.elements(candidate)
+                        : List.of(candidate)) {
+                    if (!Truth.isKnown(value) || !Truth.isKnown(each)) {
+                        unknown = true;
+                    } else if (Comparisons.areEqual(operands.get(0), value, operand, each, arguments)) {
+                        return Truth.TRUE;
+                    }
                 }
-                unknown |= found == Truth.UNKNOWN;
             }
             return unknown ? Truth.UNKNOWN : Truth.FALSE;
         };
@@ -68,24 +70,5 @@ final class InPredicate {
             }
         }
         return false;
-    }
-
-    private static AttributeValue equalsAny(@Nullable AttributeValue value, Iterable<AttributeValue> candidates) {
-        boolean unknown = false;
-        for (AttributeValue candidate : candidates) {
-            AttributeValue found = equals(value, candidate);
-            if (found == Truth.TRUE) {
-                return found;
-            }
-            unknown |= found == Truth.UNKNOWN;
-        }
-        return unknown ? Truth.UNKNOWN : Truth.FALSE;
-    }
-
-    private static AttributeValue equals(@Nullable AttributeValue value, @Nullable AttributeValue candidate) {
-        if (!Truth.isKnown(value) || !Truth.isKnown(candidate)) {
-            return Truth.UNKNOWN;
-        }
-        return Truth.of(value.equals(candidate));
     }
 }

@@ -18,7 +18,8 @@ import java.time.temporal.Temporal;
  * 100,000,000,000 on.
  */
 public final class Moments {
-    private static final BigDecimal LEAST_MILLISECONDS = new BigDecimal("1E11");
+    /** From this magnitude on, a number counts milliseconds instead of seconds. */
+    public static final BigDecimal LEAST_MILLISECONDS = new BigDecimal("1E11");
 
     private Moments() {}
 

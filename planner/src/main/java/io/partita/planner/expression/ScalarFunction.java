@@ -2,6 +2,7 @@ package io.partita.planner.expression;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.planner.type.SqlType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,5 +23,15 @@ public interface ScalarFunction {
     /** Whether the same operands always give the same value. */
     default boolean isDeterministic() {
         return true;
+    }
+
+    /** Returns the type of every result, or null if the binder has to derive it from the operands. */
+    default @Nullable SqlType resultType() {
+        return null;
+    }
+
+    /** Tests whether the planner added the call, so that EXPLAIN prints only its first operand. */
+    default boolean isImplicit() {
+        return false;
     }
 }

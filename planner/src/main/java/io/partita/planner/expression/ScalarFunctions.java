@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * Amazon's dialect, where they differ, have the suffix EXACT: two-valued, with {@code <>} and NOT as exact
  * complements.
  *
- * <p>Functions of values are lenient towards data: an operand of a type that they do not take gives MISSING, and
+ * <p>Functions of values are lenient towards data: an operand of a type that they do not take gives MISSING
+ * with a warning, and
  * a predicate that is no boolean is unknown. A constant operand of a wrong type is a mistake in the statement, and
  * an error.
  */
@@ -62,7 +63,9 @@ public enum ScalarFunctions implements ScalarFunction {
     DIVIDE("/", Arithmetic.binary(Arithmetic::divide)),
     REMAINDER("%", Arithmetic.binary(Arithmetic::remainder)),
     NEGATE("-", Arithmetic.unary(BigDecimal::negate)),
-    CONCATENATE("||", Evaluation.strict(StringOperators::concatenate)),
+    CONCATENATE(
+            "||",
+            Evaluation.strict("STRING", value -> StringOperators.printed(value) != null, StringOperators::concatenate)),
     /** Condition, result, condition, result, …, and the last alone is ELSE. */
     CASE("CASE", Truth.firstTrue()),
     COALESCE("COALESCE", Truth.firstKnown()),

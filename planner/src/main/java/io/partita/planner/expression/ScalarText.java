@@ -89,7 +89,8 @@ public final class ScalarText {
                 && !Spread.isLookedUp(call)) {
             return literal(call.evaluate(Item.EMPTY, arguments));
         }
-        if (call.function() == ScalarFunctions.TIME_ORDER
+        if (call.function().isImplicit()
+                || call.function() == ScalarFunctions.TIME_ORDER
                 || call.function() == ScalarFunctions.TIME_FORM
                 || call.function() == TimeKeys.SPELLINGS) {
             return text(call.operands().get(0), surrounding);

@@ -15,6 +15,7 @@ public final class Spread {
         return (scalar instanceof Scalar.Argument argument && argument.spread())
                 || (scalar instanceof Scalar.Call call
                         && (call.function() == KeyFunction.SHARDS
+                                || call.function() == Coercion.ELEMENTS
                                 || call.function() == TimeKeys.SPELLINGS
                                 || (derives(call) && isSpread(call.operands().get(0)))));
     }
@@ -34,7 +35,8 @@ public final class Spread {
 
     /** Whether a call makes keys, or times, of the values of its first operand. */
     private static boolean derives(Scalar.Call call) {
-        return call.function() instanceof KeyFunction
+        return call.function().isImplicit()
+                || call.function() instanceof KeyFunction
                 || call.function() instanceof TimeKeys
                 || call.function() == ScalarFunctions.TIME_ORDER;
     }

@@ -86,7 +86,7 @@ final class StringOperators {
         return AttributeValue.of(head.concat(tail));
     }
 
-    private static @Nullable String printed(AttributeValue value) {
+    static @Nullable String printed(AttributeValue value) {
         if (value instanceof StringValue string) {
             return string.value();
         }

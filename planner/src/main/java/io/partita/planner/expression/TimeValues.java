@@ -6,6 +6,8 @@ import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.engine.api.item.Item;
 import io.partita.planner.error.QueryErrorCode;
 import io.partita.planner.error.QueryException;
+import io.partita.planner.interval.Interval;
+import io.partita.planner.interval.IntervalText;
 import io.partita.planner.type.SqlType;
 import java.time.DateTimeException;
 import java.time.LocalDate;
@@ -17,17 +19,22 @@ import java.time.temporal.Temporal;
 import java.time.zone.ZoneOffsetTransition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Values of the types DATE, TIME and TIMESTAMP, in whichever form they come, and the one order and equality that they
- * have: that of what a clock in the zone of the session shows.
+ * have: that of what a clock in the zone of the session shows. Intervals are ordered by their length.
  */
 public final class TimeValues {
     private static final String MIDNIGHT = "T00:00:00";
 
     /** Stands behind the last nanosecond before clocks are set back, and before what they then show once more. */
     private static final char AGAIN = '~';
+
+    private static final Pattern LEADING_TIME =
+            Pattern.compile("\\d{4}-\\d\\d-\\d\\d([T ]\\d\\d:\\d\\d(:\\d\\d(\\.\\d{1,9})?)?(Z|[+-]\\d\\d:\\d\\d)?)?");
 
     private TimeValues() {}
 
@@ -52,7 +59,7 @@ public final class TimeValues {
 
     /**
      * Operand, and the type as which it is compared: see {@link #comparable}. Data that is no such date or time is NULL, and
-     * a constant is an error.
+     * a constant is an error. With a third operand, text may continue after a timestamp.
      */
     static @Nullable AttributeValue order(List<Scalar> operands, Item item, Arguments arguments) {
         Scalar operand = operands.get(0);
@@ -69,7 +76,22 @@ public final class TimeValues {
             return constant(value, type, arguments);
         }
         AttributeValue time = comparable(value, type, arguments);
+        if (time == null && operands.size() > 2) {
+            time = leadingTime(value, arguments);
+        }
+        if (time == null) {
+            arguments.reportType(item, operands, operand, value, type.sqlName());
+        }
         return time == null ? Truth.UNKNOWN : time;
+    }
+
+    /** Text such as {@code 2024-05-17T09:30:00Z#42} sorts directly after the time that it begins with. */
+    private static @Nullable AttributeValue leadingTime(AttributeValue value, Arguments arguments) {
+        Matcher leading = LEADING_TIME.matcher(value instanceof StringValue text ? text.value() : "");
+        return leading.lookingAt()
+                        && comparable(AttributeValue.of(leading.group()), arguments) instanceof StringValue time
+                ? AttributeValue.of(time.value() + " ")
+                : null;
     }
 
     /**
@@ -103,7 +125,7 @@ public final class TimeValues {
         }
     }
 
-    private static AttributeValue constant(AttributeValue value, SqlType type, Arguments arguments) {
+    static AttributeValue constant(AttributeValue value, SqlType type, Arguments arguments) {
         AttributeValue time = comparable(value, type, arguments);
         if (time == null) {
             throw refused(ScalarText.of(value), type);
@@ -112,7 +134,11 @@ public final class TimeValues {
     }
 
     /** What is compared of a value of a type: of a DATE the day, and of a TIME the time of day. */
-    private static @Nullable AttributeValue comparable(AttributeValue value, SqlType type, Arguments arguments) {
+    static @Nullable AttributeValue comparable(AttributeValue value, SqlType type, Arguments arguments) {
+        if (type == SqlType.INTERVAL) {
+            Interval interval = interval(value);
+            return interval == null ? null : AttributeValue.of(interval.length());
+        }
         AttributeValue time = comparable(value, arguments);
         if (time == null || (time == value && type == SqlType.TIMESTAMP)) {
             return time;
@@ -129,12 +155,17 @@ public final class TimeValues {
                 : AttributeValue.of(text.substring(0, text.indexOf('T')) + MIDNIGHT);
     }
 
+    private static @Nullable Interval interval(@Nullable AttributeValue value) {
+        return value instanceof StringValue text ? IntervalText.tryParse(text.value()) : null;
+    }
+
     /** The type that the second operand names; looked up by hand, as it is asked for each row. */
     static SqlType type(List<Scalar> operands) {
         String name = ((StringValue) ((Scalar.Constant) operands.get(1)).value()).value();
         return switch (name) {
             case "TIMESTAMP" -> SqlType.TIMESTAMP;
             case "DATE" -> SqlType.DATE;
+            case "INTERVAL" -> SqlType.INTERVAL;
             default -> SqlType.TIME;
         };
     }
@@ -145,6 +176,10 @@ public final class TimeValues {
      * @throws QueryException INVALID_VALUE
      */
     public static void require(String text, SqlType type) {
+        if (type == SqlType.INTERVAL) {
+            IntervalText.parse(text);
+            return;
+        }
         boolean fits;
         try {
             boolean isTimeOfDay = TemporalParser.parseBeginning(text) instanceof LocalTime;
@@ -158,6 +193,11 @@ public final class TimeValues {
     }
 
     private static QueryException refused(String shown, SqlType type) {
+        if (type == SqlType.INTERVAL) {
+            return new QueryException(
+                    QueryErrorCode.INVALID_VALUE,
+                    shown + " is compared with an INTERVAL and is none; write it as '2 days 03:00:00'");
+        }
         String cure = type == SqlType.TIME ? "'09:30:00'" : "'2024-05-17' or '2024-05-17 09:30:00'";
         return new QueryException(
                 QueryErrorCode.INVALID_VALUE,
@@ -170,9 +210,18 @@ public final class TimeValues {
      */
     static @Nullable AttributeValue form(List<Scalar> operands, Item item, Arguments arguments) {
         AttributeValue value = operands.get(0).evaluate(item, arguments);
+        if (type(operands) == SqlType.INTERVAL) {
+            Interval interval = interval(value);
+            return interval == null ? value : interval.normalized().value();
+        }
         AttributeValue time = Truth.isKnown(value) ? comparable(value, type(operands), arguments) : null;
         if (time == null) {
-            return operands.size() > 2 ? Truth.UNKNOWN : value;
+            if (operands.size() == 2) {
+                return value;
+            }
+            arguments.reportType(
+                    item, operands, operands.get(0), value, type(operands).sqlName());
+            return Truth.UNKNOWN;
         }
         String text = ((StringValue) time).value();
         if (type(operands) == SqlType.DATE && text.endsWith(MIDNIGHT)) {

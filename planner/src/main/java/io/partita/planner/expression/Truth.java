@@ -117,7 +117,11 @@ final class Truth {
     static Evaluation nullIfEqual() {
         return (operands, item, arguments) -> {
             AttributeValue value = operands.get(0).evaluate(item, arguments);
-            return isKnown(value) && value.equals(operands.get(1).evaluate(item, arguments)) ? UNKNOWN : value;
+            return isKnown(value)
+                            && value.equals(UntypedText.beside(
+                                    value, operands.get(1), operands.get(1).evaluate(item, arguments), arguments))
+                    ? UNKNOWN
+                    : value;
         };
     }
 

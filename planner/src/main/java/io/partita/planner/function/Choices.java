@@ -7,6 +7,7 @@ import io.partita.planner.expression.Arguments;
 import io.partita.planner.expression.OperandTypes;
 import io.partita.planner.expression.Scalar;
 import io.partita.planner.expression.ValueOrder;
+import io.partita.planner.type.SqlType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -41,13 +42,34 @@ final class Choices {
     /** Of those that are not NULL; MISSING if they are not all strings, all numbers, all binaries or all booleans. */
     static @Nullable AttributeValue extreme(List<Scalar> operands, Item item, Arguments arguments, int sign) {
         AttributeValue extreme = null;
+        Scalar source = operands.get(0);
         for (Scalar operand : operands) {
             AttributeValue value = operand.evaluate(item, arguments);
             if (value == null || value.type() == AttributeType.NULL) {
                 continue;
             } else if (!OperandTypes.isOrdered(value.type()) || (extreme != null && extreme.type() != value.type())) {
+                // The warning names an attribute rather than a constant, and text rather than a number.
+                if (extreme != null
+                        && (operand.isConstant() || (value.type() == AttributeType.N && !source.isConstant()))) {
+                    arguments.reportType(
+                            item,
+                            List.of(sign, operands),
+                            source,
+                            extreme,
+                            SqlType.of(value.type()).sqlName());
+                } else {
+                    arguments.reportType(
+                            item,
+                            List.of(sign, operands),
+                            operand,
+                            value,
+                            extreme == null
+                                    ? "STRING|NUMBER|BINARY|BOOLEAN"
+                                    : SqlType.of(extreme.type()).sqlName());
+                }
                 return null;
             }
+            source = operand.isConstant() ? source : operand;
             boolean isBeyond = extreme == null || ValueOrder.ASCENDING.compare(value, extreme) * sign > 0;
             extreme = isBeyond ? value : extreme;
         }

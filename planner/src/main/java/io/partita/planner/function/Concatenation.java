@@ -18,6 +18,7 @@ final class Concatenation {
     static @Nullable AttributeValue joined(List<Scalar> operands, Item item, Arguments arguments) {
         AttributeValue separator = operands.get(0).evaluate(item, arguments);
         if (!(separator instanceof StringValue between)) {
+            arguments.reportType(item, operands, operands.get(0), separator, "STRING");
             return separator == AttributeValue.nullValue() ? separator : null;
         }
         return joined(between.value(), operands.subList(1, operands.size()), item, arguments);
@@ -31,8 +32,11 @@ final class Concatenation {
         StringBuilder joined = new StringBuilder();
         boolean first = true;
         for (Scalar operand : operands) {
-            String text = printed(operand.evaluate(item, arguments));
-            if (text != null) {
+            AttributeValue value = operand.evaluate(item, arguments);
+            String text = printed(value);
+            if (text == null) {
+                arguments.reportType(item, operands, operand, value, "STRING");
+            } else {
                 joined.append(first ? "" : separator).append(text);
                 TextLength.require(joined.length());
                 first = false;

@@ -6,6 +6,7 @@ import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.planner.expression.Arguments;
 import io.partita.planner.expression.Moments;
 import io.partita.planner.expression.Spread;
+import io.partita.planner.interval.Interval;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.ZoneId;
@@ -58,6 +59,10 @@ final class Inputs {
 
     int integer(int place, int otherwise) {
         return has(place) ? integer(place) : otherwise;
+    }
+
+    Interval interval(int place) {
+        return Interval.of(values[place]);
     }
 
     /** The elements of a list or set. */

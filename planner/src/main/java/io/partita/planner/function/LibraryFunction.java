@@ -91,18 +91,22 @@ public final class LibraryFunction implements ScalarFunction {
         if (unknown) {
             return AttributeValue.nullValue();
         } else if (mismatch) {
-            refuseConstants(signature, operands, values);
+            reportMismatches(signature, operands, values, item, arguments);
             return null;
         }
         return body.of(new Inputs(arguments, values));
     }
 
-    private static void refuseConstants(Signature signature, List<Scalar> operands, AttributeValue[] values) {
+    private static void reportMismatches(
+            Signature signature, List<Scalar> operands, AttributeValue[] values, Item item, Arguments arguments) {
         for (int i = 0; i < values.length; i++) {
             Parameter parameter = signature.parameter(i);
             if (!parameter.accepts(values[i].type()) && operands.get(i).isConstant()) {
                 throw new QueryException(
                         QueryErrorCode.TYPE_MISMATCH, mismatch(signature, parameter, SqlType.of(values[i].type())));
+            } else if (!parameter.accepts(values[i].type())) {
+                arguments.reportType(
+                        item, List.of(signature.name(), i, operands), operands.get(i), values[i], parameter.type());
             }
         }
     }

@@ -92,8 +92,10 @@ final class NumberTemplate {
         String digits = rounded.toPlainString();
         int dot = digits.indexOf('.');
         String whole = dot < 0 ? digits : digits.substring(0, dot);
-        String body =
-                integer(whole) + (hasPoint ? "." + fraction(dot < 0 ? "" : digits.substring(dot + 1), whole) : "");
+        String before = integer(whole);
+        String after = hasPoint ? "." + fraction(dot < 0 ? "" : digits.substring(dot + 1), whole) : "";
+        // FM trims the zeros on both sides of the point, but a number needs one digit.
+        String body = (before.isEmpty() && after.equals(".") && !integer.isEmpty() ? "0" : before) + after;
         return signed(body, negative);
     }
 

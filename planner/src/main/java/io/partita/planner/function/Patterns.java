@@ -31,16 +31,17 @@ final class Patterns {
         return AttributeValue.of(matcher(in, in.text(2, "")).find());
     }
 
-    /** Replaces the first match, or each with the flag g; {@code $1} in the other text is the first group. */
+    /** Replaces the first match, or each with the flag g; {@code \1} or {@code $1} in the other text is the first group. */
     static AttributeValue replace(Inputs in) {
         String flags = in.text(3, "");
         boolean isRepeated = flags.indexOf('g') >= 0;
         Matcher matcher = matcher(in, flags.replace("g", ""));
+        String replacement = replacement(in.text(2), matcher.groupCount());
         StringBuffer replaced = new StringBuffer();
         try {
             boolean isWanted = true;
             while (isWanted && matcher.find()) {
-                matcher.appendReplacement(replaced, in.text(2));
+                matcher.appendReplacement(replaced, replacement);
                 TextLength.require(replaced.length());
                 isWanted = isRepeated;
             }
@@ -49,6 +50,29 @@ final class Patterns {
                     QueryErrorCode.INVALID_VALUE, "the pattern has no such group: " + in.text(2), noGroup);
         }
         return CodePoints.of(matcher.appendTail(replaced).toString());
+    }
+
+    /** Translates the references {@code \1} to {@code \9} and {@code \&} into the notation of the matcher. */
+    private static String replacement(String written, int groups) {
+        StringBuilder translated = new StringBuilder();
+        boolean afterReference = false;
+        for (int i = 0; i < written.length(); i++) {
+            boolean isEscaped = written.charAt(i) == '\\' && i + 1 < written.length();
+            char sign = written.charAt(isEscaped ? ++i : i);
+            if (isEscaped && (sign == '&' || (sign >= '1' && sign <= '9'))) {
+                int group = sign == '&' ? 0 : sign - '0';
+                // A group that the pattern lacks is empty, as in PostgreSQL.
+                translated.append(group <= groups ? "$" + group : "");
+                afterReference = true;
+            } else {
+                // The matcher would read a digit after a reference as part of it, and likewise a dollar sign before
+                // one.
+                boolean needsEscape = (afterReference && Character.isDigit(sign)) || written.startsWith("$\\", i);
+                translated.append(isEscaped || needsEscape ? "\\" : "").append(sign);
+                afterReference = false;
+            }
+        }
+        return translated.toString();
     }
 
     static AttributeValue first(Inputs in) {

@@ -1,6 +1,5 @@
 package io.partita.planner.function;
 
-import io.partita.planner.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -53,23 +52,5 @@ public record Signature(
     /** The parameter that an argument stands for, by its place from 0. */
     public Parameter parameter(int place) {
         return parameters.get(Math.min(place, parameters.size() - 1));
-    }
-
-    /** The type of the value, given the types of the arguments as far as they are known. */
-    public SqlType result(List<SqlType> arguments) {
-        return result.equals("T") ? common(arguments) : SqlType.valueOf(result);
-    }
-
-    private SqlType common(List<SqlType> arguments) {
-        SqlType common = null;
-        for (int i = 0; i < arguments.size(); i++) {
-            if (parameter(i).isGeneric() && common != arguments.get(i)) {
-                if (common != null) {
-                    return SqlType.ANY;
-                }
-                common = arguments.get(i);
-            }
-        }
-        return common == null ? SqlType.ANY : common;
     }
 }

@@ -154,8 +154,12 @@ final class StringFunctions {
             strict(
                     "REGEXP_REPLACE(text STRING, pattern STRING, other STRING [, flags STRING]) STRING",
                     "with another text in the place of what a regular expression finds first, or of all with the flag"
-                            + " g",
+                            + " g; \\1 or $1 stands for a group, \\& for the match",
                     Patterns::replace),
+            strict(
+                    "VERSION() STRING",
+                    "the name and version of the product that executes the statement",
+                    in -> BuildVersion.TEXT),
             strict(
                     "REGEXP_SUBSTR(text STRING, pattern STRING) STRING",
                     "what a regular expression finds first, or NULL",

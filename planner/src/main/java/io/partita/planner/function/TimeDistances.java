@@ -3,7 +3,8 @@ package io.partita.planner.function;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.error.QueryErrorCode;
 import io.partita.planner.error.QueryException;
-import io.partita.planner.expression.StoredTimeText;
+import io.partita.planner.interval.Interval;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZonedDateTime;
@@ -37,15 +38,9 @@ final class TimeDistances {
         Temporal since = comparable(in.moment(0), in.moment(1), in);
         Temporal until = comparable(in.moment(1), in.moment(0), in);
         Duration length = Duration.between(since, until);
-        long days = length.toDays();
-        Duration clock = length.minusDays(days);
-        String time = StoredTimeText.of(LocalTime.MIDNIGHT.plus(clock.abs()));
-        String signed = clock.isNegative() ? "-" + time : time;
-        if (days == 0) {
-            return AttributeValue.of(signed);
-        }
-        String counted = days + (days == 1 ? " day" : " days");
-        return AttributeValue.of(clock.isZero() ? counted : counted + " " + signed);
+        return Interval.ofSeconds(BigDecimal.valueOf(length.getSeconds()).add(BigDecimal.valueOf(length.getNano(), 9)))
+                .normalized()
+                .value();
     }
 
     private static AttributeValue between(Temporal since, Temporal until, TimeUnit unit) {

@@ -69,7 +69,7 @@ final class TimeFunctions {
                     "how many whole units lie between two",
                     TimeDistances::whole),
             strict(
-                    "INTERVAL_BETWEEN(since TIMESTAMP, until TIMESTAMP) STRING",
+                    "INTERVAL_BETWEEN(since TIMESTAMP, until TIMESTAMP) INTERVAL",
                     "how long it is between two, as in 1 day 02:30:00, also until - since",
                     TimeDistances::interval),
             strict("LAST_DAY(moment TIMESTAMP) DATE", "the last day of its month", TimeShifts::lastDay),

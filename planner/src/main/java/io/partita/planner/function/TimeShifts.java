@@ -4,6 +4,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.error.QueryErrorCode;
 import io.partita.planner.error.QueryException;
 import io.partita.planner.expression.StoredTimeText;
+import io.partita.planner.interval.Interval;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.DateTimeException;
@@ -58,8 +59,20 @@ final class TimeShifts {
         return shifted(in.moment(0), TimeUnit.MONTH, in.number(1));
     }
 
-    /** A fraction of a unit is cut off, except for seconds. */
+    /** Adds the months first, then the days, then the seconds. */
+    static AttributeValue shifted(Temporal moment, Interval interval) {
+        Temporal months = interval.months().signum() == 0 ? moment : plus(moment, TimeUnit.MONTH, interval.months());
+        Temporal days = interval.days().signum() == 0 ? months : plus(months, TimeUnit.DAY, interval.days());
+        return TimeFunctions.text(
+                interval.seconds().signum() == 0 ? days : plus(days, TimeUnit.SECOND, interval.seconds()));
+    }
+
     private static AttributeValue shifted(Temporal moment, TimeUnit unit, BigDecimal count) {
+        return TimeFunctions.text(plus(moment, unit, count));
+    }
+
+    /** A fraction of a unit is cut off, except for seconds. */
+    private static Temporal plus(Temporal moment, TimeUnit unit, BigDecimal count) {
         if (count.abs().compareTo(MOST_UNITS) > 0) {
             throw beyond(count.toPlainString() + " " + unit);
         }
@@ -69,11 +82,14 @@ final class TimeShifts {
         Temporal start = moment instanceof LocalDate date && !unit.isOfDates() ? date.atStartOfDay() : moment;
         BigDecimal whole = count.setScale(0, RoundingMode.DOWN);
         try {
-            Temporal shifted = start.plus(whole.longValueExact(), unit.unit());
+            // Java adds quarters as years and then months, which can shorten the month twice.
+            Temporal shifted = unit == TimeUnit.QUARTER
+                    ? start.plus(3 * whole.longValueExact(), ChronoUnit.MONTHS)
+                    : start.plus(whole.longValueExact(), unit.unit());
             long nanoseconds = unit == TimeUnit.SECOND
                     ? count.subtract(whole).movePointRight(9).longValue()
                     : 0;
-            return TimeFunctions.text(nanoseconds == 0 ? shifted : shifted.plus(nanoseconds, ChronoUnit.NANOS));
+            return nanoseconds == 0 ? shifted : shifted.plus(nanoseconds, ChronoUnit.NANOS);
         } catch (DateTimeException | ArithmeticException outOfRange) {
             throw beyond(count.toPlainString() + " " + unit);
         }

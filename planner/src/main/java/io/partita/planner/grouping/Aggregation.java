@@ -15,14 +15,17 @@ import io.partita.planner.expression.Scalar;
 import io.partita.planner.plan.AggregateCall;
 import io.partita.planner.tuples.RowOrder;
 import io.partita.planner.tuples.TupleKey;
+import io.partita.planner.type.SqlType;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call of an aggregate function, ready to run. Data of a type that the function does not take is ignored, as NULL and
- * MISSING are; a constant of such a type is a mistake. Immutable.
+ * A call of an aggregate function, ready to run. Data of a type that the function does not take is skipped and
+ * counted in a warning; a constant of such a type is a mistake. Immutable.
  */
 public final class Aggregation {
     private static final AttributeValue ROW = AttributeValue.of(true);
@@ -30,8 +33,10 @@ public final class Aggregation {
     private final AggregateCall call;
     private final Arguments arguments;
     private final boolean countsNulls;
+    private final List<AttributeType> types;
     private final @Nullable Scalar operand;
     private final @Nullable RowOrder order;
+    private final @Nullable Comparator<AttributeValue> extremeOrder;
 
     /**
      * A call.
@@ -47,17 +52,13 @@ public final class Aggregation {
         };
         this.operand = call.operands().isEmpty() ? null : call.operands().get(0);
         this.order = call.order().isEmpty() ? null : new RowOrder(call.order());
-        requireType(call, arguments);
+        this.types = call.function().operandTypes();
+        Comparator<AttributeValue> plain = call.function().extremeOrder();
+        this.extremeOrder = plain == null ? null : warning(plain);
+        requireType();
     }
 
-    private static void requireType(AggregateCall call, Arguments arguments) {
-        List<AttributeType> types = switch (call.function()) {
-            case SUM, AVG, STDDEV_POP, STDDEV_SAMP, VAR_POP, VAR_SAMP, PERCENTILE_CONT -> List.of(AttributeType.N);
-            case EVERY, SOME -> List.of(AttributeType.BOOL);
-            case LISTAGG -> List.of(AttributeType.S, AttributeType.N);
-            default -> List.of();
-        };
-        Scalar operand = call.operands().isEmpty() ? null : call.operands().get(0);
+    private void requireType() {
         if (types.isEmpty() || operand == null || !operand.isConstant()) {
             return;
         }
@@ -74,6 +75,7 @@ public final class Aggregation {
         long function = switch (call.function()) {
             case COUNT, MIN, MAX, EVERY, SOME, ANY_VALUE, SINGLE_VALUE -> 24;
             case SUM, AVG, GROUPING -> 80;
+            case INTERVAL_SUM, INTERVAL_AVG -> 176;
             default -> 144;
         };
         return call.distinct() ? function + 160 : function;
@@ -109,13 +111,14 @@ public final class Aggregation {
         return switch (function) {
             case COUNT -> new Count();
             case SUM, AVG -> new Sum(function == AggregateFunction.AVG);
-            case MIN, MAX -> new Extreme(function == AggregateFunction.MAX, memory);
+            case INTERVAL_SUM, INTERVAL_AVG -> new IntervalSum(function == AggregateFunction.INTERVAL_AVG);
+            case MIN, MAX, INTERVAL_MIN, INTERVAL_MAX -> new Extreme(Objects.requireNonNull(extremeOrder()), memory);
             case STDDEV_POP, STDDEV_SAMP, VAR_POP, VAR_SAMP -> new Variance(function);
             case EVERY, SOME -> new BooleanAggregate(function == AggregateFunction.EVERY);
             case GROUPING -> new FixedValue(AttributeValue.of(0));
             case ANY_VALUE, SINGLE_VALUE -> new FirstValue(function == AggregateFunction.SINGLE_VALUE, memory);
             case ARRAY_AGG -> new CollectedValues(order, arguments, memory, AttributeValue::of);
-            case PERCENTILE_CONT, PERCENTILE_DISC -> {
+            case PERCENTILE_CONT, PERCENTILE_DISC, INTERVAL_PERCENTILE -> {
                 AttributeValue fraction = call.operands().get(1).evaluate(Item.EMPTY, arguments);
                 yield new CollectedValues(order, arguments, memory, Percentile.at(fraction, function));
             }
@@ -124,6 +127,20 @@ public final class Aggregation {
                 String separator = separator();
                 yield new CollectedValues(order, arguments, memory, values -> joined(values, separator, memory));
             }
+        };
+    }
+
+    /** Returns the order of MIN or MAX, which warns when it compares different types; null for other functions. */
+    public @Nullable Comparator<AttributeValue> extremeOrder() {
+        return extremeOrder;
+    }
+
+    private Comparator<AttributeValue> warning(Comparator<AttributeValue> plain) {
+        return (left, right) -> {
+            if (left.type() != right.type()) {
+                arguments.reportMixedTypes(call.operands().get(0));
+            }
+            return plain.compare(left, right);
         };
     }
 
@@ -174,15 +191,11 @@ public final class Aggregation {
         if (value == null || value == NullValue.NULL) {
             return countsNulls ? NullValue.NULL : null;
         }
-        return takes(value) ? value : null;
-    }
-
-    private boolean takes(AttributeValue value) {
-        return switch (call.function()) {
-            case LISTAGG -> value instanceof StringValue || value instanceof NumberValue;
-            case PERCENTILE_CONT -> value instanceof NumberValue;
-            default -> true;
-        };
+        if (types.isEmpty() || types.contains(value.type())) {
+            return value;
+        }
+        arguments.reportType(row, call, operand, value, SqlType.of(types.get(0)).sqlName());
+        return null;
     }
 
     /** The values of several operands, of which none may be absent. */

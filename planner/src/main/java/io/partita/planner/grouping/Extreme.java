@@ -4,18 +4,18 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NullValue;
 import io.partita.engine.api.item.Item;
 import io.partita.planner.access.MemoryBound;
-import io.partita.planner.expression.ValueOrder;
+import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /** MIN and MAX, by the order that ORDER BY has. */
 final class Extreme implements Accumulator {
-    private final boolean greatest;
+    private final Comparator<AttributeValue> order;
     private final MemoryBound memory;
     private @Nullable AttributeValue extreme;
 
-    Extreme(boolean greatest, MemoryBound memory) {
+    Extreme(Comparator<AttributeValue> order, MemoryBound memory) {
         this.memory = memory;
-        this.greatest = greatest;
+        this.order = order;
     }
 
     @Override
@@ -27,8 +27,7 @@ final class Extreme implements Accumulator {
     }
 
     private boolean isBeyond(AttributeValue value, AttributeValue than) {
-        int order = ValueOrder.ASCENDING.compare(value, than);
-        return greatest ? order > 0 : order < 0;
+        return order.compare(value, than) > 0;
     }
 
     @Override

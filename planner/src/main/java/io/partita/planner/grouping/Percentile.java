@@ -6,6 +6,7 @@ import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.planner.error.QueryErrorCode;
 import io.partita.planner.error.QueryException;
 import io.partita.planner.expression.AggregateFunction;
+import io.partita.planner.interval.Interval;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
@@ -41,7 +42,7 @@ final class Percentile implements Function<List<AttributeValue>, AttributeValue>
                     QueryErrorCode.NUMBER_OUT_OF_RANGE,
                     "the fraction of " + function + " is a number from 0 to 1, not " + number.text());
         } else {
-            return new Percentile(number.value(), function == AggregateFunction.PERCENTILE_CONT);
+            return new Percentile(number.value(), function != AggregateFunction.PERCENTILE_DISC);
         }
     }
 
@@ -56,10 +57,16 @@ final class Percentile implements Function<List<AttributeValue>, AttributeValue>
         BigDecimal place = fraction.multiply(BigDecimal.valueOf(sorted.size() - 1L));
         int below = place.setScale(0, RoundingMode.FLOOR).intValueExact();
         BigDecimal beyond = place.subtract(BigDecimal.valueOf(below));
-        BigDecimal low = ((NumberValue) sorted.get(below)).value();
+
         if (beyond.signum() == 0) {
             return sorted.get(below);
         }
+        if (!(sorted.get(below) instanceof NumberValue number)) {
+            Interval first = Interval.of(sorted.get(below));
+            return first.plus(Interval.of(sorted.get(below + 1)).minus(first).times(beyond))
+                    .value();
+        }
+        BigDecimal low = number.value();
         BigDecimal high = ((NumberValue) sorted.get(below + 1)).value();
         return ExactNumbers.value(low.add(high.subtract(low).multiply(beyond)), "PERCENTILE_CONT");
     }

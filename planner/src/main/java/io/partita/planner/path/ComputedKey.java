@@ -4,6 +4,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.planner.expression.Scalar;
+import io.partita.planner.expression.ScalarFunction;
 import io.partita.planner.expression.ScalarFunctions;
 import io.partita.planner.function.FunctionLibrary;
 import io.partita.planner.function.Shards;
@@ -64,6 +65,11 @@ public sealed interface ComputedKey {
                                 || call.function() == ScalarFunctions.TIME_FORM)
                 ? call.operands().get(0)
                 : scalar;
+    }
+
+    /** Tests whether a call of this function can be a computed key. */
+    static boolean isInvertible(ScalarFunction function) {
+        return function == Functions.SUBSTRING || function == Functions.UNSHARD;
     }
 
     /** The functions that can be turned round. */

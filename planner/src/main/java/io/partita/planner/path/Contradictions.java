@@ -8,6 +8,7 @@ import io.partita.planner.error.QueryException;
 import io.partita.planner.expression.Arguments;
 import io.partita.planner.expression.Scalar;
 import io.partita.planner.expression.Spread;
+import io.partita.planner.expression.UntypedText;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -79,7 +80,7 @@ final class Contradictions {
 
     /** Whether an item with this value of the attribute certainly fails one of the conjuncts. */
     private boolean isExcluded(String attribute, Scalar value, List<Scalar> conjuncts) {
-        AttributeValue literal = known.value(value);
+        AttributeValue literal = onlyValue(value, known);
         if (literal == null) {
             return false;
         }
@@ -140,8 +141,8 @@ final class Contradictions {
     }
 
     private static boolean cross(KeyTerm.Bound lower, KeyTerm.Bound upper, KnownValues values) {
-        AttributeValue low = values.value(lower.value());
-        AttributeValue high = values.value(upper.value());
+        AttributeValue low = onlyValue(lower.value(), values);
+        AttributeValue high = onlyValue(upper.value(), values);
         if (low == null || high == null) {
             return false;
         }
@@ -153,5 +154,11 @@ final class Contradictions {
         }
         int order = Values.compare(low, high);
         return order > 0 || (order == 0 && !(lower.isInclusive() && upper.isInclusive()));
+    }
+
+    /** Returns null for untyped text that stands for several values. */
+    private static @Nullable AttributeValue onlyValue(Scalar constant, KnownValues values) {
+        AttributeValue value = values.value(UntypedText.strip(constant));
+        return UntypedText.isMarked(constant) && UntypedText.isAmbiguous(value) ? null : value;
     }
 }

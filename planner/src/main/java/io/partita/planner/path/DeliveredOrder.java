@@ -3,6 +3,7 @@ package io.partita.planner.path;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.planner.expression.Scalar;
+import io.partita.planner.expression.UntypedText;
 import io.partita.planner.type.SqlType;
 import java.util.HashSet;
 import java.util.List;
@@ -84,7 +85,9 @@ record DeliveredOrder(boolean wanted, boolean ascending, boolean merged) {
     private static Set<String> fixed(List<Scalar> conjuncts) {
         Set<String> fixed = new HashSet<>();
         for (Scalar conjunct : conjuncts) {
-            if (KeyTerm.of(conjunct) instanceof KeyTerm.Equality equality && KeyMatch.isOne(equality.values())) {
+            if (KeyTerm.of(conjunct) instanceof KeyTerm.Equality equality
+                    && KeyMatch.isOne(equality.values())
+                    && !UntypedText.isMarked(equality.values().get(0))) {
                 fixed.add(equality.attribute());
             }
         }

@@ -2,8 +2,11 @@ package io.partita.planner.path;
 
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.request.BatchGetRequest;
+import io.partita.planner.expression.Coercion;
 import io.partita.planner.expression.Scalar;
+import io.partita.planner.expression.ScalarFunctions;
 import io.partita.planner.expression.Spread;
+import io.partita.planner.expression.UntypedText;
 import java.util.List;
 
 /**
@@ -51,9 +54,35 @@ final class FilterSize {
         if (Pushable.CONNECTIVES.contains(call.function())) {
             return sum(call.operands());
         }
-        int total = BYTES_OF_TEST;
+        int total = BYTES_OF_TEST + readingBytes(call);
         for (Scalar operand : call.operands()) {
             total += pathBytes(operand) + candidates(operand) * BYTES_OF_CANDIDATE;
+        }
+        return total;
+    }
+
+    /** Tests whether the other readings of untyped text and of booleans take at most half of an expression. */
+    static boolean hasRoomForReadings(Scalar predicate) {
+        return readingBytes(predicate) <= MAX_BYTES / 2;
+    }
+
+    /** Untyped text adds up to three candidates to an equality, and up to six comparisons to an ordering. */
+    private static int readingBytes(Scalar predicate) {
+        if (!(predicate instanceof Scalar.Call call)) {
+            return 0;
+        } else if (call.function() == Coercion.FLAG) {
+            return BYTES_OF_TEST / 2 + pathBytes(call);
+        }
+        boolean equates = call.function() == ScalarFunctions.EQUAL
+                || call.function() == ScalarFunctions.NOT_EQUAL
+                || call.function() == ScalarFunctions.IN;
+        int total = 0;
+        for (Scalar operand : call.operands()) {
+            if (UntypedText.isMarked(operand)) {
+                total += equates ? 3 * BYTES_OF_CANDIDATE : BYTES_OF_TEST + 2 * pathBytes(call);
+            } else {
+                total += readingBytes(operand);
+            }
         }
         return total;
     }

@@ -1,8 +1,12 @@
 package io.partita.planner.path;
 
 import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.planner.expression.Coercion;
 import io.partita.planner.expression.Scalar;
+import io.partita.planner.expression.SourceName;
+import io.partita.planner.expression.TextReadings;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -54,8 +58,15 @@ final class KeyAttributeTerms {
         return ((KeyTerm.Equality) term).values().stream().allMatch(this::fits);
     }
 
+    /** A quoted literal fits a number key if it is converted, and its text is a number. */
     private boolean fits(Scalar value) {
-        AttributeType actual = known.type(value);
-        return actual == null || actual == type;
+        Scalar given = SourceName.strip(Coercion.NUMBER.strip(value));
+        AttributeType actual = known.type(given);
+        boolean isConverted = actual == AttributeType.S
+                && type == AttributeType.N
+                && known.value(given) instanceof StringValue text
+                && TextReadings.number(text.value()) != null
+                && !given.equals(value);
+        return actual == null || actual == type || isConverted;
     }
 }

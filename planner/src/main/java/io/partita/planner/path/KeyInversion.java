@@ -2,17 +2,17 @@ package io.partita.planner.path;
 
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue.StringValue;
-import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.catalog.SqlTable;
+import io.partita.planner.expression.Coercion;
 import io.partita.planner.expression.KeyFunction;
 import io.partita.planner.expression.Scalar;
 import io.partita.planner.expression.ScalarFunctions;
 import io.partita.planner.expression.Spread;
+import io.partita.planner.expression.UntypedText;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,14 +33,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeyInversion {
     private final KnownValues known;
-    private final Set<String> keys;
+    private final Map<String, AttributeType> keys = new HashMap<>();
     private final List<Scalar> conjuncts;
     /** The key values that were made, with what they certainly begin with. */
     private final Map<Scalar, String> made = new HashMap<>();
 
     private KeyInversion(SqlTable table, List<Scalar> conjuncts, KnownValues known) {
         this.known = known;
-        this.keys = stringKeys(table.description().definition());
+        TableDefinition definition = table.description().definition();
+        addKeys(definition.key());
+        definition.indexes().forEach(index -> addKeys(index.key()));
         this.conjuncts = conjuncts;
     }
 
@@ -49,19 +51,8 @@ final class KeyInversion {
         return conjuncts.isEmpty() ? conjuncts : new KeyInversion(table, conjuncts, known).apply();
     }
 
-    private static Set<String> stringKeys(TableDefinition definition) {
-        Set<String> keys = new HashSet<>();
-        addStringKeys(definition.key(), keys);
-        for (IndexDefinition index : definition.indexes()) {
-            addStringKeys(index.key(), keys);
-        }
-        return keys;
-    }
-
-    private static void addStringKeys(KeySchema key, Set<String> keys) {
-        key.attributes().stream()
-                .filter(attribute -> attribute.type() == AttributeType.S)
-                .forEach(attribute -> keys.add(attribute.name()));
+    private void addKeys(KeySchema key) {
+        key.attributes().forEach(attribute -> keys.put(attribute.name(), attribute.type()));
     }
 
     private List<Scalar> apply() {
@@ -81,7 +72,7 @@ final class KeyInversion {
                 new Scalar.Call(
                         function, call.operands().stream().map(this::inverted).toList());
             case EQUAL, IN, LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL, BETWEEN, BEGINS_WITH ->
-                inverted(call, function);
+                inverted(typed(call), function);
             case LIKE -> beginning(call);
             default -> condition;
         };
@@ -91,13 +82,31 @@ final class KeyInversion {
         List<Scalar> values = call.operands().subList(1, call.operands().size());
         ComputedKey computed = ComputedKey.of(call.operands().get(0), known);
         if (computed == null
-                || !keys.contains(computed.attribute().path().attribute())
+                || keys.get(computed.attribute().path().attribute()) != AttributeType.S
                 || !values.stream().allMatch(this::mayBeText)) {
             return call;
         }
         return computed instanceof ComputedKey.Rest rest
                 ? ofRest(call, function, rest, values)
                 : ofShards(call, function, (ComputedKey.Unsharded) computed, values);
+    }
+
+    /** Untyped text reaches a key through a union of different types. It then takes the type of the key. */
+    private Scalar.Call typed(Scalar.Call call) {
+        AttributeType type = call.operands().get(0) instanceof Scalar.Attribute attribute
+                        && attribute.path().isTopLevel()
+                ? keys.get(attribute.path().attribute())
+                : null;
+        if (type == null) {
+            return call;
+        }
+        return new Scalar.Call(
+                call.function(),
+                call.operands().stream()
+                        .map(value -> type == AttributeType.N && UntypedText.isMarked(value)
+                                ? Coercion.NUMBER.of(UntypedText.strip(value))
+                                : UntypedText.strip(value))
+                        .toList());
     }
 
     /** A pattern that asks for a beginning; of any other the beginning is said beside it. */

@@ -93,6 +93,7 @@ sealed interface KeyTerm {
                         && call.function() == ScalarFunctions.TIME_ORDER
                         && call.operands().get(1) instanceof Scalar.Constant constant
                         && constant.value() instanceof StringValue type
+                        && !type.value().equals(SqlType.INTERVAL.name())
                 ? SqlType.valueOf(type.value())
                 : null;
     }

@@ -1,5 +1,6 @@
 package io.partita.planner.path;
 
+import io.partita.planner.expression.Coercion;
 import io.partita.planner.expression.Scalar;
 import io.partita.planner.expression.ScalarFunctions;
 import io.partita.planner.expression.Spread;
@@ -105,7 +106,9 @@ final class Presence {
             return path.path().attribute().equals(attribute);
         }
         return scalar instanceof Scalar.Call call
-                && (call.function() == ScalarFunctions.SIZE || call.function() == ScalarFunctions.TIME_ORDER)
+                && (call.function() instanceof Coercion
+                        || call.function() == ScalarFunctions.SIZE
+                        || call.function() == ScalarFunctions.TIME_ORDER)
                 && reads(call.operands().get(0), attribute);
     }
 }

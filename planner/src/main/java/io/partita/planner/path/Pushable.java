@@ -1,5 +1,6 @@
 package io.partita.planner.path;
 
+import io.partita.planner.expression.Coercion;
 import io.partita.planner.expression.Scalar;
 import io.partita.planner.expression.ScalarFunction;
 import io.partita.planner.expression.ScalarFunctions;
@@ -20,6 +21,7 @@ import java.util.Set;
  *   <li>IS NULL or IS MISSING of an attribute; begins_with, contains or attribute_type of an attribute and a constant;
  *   <li>LIKE of an attribute and a literal that is plain text, or plain text before or between {@code %};
  *   <li>an attribute by itself, which must be true;
+ *   <li>a declared BOOLEAN by itself, or compared with constants;
  *   <li>AND, OR, NOT or IS TRUE of predicates that can be pushed.
  * </ul>
  *
@@ -56,10 +58,12 @@ public final class Pushable {
 
     /** Whether the store can evaluate the predicate. */
     public static boolean test(Scalar predicate) {
-        if (predicate instanceof Scalar.Attribute) {
+        if (Coercion.FLAG.strip(predicate) instanceof Scalar.Attribute) {
             return true;
         }
-        return predicate instanceof Scalar.Call call && test(call.function(), call.operands());
+        return predicate instanceof Scalar.Call call
+                && test(call.function(), call.operands())
+                && FilterSize.hasRoomForReadings(call);
     }
 
     private static boolean test(ScalarFunction function, List<Scalar> operands) {
@@ -68,6 +72,12 @@ public final class Pushable {
         }
         if (CONNECTIVES.contains(known)) {
             return operands.stream().allMatch(Pushable::test);
+        }
+        boolean compares = COMPARISONS.contains(known) || RANGES.contains(known);
+        if (compares
+                && Coercion.FLAG.strip(operands.get(0)) instanceof Scalar.Attribute
+                && areConstant(operands.subList(1, operands.size()))) {
+            return true;
         }
         if (COMPARISONS.contains(known)) {
             return operands.stream().allMatch(operand -> operand.isConstant() || isMeasured(operand))

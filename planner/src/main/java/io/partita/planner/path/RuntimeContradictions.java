@@ -2,13 +2,18 @@ package io.partita.planner.path;
 
 import io.partita.engine.api.expression.Condition.Comparator;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.planner.expression.Arguments;
 import io.partita.planner.expression.Scalar;
+import io.partita.planner.expression.ScalarFunction;
 import io.partita.planner.expression.ScalarFunctions;
 import io.partita.planner.expression.Spread;
+import io.partita.planner.expression.UntypedText;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What has to be true of the values of a statement, so that any item can satisfy conjuncts: the conditions on one
@@ -95,7 +100,9 @@ public final class RuntimeContradictions {
         boolean isTrue = isLiteral
                 && new PredicateSimplifier(Set.of()).simplify(condition).equals(TRUE);
         if (!isTrue && values.stream().noneMatch(Spread::isLookedUp)) {
-            conditions.add(condition);
+            List<Scalar> operands = new ArrayList<>(List.of(condition));
+            values.stream().filter(UntypedText::isMarked).forEach(operands::add);
+            conditions.add(operands.size() == 1 ? condition : new Scalar.Call(new UnlessAmbiguous(), operands));
         }
     }
 
@@ -109,5 +116,27 @@ public final class RuntimeContradictions {
                             : new KeyTerm.Bound(interval.attribute(), Comparator.LESS_OR_EQUAL, interval.high()));
         }
         return List.of();
+    }
+
+    /** Evaluates its first operand, but is true if another operand is text that stands for several values. */
+    private record UnlessAmbiguous() implements ScalarFunction {
+        @Override
+        public String symbol() {
+            return "unless_ambiguous";
+        }
+
+        @Override
+        public boolean isImplicit() {
+            return true;
+        }
+
+        @Override
+        public @Nullable AttributeValue evaluate(List<Scalar> operands, Item item, Arguments arguments) {
+            boolean isAmbiguous = operands.stream()
+                    .skip(1)
+                    .flatMap(text -> Spread.elements(text.evaluate(item, arguments)).stream())
+                    .anyMatch(UntypedText::isAmbiguous);
+            return (isAmbiguous ? TRUE : operands.get(0)).evaluate(item, arguments);
+        }
     }
 }

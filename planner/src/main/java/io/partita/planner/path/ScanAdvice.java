@@ -6,6 +6,7 @@ import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.planner.catalog.SqlTable;
 import io.partita.planner.expression.Scalar;
+import io.partita.planner.expression.UntypedText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -145,11 +146,11 @@ final class ScanAdvice {
         if (term instanceof KeyTerm.Equality equality) {
             return equality.values().isEmpty()
                     ? null
-                    : known.type(equality.values().get(0));
+                    : known.type(UntypedText.strip(equality.values().get(0)));
         } else if (term instanceof KeyTerm.Bound bound) {
-            return known.type(bound.value());
+            return known.type(UntypedText.strip(bound.value()));
         } else if (term instanceof KeyTerm.Interval interval) {
-            return known.type(interval.low());
+            return known.type(UntypedText.strip(interval.low()));
         }
         return AttributeType.S;
     }

@@ -9,13 +9,17 @@ import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.planner.expression.Arguments;
+import io.partita.planner.expression.Moments;
 import io.partita.planner.expression.OperandTypes;
 import io.partita.planner.expression.Scalar;
 import io.partita.planner.expression.ScalarFunctions;
 import io.partita.planner.expression.Spread;
+import io.partita.planner.expression.UntypedText;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Says comparisons, BETWEEN and IN as conditions, where they are TRUE and where they are FALSE. */
@@ -33,6 +37,11 @@ final class ComparisonTranslator {
     Condition equal(boolean wanted, List<Scalar> operands) {
         if (isUnknown(operands.get(0)) || isUnknown(operands.get(1))) {
             return Conditions.NEVER;
+        }
+        for (int i = 0; i < 2; i++) {
+            if (isAmbiguous(operands.get(i))) {
+                return in(wanted, List.of(operands.get(1 - i), operands.get(i)));
+            }
         }
         Operand left = operand(operands.get(0));
         Operand right = operand(operands.get(1));
@@ -65,12 +74,58 @@ final class ComparisonTranslator {
             return Conditions.NEVER;
         }
         Comparator holding = wanted ? comparator : opposite(comparator);
-        return BooleanOrder.with(new Condition.Comparison(holding, operand(operands.get(0)), operand(operands.get(1))));
+        Operand left = operand(operands.get(0));
+        Operand right = operand(operands.get(1));
+        if (isAmbiguous(operands.get(0))) {
+            return anyReading(
+                    operands.get(0), right, value -> new Condition.Comparison(holding, Operand.of(value), right));
+        } else if (isAmbiguous(operands.get(1))) {
+            return anyReading(
+                    operands.get(1), left, value -> new Condition.Comparison(holding, left, Operand.of(value)));
+        }
+        return BooleanOrder.with(new Condition.Comparison(holding, left, right));
+    }
+
+    private boolean isAmbiguous(Scalar operand) {
+        return UntypedText.isMarked(operand) && UntypedText.isAmbiguous(operand.evaluate(Item.EMPTY, arguments));
+    }
+
+    /** The store orders only values of one type, so at most one reading of the text applies to an item. */
+    private Condition anyReading(
+            Scalar text, Operand subject, Function<AttributeValue, Condition.Comparison> comparison) {
+        AttributeValue value = known(text).orElseThrow();
+        BigDecimal seconds = UntypedText.epochSeconds(value, arguments);
+        if (seconds == null) {
+            return Conditions.any(UntypedText.equalValues(text, value, arguments).stream()
+                    .filter(reading -> OperandTypes.isOrdered(reading.type()))
+                    .map(comparison)
+                    .map(BooleanOrder::with)
+                    .toList());
+        }
+        Condition countsSeconds = Conditions.all(List.of(
+                new Condition.Comparison(
+                        Comparator.LESS, subject, Operand.of(AttributeValue.of(Moments.LEAST_MILLISECONDS))),
+                new Condition.Comparison(
+                        Comparator.GREATER,
+                        subject,
+                        Operand.of(AttributeValue.of(Moments.LEAST_MILLISECONDS.negate())))));
+        return Conditions.any(List.of(
+                comparison.apply(value),
+                Conditions.all(List.of(countsSeconds, comparison.apply(AttributeValue.of(seconds)))),
+                Conditions.all(List.of(
+                        Conditions.not(countsSeconds),
+                        comparison.apply(AttributeValue.of(seconds.movePointRight(3)))))));
     }
 
     Condition between(boolean wanted, List<Scalar> operands) {
         AttributeValue low = bound(operands.get(1));
         AttributeValue high = bound(operands.get(2));
+        if (operands.stream().anyMatch(this::isAmbiguous)) {
+            List<Condition> sides = List.of(
+                    ordered(wanted, Comparator.GREATER_OR_EQUAL, operands.subList(0, 2)),
+                    ordered(wanted, Comparator.LESS_OR_EQUAL, List.of(operands.get(0), operands.get(2))));
+            return wanted ? Conditions.all(sides) : Conditions.any(sides);
+        }
         Operand operand = operand(operands.get(0));
         if (!wanted) {
             return Conditions.any(
@@ -130,9 +185,10 @@ final class ComparisonTranslator {
         for (Scalar candidate : operands.subList(1, operands.size())) {
             AttributeValue value = candidate.evaluate(Item.EMPTY, arguments);
             if (Spread.isSpread(candidate)) {
-                candidates.addAll(Spread.elements(value));
+                Spread.elements(value)
+                        .forEach(each -> candidates.addAll(UntypedText.equalValues(candidate, each, arguments)));
             } else if (value != null) {
-                candidates.add(value);
+                candidates.addAll(UntypedText.equalValues(candidate, value, arguments));
             } else if (forMissing != null) {
                 candidates.add(forMissing);
             }

@@ -11,6 +11,7 @@ import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.engine.api.item.Item;
 import io.partita.planner.expression.Arguments;
 import io.partita.planner.expression.AttributeTypes;
+import io.partita.planner.expression.Coercion;
 import io.partita.planner.expression.LikePattern;
 import io.partita.planner.expression.Scalar;
 import io.partita.planner.expression.ScalarFunctions;
@@ -67,6 +68,10 @@ public final class ConditionTranslator {
             return Conditions.of(value instanceof BooleanValue bool && bool.value() == wanted);
         } else if (predicate instanceof Scalar.Attribute attribute) {
             return Condition.equal(attribute.path(), AttributeValue.of(wanted));
+        } else if (Coercion.FLAG.strip(predicate) instanceof Scalar.Attribute flag) {
+            return new Condition.In(
+                    flag.path(),
+                    List.of(Operand.of(AttributeValue.of(wanted)), Operand.of(AttributeValue.of(wanted ? 1 : 0))));
         } else if (predicate instanceof Scalar.Call call && call.function() instanceof ScalarFunctions function) {
             return when(wanted, function, call.operands());
         }
@@ -79,6 +84,31 @@ public final class ConditionTranslator {
             case OR -> connect(!wanted, wanted, operands);
             case NOT -> when(!wanted, operands.get(0));
             case IS_TRUE -> settle(wanted, whenTrue(operands.get(0)));
+            default ->
+                operands.get(0) instanceof Scalar.Call call
+                                && Coercion.FLAG.strip(call) instanceof Scalar.Attribute flag
+                        ? ofFlag(wanted, function, flag, operands)
+                        : comparison(wanted, function, operands);
+        };
+    }
+
+    /** Compares a declared BOOLEAN with constants. The numbers 0 and 1 qualify where FALSE and TRUE do. */
+    private Condition ofFlag(boolean wanted, ScalarFunctions function, Scalar.Attribute flag, List<Scalar> operands) {
+        List<Scalar> plain = new ArrayList<>(operands);
+        plain.set(0, flag);
+        Condition condition = comparison(wanted, function, plain);
+        for (int number = 0; number <= 1; number++) {
+            plain.set(0, new Scalar.Constant(AttributeValue.of(number == 1)));
+            Condition isNumber = Condition.equal(flag.path(), AttributeValue.of(number));
+            condition = isAlways(when(wanted, new Scalar.Call(function, plain)))
+                    ? Conditions.any(List.of(condition, isNumber))
+                    : Conditions.all(List.of(condition, Conditions.not(isNumber)));
+        }
+        return condition;
+    }
+
+    private Condition comparison(boolean wanted, ScalarFunctions function, List<Scalar> operands) {
+        return switch (function) {
             case EQUAL -> comparisons.equal(wanted, operands);
             case NOT_EQUAL -> comparisons.equal(!wanted, operands);
             case EQUAL_EXACT -> comparisons.equalExact(wanted, operands);

@@ -1,15 +1,18 @@
 package io.partita.planner.session;
 
 import io.partita.engine.api.CallLimit;
+import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.Consumed;
 import io.partita.planner.error.QueryErrorCode;
 import io.partita.planner.error.QueryException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +29,10 @@ public final class Execution extends CallLimit {
     private final CallLimit outer = CallLimit.current();
     private final AtomicReference<Tally> tally = new AtomicReference<>(Tally.NOTHING);
     private final AtomicLong heldBytes = new AtomicLong();
-    private final List<Warning> warnings = new ArrayList<>();
+
+    /** The key is the warning itself, or the name of the attribute whose values it counts. */
+    private final Map<Object, Supplier<Warning>> warnings = new LinkedHashMap<>();
+
     private volatile boolean cancelled;
 
     /**
@@ -126,16 +132,43 @@ public final class Execution extends CallLimit {
     /** Warns of something, once: a subquery may do it for every row around it. */
     public void warn(Warning warning) {
         synchronized (warnings) {
-            if (!warnings.contains(warning)) {
-                warnings.add(warning);
-            }
+            warnings.putIfAbsent(warning, () -> warning);
         }
+    }
+
+    /** Tests whether values of the wrong type cause warnings. DynamoDB has no such warnings. */
+    public boolean warnsOfTypes() {
+        return options.dialect() == SessionOptions.Dialect.SQL;
+    }
+
+    /**
+     * Counts a value of the wrong type in the one warning about its attribute.
+     *
+     * @param expression identifies the expression that could not use the value
+     */
+    public void countOtherType(String attribute, String expected, Object expression, Item row) {
+        synchronized (warnings) {
+            mismatches(attribute).count(expression, row, expected);
+        }
+    }
+
+    /** Warns that MIN or MAX has compared values of different types, unless the attribute has a warning already. */
+    public void warnOfMixedTypes(String attribute) {
+        synchronized (warnings) {
+            mismatches(attribute);
+        }
+    }
+
+    private TypeMismatches mismatches(String attribute) {
+        return (TypeMismatches) warnings.computeIfAbsent(attribute, key -> new TypeMismatches(attribute));
     }
 
     /** What there is to warn of so far, in order. */
     public List<Warning> warnings() {
         synchronized (warnings) {
-            return List.copyOf(warnings);
+            return warnings.isEmpty()
+                    ? List.of()
+                    : warnings.values().stream().map(Supplier::get).toList();
         }
     }
 

@@ -16,6 +16,8 @@ public enum SqlType {
     DATE(AttributeType.S),
     TIME(AttributeType.S),
     TIMESTAMP(AttributeType.S),
+    /** A duration, held as text. Expressions have this type; columns cannot declare it. */
+    INTERVAL(AttributeType.S),
     MAP(AttributeType.M),
     LIST(AttributeType.L),
     STRING_SET(AttributeType.SS),

@@ -2,13 +2,13 @@ package io.partita.planner.windows;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.access.MemoryBound;
-import io.partita.planner.expression.AggregateFunction;
 import io.partita.planner.grouping.Accumulator;
 import io.partita.planner.grouping.Accumulator.Reversible;
 import io.partita.planner.grouping.Aggregation;
 import io.partita.planner.memory.HeapSize;
 import io.partita.planner.plan.AggregateCall;
 import io.partita.planner.plan.WindowCall.Frame;
+import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,9 +55,9 @@ final class FrameAggregate implements WindowColumn {
         if (frames.haveGaps()) {
             return withGaps(partition, frames, values, aggregation);
         }
-        boolean isExtreme = call.function() == AggregateFunction.MIN || call.function() == AggregateFunction.MAX;
-        Sliding sliding = isExtreme
-                ? new SlidingExtreme(values, call.function() == AggregateFunction.MAX)
+        Comparator<AttributeValue> order = aggregation.extremeOrder();
+        Sliding sliding = order != null
+                ? new SlidingExtreme(values, order)
                 : new SlidingAccumulator(partition, values, aggregation);
         return results(partition, frames, sliding);
     }

@@ -2,7 +2,7 @@ package io.partita.planner.windows;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NullValue;
-import io.partita.planner.expression.ValueOrder;
+import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,15 +11,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class SlidingExtreme implements FrameAggregate.Sliding {
     private final @Nullable AttributeValue[] values;
-    private final boolean greatest;
+    private final Comparator<AttributeValue> order;
     private final int[] rows;
     private int head;
     private int tail;
     private int behind;
 
-    SlidingExtreme(@Nullable AttributeValue[] values, boolean greatest) {
+    SlidingExtreme(@Nullable AttributeValue[] values, Comparator<AttributeValue> order) {
         this.values = values;
-        this.greatest = greatest;
+        this.order = order;
         this.rows = new int[values.length];
     }
 
@@ -45,7 +45,6 @@ final class SlidingExtreme implements FrameAggregate.Sliding {
         if (value == null) {
             return false;
         }
-        int order = ValueOrder.ASCENDING.compare(value, than);
-        return greatest ? order > 0 : order < 0;
+        return order.compare(value, than) > 0;
     }
 }

@@ -319,6 +319,8 @@ public final class PlanText {
                     : "?" + (argument.slot() + 1) + (argument.spread() ? "..." : "");
         } else if (scalar instanceof Scalar.Attribute attribute) {
             return attribute.path().toString();
+        } else if (scalar instanceof Scalar.Call implicit && implicit.function().isImplicit()) {
+            return scalar(implicit.operands().get(0));
         } else if (scalar instanceof Scalar.Call call) {
             return call.function() + "(" + list(call.operands()) + ")";
         }
