@@ -6,7 +6,9 @@ enum Kind {
     STRING,
     BOOLEAN,
     DATE,
-    TIMESTAMP;
+    TIMESTAMP,
+    /** Only expressions have this type. */
+    INTERVAL;
 
     boolean isTime() {
         return this == DATE || this == TIMESTAMP;

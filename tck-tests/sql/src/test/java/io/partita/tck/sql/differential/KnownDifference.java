@@ -14,7 +14,7 @@ enum KnownDifference {
     DIGITS("Digits of numbers"),
     /** PostgreSQL is asked for the date of its timestamp. */
     DAYS_STAY_DATES("A date and whole days"),
-    /** Intervals are only added to dates and times. */
+    /** No column is an interval, intervals have no months, and results are compared by their length. */
     INTERVALS("Intervals by themselves"),
     /** Both sides of a comparison are of one type, or a date and a timestamp. */
     OTHER_TYPES("Values of different types compared"),

@@ -22,6 +22,7 @@ final class RandomAggregate {
             case STRING -> string(rows);
             case BOOLEAN ->
                 choices.either("EVERY(", "BOOL_OR(") + predicates.text(rows, expressions.isWhole() ? 1 : 0) + ")";
+            case INTERVAL -> choices.either("MIN(", "MAX(", "SUM(") + expressions.of(kind, rows, 1) + ")";
             case DATE, TIMESTAMP -> choices.either("MIN(", "MAX(") + expressions.of(kind, rows, 1) + ")";
         };
         return new Atom(call + filter(rows, 20), kind);

@@ -12,6 +12,7 @@ final class RandomExpression {
     private final RandomNumber numbers;
     private final RandomString strings;
     private final RandomTime times;
+    private final RandomInterval intervals;
 
     RandomExpression(Choices choices, RandomQuery queries) {
         this.choices = choices;
@@ -19,6 +20,7 @@ final class RandomExpression {
         this.numbers = new RandomNumber(choices, this);
         this.strings = new RandomString(choices, this);
         this.times = new RandomTime(choices, this);
+        this.intervals = new RandomInterval(choices, this);
     }
 
     /** Whether to make what only some references are asked for. */
@@ -33,6 +35,7 @@ final class RandomExpression {
             case BOOLEAN -> bool(scope, depth);
             case DATE -> times.date(scope, depth);
             case TIMESTAMP -> times.timestamp(scope, depth);
+            case INTERVAL -> intervals.text(scope, depth);
         };
     }
 
@@ -54,19 +57,24 @@ final class RandomExpression {
             case STRING -> choices.oneOf(STRINGS);
             case BOOLEAN -> choices.either("TRUE", "FALSE");
             case DATE, TIMESTAMP -> times.literal(kind);
+            case INTERVAL ->
+                choices.percent(70) ? "INTERVAL " + intervals.quoted() : "CAST(" + intervals.quoted() + " AS INTERVAL)";
         };
     }
 
     /** A kind of which values are often compared. */
     Kind comparable() {
         if (isWhole() && choices.percent(35)) {
-            return choices.either(Kind.DATE, Kind.TIMESTAMP);
+            return choices.either(Kind.DATE, Kind.TIMESTAMP, Kind.INTERVAL);
         }
         return choices.percent(40) ? Kind.STRING : Kind.NUMBER;
     }
 
     /** A literal beside a value of a kind, which may say by itself what it is or not. */
     String beside(Kind kind) {
+        if (kind == Kind.INTERVAL && choices.percent(50)) {
+            return intervals.quoted();
+        }
         return kind.isTime() ? times.beside(kind) : literal(kind);
     }
 

@@ -15,7 +15,7 @@ final class RandomNumber {
             return expressions.leaf(Kind.NUMBER, scope);
         }
         String operand = text(scope, depth - 1);
-        return switch (choices.below(expressions.isWhole() ? 19 : 13)) {
+        return switch (choices.below(expressions.isWhole() ? 20 : 13)) {
             case 0 -> "(" + operand + " + " + text(scope, depth - 1) + ")";
             case 1 -> "(" + operand + " - " + text(scope, depth - 1) + ")";
             case 2 -> "(" + operand + " * " + text(scope, depth - 1) + ")";
@@ -35,6 +35,7 @@ final class RandomNumber {
                         + ")";
             case 16 -> dayPart(scope, depth);
             case 17 -> timePart(scope, depth);
+            case 18 -> "EXTRACT(EPOCH FROM " + expressions.of(Kind.INTERVAL, scope, depth - 1) + ")";
             default ->
                 "(" + expressions.of(Kind.DATE, scope, depth - 1) + " - " + expressions.of(Kind.DATE, scope, depth - 1)
                         + ")";

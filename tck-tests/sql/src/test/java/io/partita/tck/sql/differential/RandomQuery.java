@@ -65,7 +65,7 @@ final class RandomQuery {
         for (int i = choices.between(1, most); i > 0; i--) {
             kinds.add(
                     reference.isWhole() && choices.percent(25)
-                            ? choices.either(Kind.DATE, Kind.TIMESTAMP)
+                            ? choices.either(Kind.DATE, Kind.TIMESTAMP, Kind.INTERVAL)
                             : choices.either(Kind.NUMBER, Kind.STRING, Kind.NUMBER, Kind.BOOLEAN));
         }
         return kinds;
@@ -208,7 +208,7 @@ final class RandomQuery {
         return switch (column.kind()) {
             case NUMBER -> new Atom("MOD(" + column.text() + ", 3e0)", Kind.NUMBER);
             case STRING -> new Atom("UPPER(" + column.text() + ")", Kind.STRING);
-            case BOOLEAN, DATE, TIMESTAMP -> column;
+            case BOOLEAN, DATE, TIMESTAMP, INTERVAL -> column;
         };
     }
 

@@ -73,12 +73,16 @@ final class RandomTime {
         }
         String operand = timestamp(scope, depth - 1);
         return switch (choices.below(8)) {
-            case 0, 1 -> "(" + operand + choices.either(" + ", " - ") + (choices.percent(50) ? days() : hours()) + ")";
+            case 0 ->
+                "(" + operand + choices.either(" + ", " - ") + expressions.of(Kind.INTERVAL, scope, depth - 1) + ")";
+            case 1 -> "(" + operand + choices.either(" + ", " - ") + (choices.percent(50) ? days() : hours()) + ")";
             case 2 ->
                 "DATE_TRUNC(" + choices.either("'hour'", "'day'", "'month'", "'minute'", "'second'") + ", " + operand
                         + ")";
             case 3 -> "CAST(" + date(scope, depth - 1) + " AS TIMESTAMP)";
-            case 4 -> "COALESCE(" + operand + ", " + timestamp(scope, depth - 1) + ")";
+            case 4 ->
+                choices.either("COALESCE(", "GREATEST(", "LEAST(") + operand + ", "
+                        + (choices.percent(40) ? beside(Kind.TIMESTAMP) : timestamp(scope, depth - 1)) + ")";
             case 5 -> "NULLIF(" + operand + ", " + timestamp(scope, depth - 1) + ")";
             case 6 -> expressions.scalar(Kind.TIMESTAMP, scope, operand);
             default -> expressions.conditional(Kind.TIMESTAMP, scope, depth);

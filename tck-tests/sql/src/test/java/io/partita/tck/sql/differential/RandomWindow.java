@@ -25,7 +25,7 @@ final class RandomWindow {
         String partition = choices.percent(60) ? "PARTITION BY " + column(rows) + " " : "";
         String value = expressions.of(Kind.NUMBER, rows, 1);
         String text = expressions.of(Kind.STRING, rows, 1);
-        return switch (choices.below(10)) {
+        return switch (choices.below(expressions.isWhole() ? 11 : 10)) {
             case 0 -> number("SUM(" + value + ")" + aggregates.filter(rows, 20) + " OVER (" + partition.strip() + ")");
             case 1 -> number("ROW_NUMBER() OVER (" + partition + total(rows, unique) + ")");
             case 2 -> number(choices.either("RANK()", "DENSE_RANK()") + " OVER (" + partition + some(rows) + ")");
@@ -41,6 +41,11 @@ final class RandomWindow {
                                 + total(rows, unique) + frame() + ")",
                         Kind.STRING);
             case 8 -> number("NTH_VALUE(" + value + ", 2) OVER (" + partition + total(rows, unique) + frame() + ")");
+            case 10 ->
+                new Atom(
+                        choices.either("SUM(", "MIN(", "MAX(", "FIRST_VALUE(") + expressions.of(Kind.INTERVAL, rows, 1)
+                                + ") OVER (" + partition + total(rows, unique) + frame() + ")",
+                        Kind.INTERVAL);
             default -> number(aggregate(value) + " OVER (" + partition + range(rows) + ")");
         };
     }

@@ -6,6 +6,7 @@ import io.partita.parser.syntax.Expression.IsType;
 import io.partita.tck.sql.value.Absent;
 import io.partita.tck.sql.value.Bytes;
 import io.partita.tck.sql.value.Literals;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -16,11 +17,13 @@ import java.util.Set;
 
 /** The value of an expression for one row. */
 final class Evaluator {
+    private final Dialect dialect;
     private final Logic logic;
     private final Functions functions;
     private final List<Object> parameters;
 
     Evaluator(Dialect dialect, List<Object> parameters) {
+        this.dialect = dialect;
         this.logic = new Logic(dialect);
         this.functions = new Functions(logic);
         this.parameters = parameters;
@@ -118,8 +121,8 @@ final class Evaluator {
             return compare(comparison, row);
         } else if (expression instanceof Expression.Between between) {
             Object value = value(between.operand(), row);
-            Object low = value(between.low(), row);
-            Object high = value(between.high(), row);
+            Object low = beside(value, between.low(), row);
+            Object high = beside(value, between.high(), row);
             Object within = between(value, low, high);
             return negatedIf(
                     between.negated(),
@@ -140,11 +143,25 @@ final class Evaluator {
             return negatedIf(is.negated(), is(is, row));
         } else if (expression instanceof Expression.DistinctFrom distinct) {
             Object left = value(distinct.left(), row);
-            Object right = value(distinct.right(), row);
+            Object right = beside(left, distinct.right(), row);
             boolean same = left.equals(right) || (Logic.isAbsent(left) && Logic.isAbsent(right));
             return distinct.negated() == same;
         }
         throw new NotJudged(expression);
+    }
+
+    /** In SQL, a text literal or parameter beside a number or a boolean is read as one where it fits. */
+    private Object beside(Object other, Expression expression, Row row) {
+        Object value = value(expression, row);
+        boolean isOpen = expression instanceof Expression.StringLiteral || expression instanceof Expression.Parameter;
+        if (dialect != Dialect.SQL || !isOpen || !(value instanceof String text)) {
+            return value;
+        } else if (other instanceof BigDecimal && text.matches("-?\\d+(\\.\\d+)?")) {
+            return Literals.number(new BigDecimal(text));
+        } else if (other instanceof Boolean && text.matches("(?i)t|true|y|yes|on|1")) {
+            return true;
+        }
+        return other instanceof Boolean && text.matches("(?i)f|false|n|no|off|0") ? (Object) false : value;
     }
 
     private static Object small(Object value) {
@@ -178,8 +195,8 @@ final class Evaluator {
         if (comparison.left() instanceof Expression.RowValue left) {
             return compareRows(comparison, left, (Expression.RowValue) comparison.right(), row);
         }
-        Object left = value(comparison.left(), row);
-        Object right = value(comparison.right(), row);
+        Object right = beside(value(comparison.left(), row), comparison.right(), row);
+        Object left = beside(right, comparison.left(), row);
         return switch (comparison.operator()) {
             case EQUAL -> logic.equal(left, right);
             case NOT_EQUAL -> logic.not(logic.equal(left, right));
@@ -215,7 +232,9 @@ final class Evaluator {
 
     /** A parameter that stands alone and is a list or set means its elements. */
     private List<Object> candidates(Expression.InList in, Row row) {
-        List<Object> candidates = values(in.candidates(), row);
+        Object sought = value(in.operand(), row);
+        List<Object> candidates =
+                in.candidates().stream().map(each -> beside(sought, each, row)).toList();
         return in.candidates().size() == 1 && in.candidates().get(0) instanceof Expression.Parameter
                 ? elements(candidates.get(0))
                 : candidates;

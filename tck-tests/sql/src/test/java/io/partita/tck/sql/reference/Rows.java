@@ -6,8 +6,11 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 public record Rows(List<String> rows) {
     private static final MathContext FEW_DIGITS = new MathContext(9);
     private static final int FEW_PLACES = 9;
+    private static final Pattern INTERVAL =
+            Pattern.compile("(?=.)(?:(-?\\d+) days?)? ?(?:([+-]?)(\\d+):(\\d\\d):([\\d.]+))?");
 
     /**
      * Asks a query.
@@ -33,12 +38,22 @@ public record Rows(List<String> rows) {
             while (cells.next()) {
                 List<String> values = new ArrayList<>(columns);
                 for (int column = 1; column <= columns; column++) {
-                    values.add(text(cells.getObject(column), rounded));
+                    values.add(text(cell(cells, column), rounded));
                 }
                 rows.add(String.join(" | ", values));
             }
             return new Rows(rows);
         }
+    }
+
+    /** Equal intervals have several texts, and a group may show any of them. So an interval is read as its length. */
+    private static @Nullable Object cell(ResultSet cells, int column) throws SQLException {
+        Matcher interval = INTERVAL.matcher(String.valueOf(cells.getString(column)));
+        if (!interval.matches() || interval.group().isBlank()) {
+            return cells.getObject(column);
+        }
+        Duration days = Duration.ofDays(interval.group(1) == null ? 0 : Long.parseLong(interval.group(1)));
+        return interval.group(2) == null ? days : days.plus(Duration.parse(interval.replaceFirst("$2PT$3H$4M$5S")));
     }
 
     private static String text(@Nullable Object value, boolean rounded) {
