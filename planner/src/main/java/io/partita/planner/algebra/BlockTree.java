@@ -7,6 +7,7 @@ import io.partita.planner.binder.BoundRelation.Grouping;
 import io.partita.planner.binder.BoundRelation.WindowGroup;
 import io.partita.planner.error.QueryErrorCode;
 import io.partita.planner.error.QueryException;
+import io.partita.planner.expression.Coercion;
 import io.partita.planner.expression.Scalar;
 import io.partita.planner.expression.ScalarFunction;
 import io.partita.planner.expression.ScalarFunctions;
@@ -96,7 +97,7 @@ final class BlockTree {
         private static Scalar read(Scalar key) {
             return key instanceof Scalar.Call call && call.function() == ScalarFunctions.TIME_FORM
                     ? call.operands().get(0)
-                    : key;
+                    : Coercion.FLAG.strip(key);
         }
 
         CorrelationId correlation() {
@@ -323,7 +324,8 @@ final class BlockTree {
         }
         RelNode projected = project(rows, columns);
         if (block.distinct()) {
-            projected = LogicalAggregate.create(projected, List.of(), ImmutableBitSet.range(width), null, List.of());
+            projected = LogicalAggregate.create(
+                    projected, List.of(), ImmutableBitSet.range(columns.size()), null, List.of());
         }
         RelCollation collation = RelCollations.of(collations);
         RelNode sorted = tree.sort(projected, collation, block.bounds());

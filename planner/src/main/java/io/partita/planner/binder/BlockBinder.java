@@ -50,13 +50,13 @@ final class BlockBinder {
         Supplier<BoundRelation> relation =
                 select.from().map(from::bind).orElse(() -> new BoundRelation.Constants(List.of(List.of()), 0));
         groups.allow(Allowed.NOTHING, "WHERE");
-        Scalar where = select.where().map(conditions::bind).orElse(null);
+        Scalar where = select.where().map(conditions::condition).orElse(null);
         groups.allow(Allowed.NOTHING, "GROUP BY");
         new GroupingSetsBinder(groups, this::key).bind(select.groupBy());
         groups.allow(Allowed.AGGREGATES_AND_WINDOWS, "SELECT");
         List<Item> items = items();
         groups.allow(Allowed.AGGREGATES, "HAVING");
-        Scalar having = select.having().map(expressions::bind).orElse(null);
+        Scalar having = select.having().map(expressions::condition).orElse(null);
         groups.allow(Allowed.AGGREGATES_AND_WINDOWS, "ORDER BY");
         List<ColumnDescription> columns = items.stream().map(Item::column).toList();
         List<SortTerm> order = new OrderBinder(expressions, items, columns).bind(query.orderBy());

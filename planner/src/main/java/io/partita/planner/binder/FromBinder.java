@@ -157,7 +157,7 @@ final class FromBinder {
         }
         Relation.JoinCondition condition = join.condition().get();
         if (condition instanceof Relation.On on) {
-            return expressions.bind(on.condition());
+            return expressions.condition(on.condition());
         }
         List<FromSource> left = scope.sources().subList(0, leftSources);
         List<FromSource> right =

@@ -93,7 +93,7 @@ final class InsertBinder {
                 (Statement.DoUpdate) ConflictColumns.checked(insert.onConflict().orElseThrow(), table);
         ExpressionBinder expressions = new ExpressionBinder(binding, new ConflictScope(scope));
         List<Assignment> assignments = new AssignmentBinder(binding, table, expressions).bind(clause.assignments());
-        WritePredicate predicate = WritePredicate.of(table, clause.where().map(expressions::bind));
+        WritePredicate predicate = WritePredicate.of(table, clause.where().map(expressions::condition));
         return new ConflictUpdate(assignments, predicate.guard(assignments));
     }
 

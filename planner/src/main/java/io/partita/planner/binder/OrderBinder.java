@@ -7,6 +7,7 @@ import io.partita.parser.syntax.SortItem;
 import io.partita.planner.expression.Scalar;
 import io.partita.planner.plan.RowNode.SortTerm;
 import io.partita.planner.type.ColumnDescription;
+import io.partita.planner.type.SqlType;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +81,10 @@ final class OrderBinder {
 
     static void checkOfDistinct(List<SortTerm> order, List<Scalar> outputs, Query query) {
         for (int i = 0; i < order.size(); i++) {
-            if (!outputs.contains(order.get(i).value())) {
+            Scalar key = order.get(i).value();
+            if (outputs.stream()
+                    .noneMatch(output ->
+                            key.equals(output) || key.equals(TimeComparison.sortKey(output, SqlType.INTERVAL)))) {
                 throw BindingRefusals.invalid(
                         "a SELECT DISTINCT can only be ordered by what it selects",
                         query.orderBy().get(i).position());

@@ -137,12 +137,7 @@ final class RelationBinder {
         List<SortTerm> order = order(query.orderBy(), bound.columns());
         return order.isEmpty() && bounds.isNone()
                 ? bound
-                : new BoundRelation.Query(
-                        new BoundRelation.Ordered(
-                                order.isEmpty() ? bound.relation() : formed(bound.relation(), bound.columns()),
-                                order,
-                                bounds),
-                        bound.columns());
+                : new BoundRelation.Query(TimeComparison.sorted(bound, order, bounds), bound.columns());
     }
 
     private BoundRelation.Query body(QueryBody body, @Nullable RelationScope outer) {

@@ -88,7 +88,7 @@ final class SingleTableBinder {
     }
 
     private List<Scalar> conjuncts() {
-        Scalar where = select.where().map(expressions::bind).orElse(null);
+        Scalar where = select.where().map(expressions::condition).orElse(null);
         PredicateSimplifier simplifier =
                 PredicateSimplifier.ofKeys(table.description().definition().key(), key());
         if (view == null) {

@@ -48,7 +48,7 @@ final class WriteConditions {
         int before = scope.subqueries().size();
         List<Expression> conjuncts = all instanceof Expression.And and ? and.operands() : List.of(all);
         for (Expression conjunct : conjuncts) {
-            Scalar bound = expressions.bind(conjunct);
+            Scalar bound = expressions.condition(conjunct);
             if (scope.subqueries().size() == before) {
                 plain.add(bound);
             } else {
