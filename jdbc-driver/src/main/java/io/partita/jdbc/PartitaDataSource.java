@@ -83,6 +83,14 @@ public class PartitaDataSource extends Unwrappable implements DataSource {
         return getDialect();
     }
 
+    public void setUnknownNames(@Nullable String value) {
+        put(properties, ConnectionProperty.UNKNOWN_NAMES, value);
+    }
+
+    public String getUnknownNames() {
+        return get(ConnectionProperty.UNKNOWN_NAMES);
+    }
+
     public void setScanPolicy(@Nullable String value) {
         put(properties, ConnectionProperty.SCAN_POLICY, value);
     }

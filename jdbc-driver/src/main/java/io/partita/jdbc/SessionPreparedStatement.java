@@ -11,10 +11,8 @@ import io.partita.jdbc.statement.KeyColumns;
 import io.partita.jdbc.statement.KeyedQuery;
 import io.partita.jdbc.statement.ResultKind;
 import io.partita.planner.plan.Plan;
-import io.partita.planner.plan.WritePlan;
 import io.partita.planner.session.SessionOptions;
 import io.partita.planner.type.ColumnDescription;
-import io.partita.planner.type.SqlType;
 import java.sql.ParameterMetaData;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
@@ -38,7 +36,7 @@ final class SessionPreparedStatement extends StreamParameters {
         this.sql = sql;
         this.query = connection.prepare(sql, keys);
         this.preparedFor = connection.options();
-        this.parameters = new BoundParameters(query.query().parameters(), this::insertedType);
+        this.parameters = new BoundParameters(query.query().parameters());
     }
 
     /** The query, prepared again if a property of the connection was changed since. */
@@ -123,15 +121,6 @@ final class SessionPreparedStatement extends StreamParameters {
         } catch (RuntimeException failure) {
             throw SqlErrors.of(failure);
         }
-    }
-
-    /** Only for INSERT in SQL: an UPDATE takes the type from its item, and PartiQL stores values as they are. */
-    private SqlType insertedType(String attribute) throws SQLException {
-        return currentPlan() instanceof Plan.Writing writing
-                        && writing.write() instanceof WritePlan.Put put
-                        && put.columns() != null
-                ? describe(false, types -> types.sampled(put.table(), attribute))
-                : SqlType.ANY;
     }
 
     /** The columns of the rows that executing it will return, or null if it returns none or they are not known yet. */

@@ -13,8 +13,8 @@ import io.partita.planner.execution.Outcome;
 import io.partita.planner.plan.Plan;
 import io.partita.planner.session.Execution;
 import io.partita.planner.session.Execution.Warning;
+import io.partita.planner.session.Isolation;
 import io.partita.planner.transaction.Commit;
-import io.partita.planner.transaction.Isolation;
 import io.partita.planner.transaction.Resolution;
 import io.partita.planner.transaction.Transaction;
 import java.sql.SQLException;
@@ -123,14 +123,14 @@ final class SessionTransactions {
         lock.lock();
         try {
             Current known = current;
-            return known == null ? begin(false, false) : known;
+            return known == null ? begin(false, false, isolation) : known;
         } finally {
             lock.unlock();
         }
     }
 
-    private Current begin(boolean isExplicit, boolean isReadOnly) {
-        Transaction transaction = engine.begin(isolation);
+    private Current begin(boolean isExplicit, boolean isReadOnly, Isolation level) {
+        Transaction transaction = engine.begin(level);
         Current begun = new Current(transaction, new SavepointStack(transaction), isExplicit, isReadOnly);
         current = begun;
         return begun;
@@ -141,8 +141,13 @@ final class SessionTransactions {
         try {
             boolean isInProgress = current != null || !autoCommit;
             switch (step.step()) {
-                case BEGIN -> begin(false);
-                case BEGIN_READ_ONLY -> begin(true);
+                case BEGIN, BEGIN_READ_ONLY -> {
+                    requireNothingInProgress("BEGIN");
+                    begin(
+                            true,
+                            step.step() == Plan.TransactionStep.BEGIN_READ_ONLY,
+                            Objects.requireNonNullElse(step.isolation(), isolation));
+                }
                 case COMMIT, ROLLBACK -> {
                     if (!isInProgress) {
                         execution.warn(new Warning(Warning.NOTHING_TO_END, "there is no transaction in progress"));
@@ -165,11 +170,6 @@ final class SessionTransactions {
         } finally {
             lock.unlock();
         }
-    }
-
-    private void begin(boolean isReadOnly) throws SQLException {
-        requireNothingInProgress("BEGIN");
-        begin(true, isReadOnly);
     }
 
     private void requireNothingInProgress(String what) throws SQLException {

@@ -44,7 +44,6 @@ abstract class StatementResults extends StatementSettings implements PartitaStat
     private @Nullable Batch batch;
     private @Nullable GeneratedKeys keys;
     private long updateCount = -1;
-    private int clearedWarnings;
 
     StatementResults(SessionConnection connection, ResultKind kind) {
         super(connection.settings(), kind);
@@ -172,7 +171,7 @@ abstract class StatementResults extends StatementSettings implements PartitaStat
     private Execution begin() throws SQLException {
         requireOpen();
         dropResults();
-        clearedWarnings = 0;
+
         keys = null;
         Execution begun =
                 newExecution(connection.options(), connection.settings().timeZone(), connection.nanoClock());
@@ -320,14 +319,16 @@ abstract class StatementResults extends StatementSettings implements PartitaStat
     public final @Nullable SQLWarning getWarnings() throws SQLException {
         requireOpen();
         Execution last = execution;
-        return last == null ? null : Warnings.chain(last.warnings(), clearedWarnings);
+        return last == null ? null : Warnings.chain(last.warnings());
     }
 
     @Override
     public final void clearWarnings() throws SQLException {
         requireOpen();
         Execution last = execution;
-        clearedWarnings = last == null ? 0 : last.warnings().size();
+        if (last != null) {
+            last.clearWarnings();
+        }
     }
 
     /** Stops what is executed or read, also while it waits for an endpoint; what is executed later is not touched. */

@@ -12,6 +12,8 @@ import io.partita.planner.execution.PlanExecutor;
 import io.partita.planner.explain.PlanExplanation;
 import io.partita.planner.expression.Arguments;
 import io.partita.planner.expression.OperandTypes;
+import io.partita.planner.namecheck.NameCheck;
+import io.partita.planner.names.UnsampledName;
 import io.partita.planner.plan.Plan;
 import io.partita.planner.plan.WritePlan;
 import io.partita.planner.plan.WritePlan.Conflict;
@@ -21,6 +23,7 @@ import io.partita.planner.transaction.Transaction;
 import io.partita.planner.type.ParameterDescription;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +64,8 @@ public final class PreparedQuery {
                         new Plan.Writing(ReturningWrites.of(writing.write(), returned)),
                         statement.parameters(),
                         statement.literals(),
-                        statement.warnings())
+                        statement.warnings(),
+                        statement.samples())
                 : statement;
     }
 
@@ -113,20 +117,45 @@ public final class PreparedQuery {
     }
 
     private Outcome execute(List<@Nullable AttributeValue> parameters, Execution execution, PlanExecutor executor) {
-        CompiledStatement statement = current();
+        CompiledStatement statement = executable();
         requireAll(statement, parameters);
         statement.warnings().forEach(execution::warn);
         long requests = execution.tally().requests();
         try {
-            return executor.execute(statement.plan(), arguments(statement, parameters, execution), execution);
+            return execute(statement, parameters, execution, executor);
         } catch (QueryException failure) {
             if (!isOutdated(failure) || execution.tally().requests() > requests) {
                 throw failure;
             }
             engine.catalog().invalidateAll();
-            CompiledStatement again = current();
-            return executor.execute(again.plan(), arguments(again, parameters, execution), execution);
+            return execute(current(), parameters, execution, executor);
         }
+    }
+
+    private Outcome execute(
+            CompiledStatement statement,
+            List<@Nullable AttributeValue> parameters,
+            Execution execution,
+            PlanExecutor executor) {
+        return checked(statement, List.of(parameters), execution, executor)
+                .execute(statement.plan(), arguments(statement, parameters, execution), execution);
+    }
+
+    /** Applies the policy for unknown names, and returns the executor for the statement. */
+    private PlanExecutor checked(
+            CompiledStatement statement,
+            List<List<@Nullable AttributeValue>> entries,
+            Execution execution,
+            PlanExecutor executor) {
+        List<UnsampledName> names = statement.samples().names();
+        return names.isEmpty()
+                ? executor
+                : new NameCheck(names, executor, execution)
+                        .before(
+                                statement.plan(),
+                                dry -> entries.stream()
+                                        .map(each -> arguments(statement, each, dry))
+                                        .toList());
     }
 
     /**
@@ -162,14 +191,20 @@ public final class PreparedQuery {
 
     private List<BatchResult> executeEach(
             List<List<@Nullable AttributeValue>> parameters, Execution execution, PlanExecutor executor) {
-        CompiledStatement statement = current();
+        CompiledStatement statement = executable();
         statement.warnings().forEach(execution::warn);
         List<Arguments> arguments = new ArrayList<>(parameters.size());
         for (List<@Nullable AttributeValue> each : parameters) {
             requireAll(statement, each);
             arguments.add(arguments(statement, each, execution));
         }
-        List<BatchResult> results = executor.executeEach(statement.plan(), arguments, execution);
+        PlanExecutor checked;
+        try {
+            checked = checked(statement, parameters, execution, executor);
+        } catch (QueryException refusal) {
+            return Collections.nCopies(parameters.size(), new BatchResult.Failed(refusal));
+        }
+        List<BatchResult> results = checked.executeEach(statement.plan(), arguments, execution);
         if (results.stream().anyMatch(PreparedQuery::isOutdated)) {
             engine.catalog().invalidateAll();
         }
@@ -217,6 +252,11 @@ public final class PreparedQuery {
                 throw OperandTypes.refused(operator, AttributeValue.nullValue());
             }
         }
+    }
+
+    private CompiledStatement executable() {
+        compiled.samples().renew(engine.catalog().samples());
+        return current();
     }
 
     private CompiledStatement current() {

@@ -7,9 +7,9 @@ import io.partita.planner.catalog.SqlCatalog;
 import io.partita.planner.compile.StatementCompiler;
 import io.partita.planner.execution.PlanExecutor;
 import io.partita.planner.session.Execution;
+import io.partita.planner.session.Isolation;
 import io.partita.planner.session.SessionOptions;
 import io.partita.planner.transaction.Commit;
-import io.partita.planner.transaction.Isolation;
 import io.partita.planner.transaction.Resolution;
 import io.partita.planner.transaction.Transaction;
 import java.time.InstantSource;
@@ -66,6 +66,8 @@ public final class QueryEngine implements AutoCloseable {
     /** Sends what a transaction has come down to, as {@link Commit#send} says. */
     public void send(Commit commit) {
         commit.send(store);
+        // A sample that was taken during the transaction lacks its writes.
+        commit.tables().forEach(table -> catalog.wrote(table, 0));
     }
 
     /** Asks what became of a commit, as {@link Commit#resolve} says. */

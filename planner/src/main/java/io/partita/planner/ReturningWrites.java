@@ -44,6 +44,7 @@ final class ReturningWrites {
                 table,
                 each.query(),
                 each.attributes(),
+                each.rechecked(),
                 each.assignments(),
                 each.guard(),
                 each.assignments() == null ? before : after);

@@ -57,7 +57,7 @@ public final class DescribedTypes {
     /** The type of a column of a result. */
     public JdbcType of(ColumnDescription column) {
         return of(
-                column.type(),
+                column.attribute() == null ? column.type() : column.certainType(),
                 column.attribute(),
                 Stream.ofNullable(column.table()).filter(catalog::hasTable).map(catalog::table));
     }
@@ -83,14 +83,9 @@ public final class DescribedTypes {
             return known.filter(column -> column.type() == planned)
                     .map(column -> of(column, table.description().definition().columns()));
         }
-        return Optional.of(sampled(table, attribute))
+        return Optional.of(catalog.samples().typeOf(table, attribute))
                 .filter(type -> type != SqlType.ANY)
                 .map(type -> JdbcType.of(type, nativeDocuments));
-    }
-
-    /** The type of an undeclared attribute; ANY if the sample does not tell. */
-    public SqlType sampled(SqlTable table, String attribute) {
-        return catalog.samples().typeOf(table, attribute);
     }
 
     JdbcType of(Column column, List<ColumnDefinition> declarations) {

@@ -22,6 +22,12 @@ public enum ConnectionProperty {
             "Whose rules apply where SQL and DynamoDB's PartiQL differ, for instance about NULL and absent attributes."),
     /** The old name of {@link #DIALECT}: it still works, and the driver does not list it. */
     MANNER("manner", "sql", "sql|partiql", "The old name of dialect."),
+    UNKNOWN_NAMES(
+            "unknownNames",
+            "auto",
+            "auto|warn|error",
+            "What happens to a name that no column and no item has: auto refuses writes where it is likely a mistake,"
+                    + " warn never refuses, error always does."),
     SCAN_POLICY(
             "scanPolicy",
             "reject",

@@ -79,6 +79,8 @@ public final class ConnectionSettings {
                 number(ConnectionProperty.SCAN_UNITS_PER_SECOND),
                 number(ConnectionProperty.MAX_READ_UNITS),
                 is(ConnectionProperty.CONSISTENT_READS),
-                number(ConnectionProperty.MAX_INTERMEDIATE_BYTES));
+                number(ConnectionProperty.MAX_INTERMEDIATE_BYTES),
+                SessionOptions.UnknownNames.valueOf(
+                        text(ConnectionProperty.UNKNOWN_NAMES).toUpperCase(Locale.ROOT)));
     }
 }

@@ -6,9 +6,7 @@ import io.partita.engine.api.item.ItemSize;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.value.DocumentText;
-import io.partita.planner.column.JsonColumnValue;
 import io.partita.planner.type.ParameterDescription;
-import io.partita.planner.type.SqlType;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.Collections;
@@ -25,16 +23,8 @@ public final class BoundParameters {
     private final List<ParameterDescription> descriptions;
     private final @Nullable AttributeValue[] values;
     private final boolean[] given;
-    private final SampledTypes sampled;
 
-    /** The types of the undeclared attributes that a statement writes. */
-    @FunctionalInterface
-    public interface SampledTypes {
-        SqlType of(String attribute) throws SQLException;
-    }
-
-    public BoundParameters(List<ParameterDescription> descriptions, SampledTypes sampled) {
-        this.sampled = sampled;
+    public BoundParameters(List<ParameterDescription> descriptions) {
         this.descriptions = descriptions;
         this.values = new AttributeValue[descriptions.size()];
         this.given = new boolean[descriptions.size()];
@@ -56,17 +46,9 @@ public final class BoundParameters {
                             : "there is no parameter " + index + "; there are " + values.length);
         }
         values[index - 1] = value instanceof StringValue text
-                ? DocumentText.read(text, expected(descriptions.get(index - 1), text))
+                ? DocumentText.read(text, descriptions.get(index - 1).type())
                 : value;
         given[index - 1] = true;
-    }
-
-    /** Only text that looks like JSON is worth a sample. */
-    private SqlType expected(ParameterDescription parameter, StringValue text) throws SQLException {
-        String attribute = parameter.attribute();
-        return parameter.type() == SqlType.ANY && attribute != null && JsonColumnValue.outermost(text.value()) != null
-                ? sampled.of(attribute)
-                : parameter.type();
     }
 
     public void clear() {

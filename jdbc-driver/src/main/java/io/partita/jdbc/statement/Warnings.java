@@ -9,14 +9,10 @@ import org.jspecify.annotations.Nullable;
 public final class Warnings {
     private Warnings() {}
 
-    /**
-     * The chain of the warnings from a number on, or null if there are none.
-     *
-     * @param first how many at the beginning were cleared
-     */
-    public static @Nullable SQLWarning chain(List<Warning> warnings, int first) {
+    /** The chain of the warnings, or null if there are none. */
+    public static @Nullable SQLWarning chain(List<Warning> warnings) {
         SQLWarning chain = null;
-        for (Warning warning : warnings.subList(Math.min(first, warnings.size()), warnings.size())) {
+        for (Warning warning : warnings) {
             SQLWarning next = new SQLWarning(warning.message(), warning.sqlState());
             if (chain == null) {
                 chain = next;

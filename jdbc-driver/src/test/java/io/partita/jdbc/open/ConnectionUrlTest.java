@@ -107,7 +107,17 @@ class ConnectionUrlTest {
                                 + "&queryTimeout=3&readOnly=true&complexTypes=native&user=a%26b+c&password=p")
                 .settings();
         assertThat(settings.options())
-                .isEqualTo(new SessionOptions(Dialect.PARTIQL, ScanPolicy.ALLOW, 20, 5, 8, 25, 12, true, 99));
+                .isEqualTo(new SessionOptions(
+                        Dialect.PARTIQL,
+                        ScanPolicy.ALLOW,
+                        20,
+                        5,
+                        8,
+                        25,
+                        12,
+                        true,
+                        99,
+                        SessionOptions.UnknownNames.AUTO));
         assertThat(settings.number(ConnectionProperty.FETCH_SIZE)).isEqualTo(7);
         assertThat(settings.number(ConnectionProperty.QUERY_TIMEOUT)).isEqualTo(3);
         assertThat(settings.is(ConnectionProperty.READ_ONLY)).isTrue();

@@ -10,6 +10,7 @@ import io.partita.planner.expression.Scalar;
 import io.partita.planner.expression.TimeValues;
 import io.partita.planner.plan.TableAccess;
 import io.partita.planner.pushdown.ConditionTranslator;
+import io.partita.planner.session.Execution.Warning;
 import org.jspecify.annotations.Nullable;
 
 /** One access that is being executed. */
@@ -27,6 +28,18 @@ record AccessRead(TableAccess access, ReadContext context, MeteredStore store, D
 
     Workers workers() {
         return context.workers();
+    }
+
+    /** Warns if a write depends on a global index. Only the embedded engine is known to keep such an index current. */
+    void warnOfLag(@Nullable IndexDefinition index) {
+        if (context.isOfWrite() && index != null && index.isGlobal() && !store.isInThisProcess()) {
+            context.execution()
+                    .warn(
+                            new Warning(
+                                    Warning.LAGGING_INDEX,
+                                    "the statement finds its rows in the global index \"" + index.name()
+                                            + "\", which may lack the latest writes; the hint /*+ CONSISTENT */ reads the table instead"));
+        }
     }
 
     /** Whether reads are strongly consistent; global indexes cannot be. */

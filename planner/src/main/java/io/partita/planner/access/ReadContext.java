@@ -13,9 +13,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * What reading needs beside the plan: the store, who reads ahead, the arguments, the execution it is part of, and the
  * scans of the statement.
+ *
+ * @param isOfWrite whether the reads find the rows of a write, and so must see every acknowledged write
  */
 public record ReadContext(
-        ItemStore store, Workers workers, Arguments arguments, Execution execution, StatementScans scans) {
+        ItemStore store,
+        Workers workers,
+        Arguments arguments,
+        Execution execution,
+        StatementScans scans,
+        boolean isOfWrite) {
 
     /** The context of a statement whose tables are as its plan has them. */
     public ReadContext(ItemStore store, Workers workers, Arguments arguments, Execution execution) {
@@ -24,12 +31,13 @@ public record ReadContext(
                 workers,
                 arguments,
                 execution,
-                new StatementScans(execution.options().scanLimitUnits(), UnaryOperator.identity()));
+                new StatementScans(execution.options().scanLimitUnits(), UnaryOperator.identity()),
+                false);
     }
 
     /** The same with other arguments. */
     public ReadContext with(Arguments others) {
-        return new ReadContext(store, workers, others, execution, scans);
+        return new ReadContext(store, workers, others, execution, scans, isOfWrite);
     }
 
     SessionOptions options() {
@@ -41,6 +49,11 @@ public record ReadContext(
         if (index != null && index.isGlobal()) {
             return false;
         }
+        return isOfWrite || asksForConsistency(access);
+    }
+
+    /** Whether a hint or the session asks for strongly consistent reads. */
+    boolean asksForConsistency(TableAccess access) {
         Boolean hinted = access.consistent();
         return hinted != null ? hinted : options().consistentReads();
     }

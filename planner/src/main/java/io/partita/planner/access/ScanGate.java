@@ -41,6 +41,10 @@ public final class ScanGate {
     private final Warns warns;
     private final PageSize.@Nullable Preview preview;
     private final List<ScanBound> bounds;
+
+    /** The share of the consumed units that counts. Consistency that a write needs anyway does not lower the limit. */
+    private final double counted;
+
     private final AtomicLong itemsRead = new AtomicLong();
 
     private ScanGate(
@@ -49,6 +53,17 @@ public final class ScanGate {
             Warns warns,
             PageSize.@Nullable Preview preview,
             List<ScanBound> bounds) {
+        this(verdict, refusal, warns, preview, bounds, 1);
+    }
+
+    private ScanGate(
+            String verdict,
+            @Nullable String refusal,
+            Warns warns,
+            PageSize.@Nullable Preview preview,
+            List<ScanBound> bounds,
+            double counted) {
+        this.counted = counted;
         this.verdict = verdict;
         this.refusal = refusal;
         this.warns = warns;
@@ -70,7 +85,9 @@ public final class ScanGate {
             return new ScanGate("scans of " + what + " are allowed", null, Warns.NEVER, null, List.of());
         }
         StatementScans scans = context.scans();
-        ScanCost cost = scans.cost(scan, context.isConsistent(access, index(scan)));
+        boolean isConsistent = context.isConsistent(access, index(scan));
+        boolean isAskedFor = context.asksForConsistency(access);
+        ScanCost cost = scans.cost(scan, isConsistent && isAskedFor);
         String units = ScanRefusal.units(cost.units());
         if (policy == ScanPolicy.WARN) {
             return new ScanGate("reads all of " + what + ", about " + units, null, Warns.AT_ONCE, null, List.of());
@@ -89,7 +106,13 @@ public final class ScanGate {
         bounds.forEach(bound -> bound.quota().reserve(cost.units(), bounded));
         Warns warns = cost.units() > TINY ? Warns.AT_ONCE : Warns.UNLESS_TINY;
         String limit = bounds.get(0).refusal().limit();
-        return new ScanGate("scans " + what + ", up to about " + units + "; " + limit, null, warns, null, bounds);
+        return new ScanGate(
+                "scans " + what + ", up to about " + units + "; " + limit,
+                null,
+                warns,
+                null,
+                bounds,
+                isConsistent && !isAskedFor ? 0.5 : 1);
     }
 
     /** A scan that is none, because the store knows how many items there are. */
@@ -172,7 +195,7 @@ public final class ScanGate {
 
     /** Takes note of what a request has consumed, and warns once the scan turns out not to be tiny. */
     void take(double readUnits, long items, Execution execution) {
-        bounds.forEach(bound -> bound.quota().take(readUnits));
+        bounds.forEach(bound -> bound.quota().take(readUnits * counted));
         if (warns == Warns.UNLESS_TINY
                 && (itemsRead.addAndGet(items) > TINY
                         || bounds.stream().anyMatch(bound -> bound.quota().taken() > TINY))) {
@@ -196,6 +219,9 @@ public final class ScanGate {
 
     /** How many read units are left. */
     double left() {
-        return bounds.stream().mapToDouble(bound -> bound.quota().left()).min().orElse(Double.MAX_VALUE);
+        return bounds.stream()
+                .mapToDouble(bound -> bound.quota().left() / counted)
+                .min()
+                .orElse(Double.MAX_VALUE);
     }
 }

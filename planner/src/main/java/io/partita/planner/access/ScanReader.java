@@ -116,6 +116,7 @@ final class ScanReader {
     }
 
     private ReadOptions options() {
+        read.warnOfLag(index);
         return ReadOptions.DEFAULT.withFilter(filter).withConsistent(read.isConsistent(index));
     }
 

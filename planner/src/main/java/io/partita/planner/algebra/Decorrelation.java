@@ -28,9 +28,34 @@ final class Decorrelation extends RelHomogeneousShuttle {
         this.builder = builder;
     }
 
-    /** A tree without correlations, as far as that is possible. */
-    static RelNode decorrelate(RelNode tree, RelBuilder builder) {
-        return tree.accept(new Decorrelation(builder));
+    /**
+     * A tree without correlations.
+     *
+     * @throws QueryException NOT_SUPPORTED_YET if there is none, with the reason
+     */
+    static RelNode decorrelate(RelNode tree, RelBuilder builder, boolean readsOnce) {
+        RelNode joined = tree.accept(new Decorrelation(builder));
+        if (isCorrelated(joined)) {
+            throw new QueryException(
+                    QueryErrorCode.NOT_SUPPORTED_YET, "a subquery still reads the query around it after decorrelation");
+        } else if (readsOnce && tables(joined) > tables(tree)) {
+            throw new QueryException(QueryErrorCode.NOT_SUPPORTED_YET, "a join would read the written rows twice");
+        }
+        return joined;
+    }
+
+    private static boolean isCorrelated(RelNode node) {
+        RelOptUtil.VariableUsedVisitor used = new RelOptUtil.VariableUsedVisitor(null);
+        node.accept(used);
+        return node instanceof Correlate
+                || !used.variables.isEmpty()
+                || node.getInputs().stream().anyMatch(Decorrelation::isCorrelated);
+    }
+
+    private static int tables(RelNode node) {
+        return node instanceof ItemsRel
+                ? 1
+                : node.getInputs().stream().mapToInt(Decorrelation::tables).sum();
     }
 
     /**

@@ -103,9 +103,7 @@ final class RelationConversion {
             return values(values);
         }
         throw new QueryException(
-                QueryErrorCode.NOT_SUPPORTED_YET,
-                "window functions and unnesting in a subquery that reads the query around it are not supported;"
-                        + " write it as a join");
+                QueryErrorCode.NOT_SUPPORTED_YET, "the planner has no operator for " + node.getRelTypeName());
     }
 
     private static ConvertedRelation.Rows values(Values values) {

@@ -22,6 +22,7 @@ import org.apache.calcite.rel.rules.CoreRules;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.sql2rel.RelFieldTrimmer;
 import org.apache.calcite.tools.RelBuilder;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Plans queries over any number of tables: subqueries become joins, conditions go down to the tables, columns that
@@ -61,19 +62,21 @@ public final class RelationPlanner {
     private final RelOptCluster cluster = cluster();
     private final KnownValues known;
     private final SessionOptions options;
-    private final boolean joins;
+    private final boolean readsOnce;
+    private final @Nullable String fallback;
     private final SortedMap<Integer, RowNode.Subquery> subqueries = new TreeMap<>();
     private int numbers;
 
     /**
      * A planner of one statement.
      *
-     * @param joins whether subqueries become joins where that is possible
+     * @param fallback why no subquery becomes a join; null if they do where that is possible
      */
-    private RelationPlanner(KnownValues known, SessionOptions options, boolean joins) {
+    private RelationPlanner(KnownValues known, SessionOptions options, boolean readsOnce, @Nullable String fallback) {
         this.known = known;
         this.options = options;
-        this.joins = joins;
+        this.readsOnce = readsOnce;
+        this.fallback = fallback;
     }
 
     /** Rules that are applied until none of them finds anything more to do. */
@@ -100,24 +103,15 @@ public final class RelationPlanner {
     /**
      * The plan of a query.
      *
+     * @param readsOnce whether the rows around a subquery must be read only once. A write needs that, because another
+     *     writer may change a row between two reads
      * @throws QueryException if the statement makes no sense
      */
-    public static Plan.Reading plan(BoundRelation.Query query, KnownValues known, SessionOptions options) {
-        return new Plan.Reading(rows(query.relation(), known, options), query.columns());
-    }
-
-    private static RowNode rows(BoundRelation relation, KnownValues known, SessionOptions options) {
+    public static Plan.Reading plan(
+            BoundRelation.Query query, boolean readsOnce, KnownValues known, SessionOptions options) {
         try {
-            return new RelationPlanner(known, options, true).statement(relation);
-        } catch (QueryException refused) {
-            if (refused.code() != QueryErrorCode.NOT_SUPPORTED_YET) {
-                throw refused;
-            }
-        } catch (RuntimeException noJoin) {
-            // Calcite fails in many ways where it can make no join of a subquery. Other failures come again below.
-        }
-        try {
-            return new RelationPlanner(known, options, false).statement(relation);
+            return new Plan.Reading(
+                    rows(query.relation(), readsOnce, known, options), query.columns(), query.star() != null);
         } catch (RuntimeException failure) {
             // Calcite wraps a time-out or cancellation that is thrown inside a rule.
             StoppablePlanner.checkRunning();
@@ -125,12 +119,25 @@ public final class RelationPlanner {
         }
     }
 
+    private static RowNode rows(BoundRelation relation, boolean readsOnce, KnownValues known, SessionOptions options) {
+        try {
+            return new RelationPlanner(known, options, readsOnce, null).statement(relation);
+        } catch (QueryException refused) {
+            if (refused.code() != QueryErrorCode.NOT_SUPPORTED_YET) {
+                throw refused;
+            }
+            return new RelationPlanner(known, options, readsOnce, refused.getMessage()).statement(relation);
+        }
+    }
+
     private RowNode statement(BoundRelation relation) {
-        RelNode ready = ready(new RelationTree(this).build(relation, null), cluster);
+        RelNode ready = ready(new RelationTree(this).build(relation, null));
         RowNode rows = new RelationConversion(
                         new LeafAccess(known, options, false), LookedUpSubtrees.outermost(known, options, 0))
                 .convert(ready);
-        return subqueries.isEmpty() ? rows : new RowNode.WithSubqueries(rows, List.copyOf(subqueries.values()));
+        return subqueries.isEmpty()
+                ? rows
+                : new RowNode.WithSubqueries(rows, List.copyOf(subqueries.values()), fallback);
     }
 
     /**
@@ -140,7 +147,7 @@ public final class RelationPlanner {
      */
     int add(BoundRelation query, SubqueryFunction.Form form, OuterQuery around) {
         int number = ++numbers;
-        RelNode ready = ready(new RelationTree(this).build(query, around), cluster);
+        RelNode ready = ready(new RelationTree(this).build(query, around));
         List<String> names =
                 around.values() == null ? List.of() : around.values().names();
         RowNode rows = new RelationConversion(
@@ -156,14 +163,31 @@ public final class RelationPlanner {
 
     /** How subqueries may be executed where joins can be made of them. */
     SubqueryStrategy allowed(SubqueryStrategy where) {
-        return joins ? where : SubqueryStrategy.ROW_BY_ROW;
+        return fallback == null ? where : SubqueryStrategy.ROW_BY_ROW;
     }
 
-    private static RelNode ready(RelNode tree, RelOptCluster cluster) {
+    private RelNode ready(RelNode tree) {
         RelBuilder builder = RelBuilders.FACTORY.create(cluster, null);
-        RelNode joined = Decorrelation.decorrelate(run(ROWS_AROUND, run(SUBQUERIES, tree)), builder);
-        RelNode pushed = run(CONDITIONS, joined);
-        return pushedDown(trimmed(pushed, builder));
+        return pushedDown(trimmed(run(CONDITIONS, joined(tree, builder)), builder));
+    }
+
+    /**
+     * Turns subqueries into joins.
+     *
+     * @throws QueryException NOT_SUPPORTED_YET if they have to be executed row by row
+     */
+    private RelNode joined(RelNode tree, RelBuilder builder) {
+        try {
+            return Decorrelation.decorrelate(run(ROWS_AROUND, run(SUBQUERIES, tree)), builder, readsOnce);
+        } catch (RuntimeException failure) {
+            throw failure instanceof QueryException || fallback != null
+                    ? failure
+                    : QueryException.of(
+                            QueryErrorCode.NOT_SUPPORTED_YET,
+                            "Calcite cannot decorrelate them ("
+                                    + failure.getClass().getSimpleName() + ")",
+                            failure);
+        }
     }
 
     private static RelNode trimmed(RelNode tree, RelBuilder builder) {

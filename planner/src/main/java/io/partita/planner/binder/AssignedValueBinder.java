@@ -5,11 +5,13 @@ import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.Arithmetic;
 import io.partita.parser.syntax.Expression.FunctionCall;
 import io.partita.planner.column.ColumnRule;
+import io.partita.planner.column.StoredForm;
 import io.partita.planner.expression.Scalar;
 import io.partita.planner.expression.ScalarFunctions;
 import io.partita.planner.path.AttributePaths;
 import io.partita.planner.plan.WritePlan;
 import io.partita.planner.plan.WritePlan.UpdateValue;
+import io.partita.planner.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,8 +33,26 @@ final class AssignedValueBinder {
         this.column = column;
     }
 
-    UpdateValue bind(Expression expression) {
-        Scalar value = lifted(expression, expressions.bindValue(expression));
+    /** How firmly an expression of a type means text, if it yields text. */
+    static StoredForm.Origin origin(Expression written, SqlType type) {
+        if (type == SqlType.DATE || type == SqlType.TIMESTAMP) {
+            return StoredForm.Origin.TIME;
+        } else if (written instanceof Expression.Cast) {
+            return StoredForm.Origin.CAST;
+        }
+        return isUntyped(written) || (type == SqlType.ANY && !(written instanceof Expression.PathExpression))
+                ? StoredForm.Origin.UNTYPED
+                : StoredForm.Origin.TEXT;
+    }
+
+    private static boolean isUntyped(Expression written) {
+        return written instanceof Expression.StringLiteral
+                || written instanceof Expression.Parameter
+                || (written instanceof Expression.PathExpression path && ConflictScope.isExcluded(path));
+    }
+
+    UpdateValue bind(Expression expression, Scalar bound) {
+        Scalar value = lifted(expression, bound);
         expressions.expect(expression, new Scalar.Attribute(target));
         if (value instanceof Scalar.Missing) {
             throw BindingRefusals.invalid("MISSING cannot be assigned: REMOVE the attribute", expression.position());

@@ -12,9 +12,12 @@ import io.partita.planner.catalog.SqlTable;
 import io.partita.planner.column.ColumnRule;
 import io.partita.planner.column.ColumnRules;
 import io.partita.planner.column.IdentityColumn;
+import io.partita.planner.column.StoredForm;
 import io.partita.planner.expression.Scalar;
+import io.partita.planner.names.UnsampledName.Use;
 import io.partita.planner.plan.WritePlan;
 import io.partita.planner.plan.WritePlan.Assignment;
+import io.partita.planner.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,13 +25,17 @@ import java.util.List;
 final class AssignmentBinder {
     private final Binding binding;
     private final SqlTable table;
+    private final TableScope targets;
     private final ExpressionBinder expressions;
+    private final Scope scope;
     private final ColumnRules columns;
 
-    AssignmentBinder(Binding binding, SqlTable table, ExpressionBinder expressions) {
+    AssignmentBinder(Binding binding, TableScope targets, Scope scope) {
+        this.targets = targets;
         this.binding = binding;
-        this.table = table;
-        this.expressions = expressions;
+        this.table = targets.table();
+        this.expressions = new ExpressionBinder(binding, scope);
+        this.scope = scope;
         this.columns = ColumnRules.of(table.description().definition());
     }
 
@@ -42,14 +49,16 @@ final class AssignmentBinder {
         return assignments;
     }
 
-    private Path path(Expression.PathExpression expression) {
-        if (!(expressions.bind(expression) instanceof Scalar.Attribute attribute)) {
+    private Path path(Expression.PathExpression expression, Use use) {
+        if ((scope instanceof ConflictScope && ConflictScope.isExcluded(expression))
+                || !(targets.resolve(expression, use) instanceof Scalar.Attribute attribute)) {
             throw BindingRefusals.invalid("SET and REMOVE name attributes, not the whole item", expression.position());
         }
         Path path = attribute.path();
         if (table.description().definition().key().contains(path.attribute())) {
             throw BindingRefusals.invalid(RefusalTexts.keyUpdated(path.attribute()), expression.position());
         }
+
         return path;
     }
 
@@ -70,7 +79,7 @@ final class AssignmentBinder {
     }
 
     private Assignment remove(RemoveClause clause) {
-        Path path = path(clause.path());
+        Path path = path(clause.path(), Use.REMOVED);
         if (path.steps().isEmpty() && columns.of(path.attribute()).isRequired()) {
             throw BindingRefusals.at(columns.of(path.attribute()).missing(), clause.position());
         }
@@ -78,7 +87,7 @@ final class AssignmentBinder {
     }
 
     private Assignment set(SetClause clause) {
-        Path path = path(clause.path());
+        Path path = path(clause.path(), Use.ASSIGNED);
         if (path.steps().isEmpty()) {
             IdentityColumn identity = IdentityColumn.of(table.description().definition());
             if (identity != null
@@ -86,26 +95,33 @@ final class AssignmentBinder {
                     && identity.name().equals(path.attribute())) {
                 throw BindingRefusals.at(identity.takesNoValue(), clause.position());
             }
-            Expression byDefault =
-                    DefaultBinder.isKeyword(clause.value()) ? DefaultBinder.expression(table, path.attribute()) : null;
-            if (byDefault != null) {
-                ColumnRule rule = columns.of(path.attribute());
-                return new WritePlan.SetTo(
-                        path,
-                        new AssignedValueBinder(new ExpressionBinder(binding.fixed(), null), path, rule)
-                                .bind(byDefault),
-                        rule);
-            }
+        }
+        if (DefaultBinder.isKeyword(clause.value())) {
+            Expression byDefault = path.isTopLevel() ? DefaultBinder.expression(table, path.attribute()) : null;
+            return set(
+                    path,
+                    byDefault == null ? new Expression.NullLiteral(clause.position()) : byDefault,
+                    new ExpressionBinder(binding.fixed(), null));
         }
         UpdateValueBinder values = new UpdateValueBinder(binding, expressions, new Scalar.Attribute(path));
         if (clause.value() instanceof FunctionCall call && UpdateValueBinder.isSetFunction(call)) {
             return values.setFunction(call, path);
         }
         if (UpdateValueBinder.hasStoreFunctions(clause.value())) {
-            return new WritePlan.SetTo(path, values.bind(clause.value()), null);
+            return new WritePlan.SetTo(path, values.bind(clause.value()));
         }
-        ColumnRule column = path.steps().isEmpty() ? columns.of(path.attribute()) : ColumnRule.ANY;
+        return set(path, clause.value(), expressions);
+    }
+
+    private Assignment set(Path path, Expression written, ExpressionBinder binder) {
+        ColumnRule column = path.isTopLevel() ? columns.of(path.attribute()) : ColumnRule.ANY;
+        Scalar value = binder.bindValue(written);
+        SqlType shown = path.isTopLevel() ? binding.names().type(table, path.attribute()) : SqlType.ANY;
+        StoredForm form = new StoredForm(
+                path.toString(),
+                shown,
+                AssignedValueBinder.origin(written, expressions.types().of(value)));
         return new WritePlan.SetTo(
-                path, new AssignedValueBinder(expressions, path, column).bind(clause.value()), column);
+                path, new AssignedValueBinder(binder, path, column).bind(written, value), column, form);
     }
 }

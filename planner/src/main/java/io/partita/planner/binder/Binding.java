@@ -6,6 +6,7 @@ import io.partita.planner.catalog.InferredTypes;
 import io.partita.planner.catalog.SqlCatalog;
 import io.partita.planner.catalog.SqlTable;
 import io.partita.planner.catalog.View;
+import io.partita.planner.names.StatementNames;
 import io.partita.planner.session.Execution.Warning;
 import io.partita.planner.session.SessionOptions;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import java.util.Set;
  * @param views whose definitions the text is within
  * @param hints of the SELECTs that name the innermost view, which its own give way to
  * @param warnings collects what every execution of the statement warns of
+ * @param names resolves and collects the attributes that the statement names
  */
 public record Binding(
         String text,
@@ -29,12 +31,22 @@ public record Binding(
         Literals literals,
         OpenViews views,
         List<Hint> hints,
-        Set<Warning> warnings) {
+        Set<Warning> warnings,
+        StatementNames names) {
 
     /** A statement that stands in no view. */
     public Binding(
             String text, SqlCatalog catalog, SessionOptions options, ParameterSlots parameters, Literals literals) {
-        this(text, catalog, options, parameters, literals, OpenViews.none(), List.of(), new LinkedHashSet<>());
+        this(
+                text,
+                catalog,
+                options,
+                parameters,
+                literals,
+                OpenViews.none(),
+                List.of(),
+                new LinkedHashSet<>(),
+                new StatementNames(catalog.samples()));
     }
 
     /**
@@ -51,7 +63,8 @@ public record Binding(
                 Literals.FIXED,
                 views.with(view.name()),
                 HintsOfTables.ofAll(settled(around)),
-                warnings);
+                warnings,
+                names);
     }
 
     /** The hints of a SELECT of this text, and behind them those that go before them. */
@@ -69,10 +82,16 @@ public record Binding(
      * literals are in the plan.
      */
     Binding fixed() {
-        return new Binding(text, catalog, options, parameters, Literals.FIXED, views, hints, warnings);
+        return new Binding(text, catalog, options, parameters, Literals.FIXED, views, hints, warnings, names);
     }
 
-    /** The columns of {@code *} where the plan fixes them. Warns if the sample has reached its limit. */
+    /** The same for the query of an INSERT, whose hints hold for every table that it reads. */
+    Binding under(List<Hint> outer) {
+        return new Binding(
+                text, catalog, options, parameters, literals, views, HintsOfTables.ofAll(outer), warnings, names);
+    }
+
+    /** The columns of {@code *} in a view that renames them. Warns if the sample has reached its limit. */
     List<Column> starColumns(SqlTable sampled) {
         if (sampled.columns().size() >= InferredTypes.MAX_ATTRIBUTES) {
             warnings.add(new Warning(

@@ -12,11 +12,14 @@ import io.partita.parser.syntax.Query.SelectItem;
 import io.partita.planner.binder.GroupBinder.Allowed;
 import io.partita.planner.binder.SelectListBinder.Item;
 import io.partita.planner.expression.Scalar;
+import io.partita.planner.names.OtherAttributes;
 import io.partita.planner.plan.RowNode.SortTerm;
 import io.partita.planner.type.ColumnDescription;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,21 +34,23 @@ final class BlockBinder {
     private final FromBinder from;
     private final RelationBinder relations;
     private final ScalarTypes types;
+    private final Set<FromSource> starred = new LinkedHashSet<>();
 
     BlockBinder(Binding binding, RelationBinder relations, Select select, @Nullable RelationScope outer) {
         this.binding = binding;
         this.select = select;
-        this.scope = new RelationScope(outer);
+        this.scope = new RelationScope(binding.names(), outer);
         this.expressions = new ExpressionBinder(binding.fixed(), scope);
         this.conditions = new ExpressionBinder(binding, scope);
         this.groups = new GroupBinder(scope, expressions, select.windows());
-        this.from = new FromBinder(binding, relations, scope, outer, conditions, select.hints());
+        this.from = new FromBinder(binding, relations, scope, outer, conditions, relations.hintsOf(select));
         this.types = new ScalarTypes(scope);
         this.relations = relations;
         scope.use(groups, new SubqueryBinder(relations, scope, expressions));
     }
 
-    BoundRelation.Query bind(Query query) {
+    /** @param isOpen whether a star keeps the attributes that it has no columns for */
+    BoundRelation.Query bind(Query query, boolean isOpen) {
         groups.allow(Allowed.NOTHING, "ON");
         Supplier<BoundRelation> relation =
                 select.from().map(from::bind).orElse(() -> new BoundRelation.Constants(List.of(List.of()), 0));
@@ -59,27 +64,47 @@ final class BlockBinder {
         Scalar having = select.having().map(expressions::condition).orElse(null);
         groups.allow(Allowed.AGGREGATES_AND_WINDOWS, "ORDER BY");
         List<ColumnDescription> columns = items.stream().map(Item::column).toList();
-        List<SortTerm> order = new OrderBinder(expressions, items, columns).bind(query.orderBy());
+        List<SortTerm> order =
+                new OrderBinder(binding.fixed(), scope, scope::knows, items, columns).bind(query.orderBy());
         relations.note(scope.correlation());
-        return new BoundRelation.Query(block(query, relation, where, items, having, order), columns);
+        List<Scalar> outputs = new ArrayList<>(items.stream().map(Item::scalar).toList());
+        starred.removeIf(source -> !isOpen
+                || source.star() == null
+                || (groups.isGrouped() && !groups.isDetermined(otherAttributes(source))));
+        OpenStar star = OpenStar.of(starred.stream().map(FromSource::star));
+        if (star != null) {
+            outputs.add(otherAttributes());
+        }
+        return new BoundRelation.Query(block(query, relation, where, outputs, having, order), columns, star);
+    }
+
+    private Scalar.Column otherAttributes(FromSource source) {
+        return scope.field(source, source.otherAttributes(), new Expression.NullLiteral(select.position()));
+    }
+
+    private Scalar otherAttributes() {
+        List<Scalar> maps = starred.stream().<Scalar>map(this::otherAttributes).toList();
+        return maps.size() == 1 ? maps.get(0) : new Scalar.Call(new OtherAttributes(Set.of()), maps);
     }
 
     private BoundRelation.Block block(
             Query query,
             Supplier<BoundRelation> relation,
             @Nullable Scalar where,
-            List<Item> items,
+            List<Scalar> items,
             @Nullable Scalar having,
             List<SortTerm> order) {
-        BoundRelation.Grouping grouping = groups.grouping(having == null ? null : groups.ofGroup(having));
+
         List<BoundRelation.WindowGroup> windows = groups.windows();
-        List<Scalar> selected = groups.ofGroup(items.stream().map(Item::scalar).toList());
+        List<Scalar> selected = groups.ofGroup(items);
         TimeComparison times = expressions.comparison();
         List<Scalar> outputs = select.distinct() ? times.formed(selected) : selected;
         List<SortTerm> terms = times.terms(groups.termsOfGroup(order), select.distinct());
         if (select.distinct()) {
             OrderBinder.checkOfDistinct(terms, outputs, query);
         }
+        // Last, because the other clauses may add keys.
+        BoundRelation.Grouping grouping = groups.grouping(having == null ? null : groups.ofGroup(having));
         BoundRelation.Bounds bounds = new RowCountBinder(binding).bounds(query);
         BoundRelation input = relation.get();
         return new BoundRelation.Block(
@@ -112,6 +137,7 @@ final class BlockBinder {
         }
         List<Item> items = new ArrayList<>();
         List<String> merged = new ArrayList<>();
+        starred.addAll(sources);
         for (FromSource source : sources) {
             for (int column : source.all()) {
                 ColumnDescription description = source.describe(column);
@@ -132,14 +158,11 @@ final class BlockBinder {
     private Item item(Output output) {
         Scalar scalar = expressions.bind(output.expression());
         String label = output.alias().map(Identifier::text).orElseGet(() -> label(output.expression(), scalar));
-        ColumnDescription origin = scalar instanceof Scalar.Column column ? scope.describe(column) : null;
         return new Item(
                 scalar,
-                new ColumnDescription(
-                        label,
-                        types.of(scalar),
-                        origin == null ? null : origin.table(),
-                        origin == null ? null : origin.attribute()),
+                scalar instanceof Scalar.Column column
+                        ? scope.describe(column).as(label)
+                        : new ColumnDescription(label, types.of(scalar), null, null),
                 output.alias());
     }
 

@@ -1,5 +1,6 @@
 package io.partita.planner.binder;
 
+import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.catalog.SqlTable;
 import io.partita.planner.expression.Scalar;
@@ -11,6 +12,7 @@ import io.partita.planner.plan.WindowCall;
 import io.partita.planner.type.ColumnDescription;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -195,8 +197,29 @@ public sealed interface BoundRelation {
         }
     }
 
-    /** A query with the columns of its result. */
-    record Query(BoundRelation relation, List<ColumnDescription> columns) {
+    /**
+     * A query with the columns of its result.
+     *
+     * @param star null unless the relation has a hidden column after these
+     */
+    record Query(
+            BoundRelation relation,
+            List<ColumnDescription> columns,
+            @Nullable OpenStar star) {
+        public Query(BoundRelation relation, List<ColumnDescription> columns) {
+            this(relation, columns, null);
+        }
+
+        /** The same under the names that the statement gives its columns, if it does. */
+        Query renamed(List<Identifier> names) {
+            return names.isEmpty()
+                    ? this
+                    : new Query(
+                            relation,
+                            RelationBinder.renamed(columns, names),
+                            star == null ? null : new OpenStar(star.tables(), Set.of()));
+        }
+
         public Query {
             columns = List.copyOf(columns);
         }

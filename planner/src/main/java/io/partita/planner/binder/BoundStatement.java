@@ -25,8 +25,14 @@ public sealed interface BoundStatement {
      * Rows of any number of tables.
      *
      * @param correlation the first name in a subquery that means something of the query around it, or null
+     * @param readsOnce whether it finds the rows of an UPDATE or DELETE, which it must not read twice
      */
-    record Related(BoundRelation.Query query, @Nullable PathExpression correlation) implements BoundStatement {}
+    record Related(BoundRelation.Query query, @Nullable PathExpression correlation, boolean readsOnce)
+            implements BoundStatement {
+        Related readingOnce() {
+            return new Related(query, correlation, true);
+        }
+    }
 
     /** EXPLAIN of any. */
     record Explained(BoundStatement statement, boolean analyze, io.partita.parser.syntax.Statement.ExplainFormat format)

@@ -23,11 +23,13 @@ sealed interface BoundView {
         }
 
         /** The names of the view in a statement. */
-        TableScope scope(@Nullable Identifier alias) {
+        TableScope scope(Binding binding, @Nullable Identifier alias) {
             return isOpen()
                     ? new TableScope(
-                            query.table(), alias == null ? new Identifier(name, false, query.position()) : alias)
-                    : new TableScope(query.table(), alias, ViewOutputs.of(this));
+                            binding,
+                            query.table(),
+                            alias == null ? new Identifier(name, false, query.position()) : alias)
+                    : new TableScope(binding, query.table(), alias, ViewOutputs.of(this));
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.partita.planner.binder;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.StringLiteral;
+import io.partita.planner.expression.CanonicalText;
 import io.partita.planner.expression.Coercion;
 import io.partita.planner.expression.Scalar;
 import io.partita.planner.expression.UntypedText;
@@ -55,13 +56,23 @@ final class ComparedOperands {
                 && others.stream()
                         .anyMatch(side -> side.type() == SqlType.STRING && (first.isOpen() || !side.isOpen()));
         Scalar subject = staysText ? first.scalar() : coerced(first, partner, hasFlags);
-        List<Scalar> compared = new ArrayList<>(List.of(subject));
+        List<Scalar> compared = new ArrayList<>(List.of(spelt(subject, first, partner)));
         // Converted text is a number in some rows and text in others.
         boolean isConverted = !first.isOpen() && types.of(subject) != first.type() && types.of(subject) != SqlType.ANY;
         Side beside =
                 isConverted && first.type() == SqlType.STRING ? new Side(first.written(), subject, SqlType.ANY) : first;
-        others.forEach(side -> compared.add(coerced(side, beside, hasFlags)));
+        others.forEach(side -> compared.add(spelt(coerced(side, beside, hasFlags), side, first)));
         return compared;
+    }
+
+    /** Gives a value the spelling of the column beside it. A key stays as it is, so that a join can look it up. */
+    private Scalar spelt(Scalar value, Side side, Side other) {
+        CanonicalText text = expressions.canonicalText(other.scalar());
+        return text == null
+                        || text == expressions.canonicalText(side.scalar())
+                        || expressions.keyType(side.scalar()) != null
+                ? value
+                : new Scalar.Call(text, List.of(value));
     }
 
     private Side side(Expression written, Scalar scalar) {
@@ -104,7 +115,10 @@ final class ComparedOperands {
                 side.isParameter() && !isComputedText(other) && expressions.keyType(other.scalar()) == null
                         ? converted(Coercion.TEXT, side, other)
                         : scalar;
-            case BINARY -> scalar;
+            case BINARY ->
+                expressions.keyType(other.scalar()) == null
+                        ? new Scalar.Call(CanonicalText.BYTES, List.of(scalar))
+                        : scalar;
             default ->
                 other.scalar().isConstant()
                                 || (scalar instanceof Scalar.Constant literal

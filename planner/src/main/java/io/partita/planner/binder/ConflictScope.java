@@ -8,6 +8,7 @@ import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Expression.PathStep;
 import io.partita.planner.expression.Scalar;
 import io.partita.planner.expression.ScalarFunctions;
+import io.partita.planner.names.UnsampledName.Use;
 import io.partita.planner.plan.WritePlan.ConflictUpdate;
 import io.partita.planner.type.SqlType;
 import java.util.ArrayList;
@@ -19,16 +20,17 @@ final class ConflictScope implements Scope {
     private static final Scalar ROW = new Scalar.Argument(ConflictUpdate.EXCLUDED, false);
 
     private final TableScope table;
+    private final Use inserted;
 
-    ConflictScope(TableScope table) {
+    /** @param inserted how the names of EXCLUDED are used; TESTED where only the execution knows the attributes of the row */
+    ConflictScope(TableScope table, Use inserted) {
+        this.inserted = inserted;
         this.table = table;
     }
 
     @Override
     public Scalar resolve(PathExpression expression) {
-        boolean excluded =
-                !expression.root().quoted() && expression.root().text().equalsIgnoreCase("EXCLUDED");
-        if (!excluded) {
+        if (!isExcluded(expression)) {
             return table.resolve(expression);
         }
         if (expression.steps().isEmpty()) {
@@ -45,8 +47,12 @@ final class ConflictScope implements Scope {
         return new Scalar.Call(ScalarFunctions.STEP, operands);
     }
 
+    static boolean isExcluded(PathExpression path) {
+        return !path.root().quoted() && path.root().text().equalsIgnoreCase("EXCLUDED");
+    }
+
     private String name(NameStep step, boolean first) {
-        return first ? table.attribute(step.name()) : step.name().text();
+        return first ? table.attribute(step.name(), inserted) : step.name().text();
     }
 
     @Override
@@ -64,6 +70,11 @@ final class ConflictScope implements Scope {
     @Override
     public @Nullable KeyType keyType(Scalar scalar) {
         return table.keyType(scalar);
+    }
+
+    @Override
+    public @Nullable String table(Scalar scalar) {
+        return table.table(scalar);
     }
 
     @Override

@@ -43,11 +43,11 @@ final class ConstantQueryBinder {
     }
 
     BoundStatement values(Query query, Query.Values values) {
-        List<List<Scalar>> rows = rows(values);
-        return planned(query, rows, columns(rows.get(0)));
+        BoundRelation.Query bound = relation(values);
+        return planned(query, ((BoundRelation.Constants) bound.relation()).rows(), bound.columns());
     }
 
-    List<List<Scalar>> rows(Query.Values values) {
+    private List<List<Scalar>> rows(Query.Values values) {
         List<List<Scalar>> rows = new ArrayList<>();
         int width = values.rows().get(0).elements().size();
         for (Expression.RowValue row : values.rows()) {
@@ -61,13 +61,28 @@ final class ConstantQueryBinder {
         return rows;
     }
 
-    static List<ColumnDescription> columns(List<Scalar> row) {
+    BoundRelation.Query relation(Query.Values values) {
+        List<List<Scalar>> rows = rows(values);
         ScalarTypes types = new ScalarTypes(null);
         List<ColumnDescription> columns = new ArrayList<>();
-        for (int i = 0; i < row.size(); i++) {
-            columns.add(new ColumnDescription("_" + (i + 1), types.of(row.get(i)), null, null));
+        for (int i = 0; i < rows.get(0).size(); i++) {
+            List<CommonColumn.Branch> branches = new ArrayList<>();
+            for (List<Scalar> row : rows) {
+                branches.add(CommonColumn.Branch.of(
+                        new ColumnDescription("_" + (i + 1), types.of(row.get(i)), null, null), row.get(i)));
+            }
+            columns.add(CommonColumn.of(branches));
+            for (int row = 0; row < rows.size(); row++) {
+                rows.get(row)
+                        .set(
+                                i,
+                                CommonColumn.converted(
+                                        rows.get(row).get(i),
+                                        branches.get(row),
+                                        columns.get(i).type()));
+            }
         }
-        return columns;
+        return new BoundRelation.Query(new BoundRelation.Constants(rows, columns.size()), columns);
     }
 
     private BoundStatement planned(Query query, List<List<Scalar>> rows, List<ColumnDescription> columns) {

@@ -19,7 +19,7 @@ final class DeleteBinder {
 
     BoundStatement bind(Delete delete) {
         SqlTable table = binding.catalog().table(delete.table());
-        TableScope scope = new TableScope(table, delete.alias().orElse(null));
+        TableScope scope = new TableScope(binding, table, delete.alias().orElse(null));
         WriteScope names =
                 new WriteScope(binding, scope, new WrittenTable(delete.table(), delete.alias(), delete.hints()));
         ExpressionBinder expressions = new ExpressionBinder(binding, names);

@@ -11,11 +11,14 @@ import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Expression.PathStep;
 import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.parser.syntax.Position;
+import io.partita.planner.catalog.SqlTable;
 import io.partita.planner.error.QueryErrorCode;
 import io.partita.planner.error.QueryException;
+import io.partita.planner.expression.CanonicalText;
 import io.partita.planner.expression.Scalar;
 import io.partita.planner.expression.ScalarFunctions;
 import io.partita.planner.function.FunctionLibrary;
+import io.partita.planner.type.DeclaredType;
 import io.partita.planner.type.SqlType;
 import io.partita.planner.type.TypeNames;
 import java.util.ArrayList;
@@ -323,6 +326,31 @@ final class ExpressionBinder {
             operands.add(new Scalar.Constant(value));
         }
         return new Scalar.Call(ScalarFunctions.STEP, operands);
+    }
+
+    /** Records that the statement tests whether a bound path exists. Its first name may be that of a table. */
+    void expectAbsence(Expression written) {
+        if (written instanceof PathExpression path) {
+            binding.names().tested(path.root().text());
+            if (!path.steps().isEmpty() && path.steps().get(0) instanceof NameStep first) {
+                binding.names().tested(first.name().text());
+            }
+        }
+    }
+
+    /** How the column that a scalar reads spells its text, or null if it keeps any spelling. */
+    @Nullable
+    CanonicalText canonicalText(Scalar scalar) {
+        String table = scope == null ? null : scope.table(scalar);
+        String attribute = scope == null ? null : scope.attribute(scalar);
+        if (table == null || attribute == null) {
+            return null;
+        }
+        SqlTable owner = binding.catalog().table(table);
+        return owner.column(attribute)
+                .filter(column -> owner.isSqlTable())
+                .map(column -> CanonicalText.of(DeclaredType.of(column.declaredType())))
+                .orElse(null);
     }
 
     /** Notes of a parameter that it is compared with, or assigned to, what the scalar reads. */

@@ -1,5 +1,6 @@
 package io.partita.planner.binder;
 
+import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.parser.syntax.Expression.BooleanLiteral;
 import io.partita.parser.syntax.Expression.NullLiteral;
@@ -65,7 +66,7 @@ final class FromBinder {
             return table(table);
         } else if (relation instanceof Derived derived) {
             Identifier name = derived.alias().orElse(new Identifier("", true, derived.position()));
-            return columns(name, derived.columns(), relations.bind(derived.query(), outer));
+            return columns(name, relations.open(derived.query(), outer).renamed(derived.columns()));
         } else if (relation instanceof Join join) {
             return join(join);
         }
@@ -78,7 +79,7 @@ final class FromBinder {
         Optional<BoundRelation.Query> common =
                 reference.index().isEmpty() ? relations.common(reference.table()) : Optional.empty();
         if (common.isPresent()) {
-            return columns(name, List.of(), common.get());
+            return columns(name, common.get());
         }
         ViewBinder views = new ViewBinder(binding);
         Named named = views.find(reference);
@@ -97,7 +98,7 @@ final class FromBinder {
     /** A view of the items of one table stands in FROM as the table would, with its conditions. */
     private Supplier<BoundRelation> view(Identifier name, TableReference reference, BoundView bound) {
         if (bound instanceof BoundView.OfRows rows) {
-            return columns(name, List.of(), rows.query());
+            return columns(name, rows.query());
         }
         BoundView.OfItems view = (BoundView.OfItems) bound;
         BoundQuery query = view.query();
@@ -111,20 +112,20 @@ final class FromBinder {
             BoundHints own = hints.of(source, source.scope(), query.hints());
             return () -> source.bound(own).where(query.conjuncts());
         }
-        FromSource.OfView source = new FromSource.OfView(name, ViewOutputs.of(view), view.scope(name));
+        FromSource.OfView source = new FromSource.OfView(name, ViewOutputs.of(view), view.scope(binding, name));
         scope.add(source);
-        BoundHints own = hints.of(source, view.scope(name), query.hints());
+        BoundHints own = hints.of(source, view.scope(binding, name), query.hints());
         return () -> new BoundRelation.Items(
                 table, query.index(), query.conjuncts(), source.outputs(), own, reference.position());
     }
 
-    private Supplier<BoundRelation> columns(Identifier name, List<Identifier> renamed, BoundRelation.Query query) {
-        List<ColumnDescription> columns = RelationBinder.renamed(query.columns(), renamed);
+    private Supplier<BoundRelation> columns(Identifier name, BoundRelation.Query query) {
+        List<ColumnDescription> columns = query.columns();
         List<Integer> all = new ArrayList<>();
         for (int i = 0; i < columns.size(); i++) {
             all.add(i);
         }
-        scope.add(new FromSource.OfColumns(name, columns, all));
+        scope.add(new FromSource.OfColumns(name, columns, all, query.star()));
         return query::relation;
     }
 
@@ -218,7 +219,7 @@ final class FromBinder {
             }
         }
         if (side.size() == 1 && side.get(0) instanceof FromSource.OfTable table) {
-            int column = table.column(new Scalar.Attribute(io.partita.engine.api.expression.Path.of(name.text())));
+            int column = table.column(new Scalar.Attribute(Path.of(table.scope().attribute(name))));
             return scope.field(table, column, new NullLiteral(name.position()));
         }
         throw BindingRefusals.invalid("one side of this join has no column " + name.text(), name.position());
@@ -244,7 +245,8 @@ final class FromBinder {
                 List.of(
                         new ColumnDescription(name.text(), SqlType.ANY, null, null),
                         new ColumnDescription(place.text(), SqlType.ANY, null, null)),
-                unnested.at().isPresent() ? List.of(0, 1) : List.of(0)));
+                unnested.at().isPresent() ? List.of(0, 1) : List.of(0),
+                null));
         boolean outerJoin = kind == JoinKind.LEFT;
         return () -> new BoundRelation.Unnested(left.get(), collection, outerJoin);
     }

@@ -2,17 +2,22 @@ package io.partita.planner.binder;
 
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.IndexProjection;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.catalog.Column;
 import io.partita.planner.catalog.SqlTable;
 import io.partita.planner.expression.Scalar;
+import io.partita.planner.names.OtherAttributes;
+import io.partita.planner.names.StatementNames;
 import io.partita.planner.type.ColumnDescription;
 import io.partita.planner.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What stands in FROM under one name. Its columns are numbered in the order in which the statement needs them. */
@@ -42,6 +47,22 @@ abstract sealed class FromSource {
     /** The column of this name, if it is known that there is one. */
     abstract OptionalInt known(Identifier column);
 
+    /** The same, also by a sample of the items. */
+    OptionalInt sampled(Identifier column) {
+        return known(column);
+    }
+
+    /** Null if {@link #all} are all the attributes that a row can have. */
+    @Nullable
+    OpenStar star() {
+        return null;
+    }
+
+    /** The hidden column of a source that has a {@link #star}. */
+    int otherAttributes() {
+        return width() - 1;
+    }
+
     /** What is to be said of a column. */
     abstract ColumnDescription describe(int column);
 
@@ -61,8 +82,7 @@ abstract sealed class FromSource {
         private final @Nullable IndexDefinition index;
         private final Position position;
         private final List<Scalar> outputs = new ArrayList<>();
-        private @Nullable SqlTable sampled;
-        private TableScope scope;
+        private final TableScope scope;
 
         OfTable(Identifier name, Binding binding, SqlTable table, @Nullable IndexDefinition index, Position position) {
             super(name);
@@ -70,7 +90,7 @@ abstract sealed class FromSource {
             this.table = table;
             this.index = index;
             this.position = position;
-            this.scope = new TableScope(table, name);
+            this.scope = new TableScope(binding, table, name);
         }
 
         TableScope scope() {
@@ -89,18 +109,36 @@ abstract sealed class FromSource {
 
         @Override
         OptionalInt known(Identifier column) {
-            String attribute = scope.attribute(column);
-            return scope.column(attribute).isPresent()
-                    ? OptionalInt.of(column(new Scalar.Attribute(Path.of(attribute))))
+            return StatementNames.declared(table, column).isPresent() ? sampled(column) : OptionalInt.empty();
+        }
+
+        @Override
+        OptionalInt sampled(Identifier column) {
+            return binding.names().find(table, column).isPresent()
+                    ? OptionalInt.of(column(new Scalar.Attribute(Path.of(scope.attribute(column)))))
                     : OptionalInt.empty();
         }
 
-        /** Looks at some items too, for attributes that nobody declared. */
-        void sample() {
-            if (sampled == null) {
-                sampled = binding.catalog().withSample(table);
-                scope = new TableScope(sampled, name());
+        @Override
+        @Nullable
+        OpenStar star() {
+            // The whole item of a named index is its entry, while the columns are those of the table.
+            if (index != null && index.projection().kind() != IndexProjection.Kind.ALL) {
+                return null;
             }
+            return new OpenStar(
+                    List.of(table),
+                    expanded().filter(name -> table.column(name).isEmpty()).collect(Collectors.toSet()));
+        }
+
+        @Override
+        int otherAttributes() {
+            return column(new Scalar.Call(
+                    new OtherAttributes(expanded().collect(Collectors.toSet())), List.of(new Scalar.WholeItem())));
+        }
+
+        private Stream<String> expanded() {
+            return binding.names().expand(table).columns().stream().map(Column::name);
         }
 
         /** The column that a scalar over an item is. */
@@ -116,10 +154,9 @@ abstract sealed class FromSource {
         @Override
         ColumnDescription describe(int column) {
             Scalar output = outputs.get(column);
-            Optional<String> attribute = Optional.ofNullable(scope.attribute(output));
+
             String label = output instanceof Scalar.Attribute path ? ColumnLabels.of(path.path()) : name().text();
-            return new ColumnDescription(
-                    label, scope.type(output), attribute.isPresent() ? table.name() : null, attribute.orElse(null));
+            return scope.describe(label, output);
         }
 
         @Override
@@ -130,9 +167,8 @@ abstract sealed class FromSource {
 
         @Override
         List<Integer> all() {
-            sample();
             List<Integer> columns = new ArrayList<>();
-            for (Column column : binding.starColumns(scope.table())) {
+            for (Column column : binding.names().expand(table).columns()) {
                 columns.add(column(new Scalar.Attribute(Path.of(column.name()))));
             }
             return columns;
@@ -199,19 +235,27 @@ abstract sealed class FromSource {
     static final class OfColumns extends FromSource {
         private final List<ColumnDescription> columns;
         private final List<Integer> shown;
+        private final @Nullable OpenStar star;
 
         /**
          * @param shown which of the columns a star stands for
          */
-        OfColumns(Identifier name, List<ColumnDescription> columns, List<Integer> shown) {
+        OfColumns(Identifier name, List<ColumnDescription> columns, List<Integer> shown, @Nullable OpenStar star) {
             super(name);
+            this.star = star;
             this.columns = List.copyOf(columns);
             this.shown = List.copyOf(shown);
         }
 
         @Override
         int width() {
-            return columns.size();
+            return columns.size() + (star == null ? 0 : 1);
+        }
+
+        @Override
+        @Nullable
+        OpenStar star() {
+            return star;
         }
 
         @Override
@@ -221,7 +265,7 @@ abstract sealed class FromSource {
 
         @Override
         ColumnDescription describe(int column) {
-            return columns.get(column);
+            return column < columns.size() ? columns.get(column) : OpenStar.COLUMN;
         }
 
         @Override

@@ -97,11 +97,8 @@ final class FunctionBinder {
     private Scalar bind(FunctionCall call, ScalarFunctions function) {
         List<Expression> arguments = call.arguments();
         return switch (function) {
-            case IS_MISSING -> new Scalar.Call(ScalarFunctions.IS_MISSING, List.of(document(call)));
-            case NOT ->
-                new Scalar.Call(
-                        ScalarFunctions.NOT,
-                        List.of(new Scalar.Call(ScalarFunctions.IS_MISSING, List.of(document(call)))));
+            case IS_MISSING -> isMissing(call);
+            case NOT -> ScalarFunctions.NOT.of(isMissing(call));
             case HAS_TYPE -> hasType(call);
             case BEGINS_WITH, CONTAINS -> search(call, function);
             case MAP -> map(call);
@@ -130,10 +127,16 @@ final class FunctionBinder {
                                 operands.get(0)));
     }
 
+    private Scalar isMissing(FunctionCall call) {
+        Scalar path = document(call);
+        expressions.expectAbsence(call.arguments().get(0));
+        return ScalarFunctions.IS_MISSING.of(path);
+    }
+
     /** The first argument, which must be a document path. */
     private Scalar document(FunctionCall call) {
         Scalar path = expressions.bind(call.arguments().get(0));
-        if (path instanceof Scalar.Attribute) {
+        if (call.arguments().get(0) instanceof Expression.PathExpression && !(path instanceof Scalar.WholeItem)) {
             return path;
         }
         throw BindingRefusals.invalid(

@@ -18,6 +18,7 @@ import io.partita.planner.plan.WindowCall;
 import io.partita.planner.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -282,6 +283,9 @@ final class GroupBinder {
             return scope.field(new BoundField.Grouped(key), types.of(scalar), written(scalar));
         }
         if (scalar instanceof Scalar.Column column && scope.isOfRow(column)) {
+            if (isDetermined(column)) {
+                return determined(column);
+            }
             Expression written = scope.written(column);
             throw new QueryException(
                     QueryErrorCode.INVALID_STATEMENT,
@@ -293,6 +297,24 @@ final class GroupBinder {
             return new Scalar.Call(call.function(), operandsOfGroup(call.operands()));
         }
         return scalar instanceof Scalar.Column column ? subqueryOfGroup(column) : scalar;
+    }
+
+    /** Whether every grouping set has the whole primary key of the table of a column. */
+    boolean isDetermined(Scalar.Column column) {
+        List<Integer> key = scope.primaryKey(column).stream()
+                .map(expressions.comparison()::formed)
+                .map(keys::indexOf)
+                .toList();
+        return !key.isEmpty() && !key.contains(-1) && sets.stream().allMatch(set -> set.containsAll(key));
+    }
+
+    /** Makes such a column one more key, which leaves the groups as they are. */
+    private Scalar determined(Scalar.Column column) {
+        int key = addKey(column);
+        sets = sets.stream()
+                .map(set -> Stream.concat(set.stream(), Stream.of(key)).toList())
+                .toList();
+        return ofGroup(column);
     }
 
     /** A constant operand stays a constant, even if a grouping set leaves out a key that equals it. */

@@ -39,7 +39,7 @@ public final class HintBinder {
     /** The hints of a statement that reads an index only if it names it, in FROM or in a hint. */
     public static BoundHints withoutIndexChoice(
             Binding binding, SqlTable table, @Nullable Identifier alias, List<Hint> hints) {
-        HintBinder binder = new HintBinder(binding, new TableScope(table, alias));
+        HintBinder binder = new HintBinder(binding, new TableScope(binding, table, alias));
         binder.namedOnly = true;
         return binder.bind(hints);
     }

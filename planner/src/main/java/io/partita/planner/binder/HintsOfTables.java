@@ -2,8 +2,10 @@ package io.partita.planner.binder;
 
 import io.partita.parser.syntax.Hint;
 import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Query;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The hints of a SELECT over several tables: some name their table, the others are for all of them. */
@@ -21,6 +23,22 @@ final class HintsOfTables {
     /** Those that name no table. */
     static List<Hint> ofAll(List<Hint> hints) {
         return hints.stream().filter(hint -> !isOfOneTable(hint)).toList();
+    }
+
+    /** The hints that hold for all tables within a query: those from around it, and then those of its first SELECT. */
+    static List<Hint> inherited(List<Hint> around, Query query) {
+        Stream<Hint> own = ofAll(leading(query.body())).stream()
+                .filter(hint -> !hint.name().equals(SegmentHint.NAME));
+        return Stream.concat(around.stream(), own).toList();
+    }
+
+    private static List<Hint> leading(Query.QueryBody body) {
+        if (body instanceof Query.SetOperation operation) {
+            return leading(operation.left());
+        } else if (body instanceof Query.Nested nested) {
+            return leading(nested.query().body());
+        }
+        return body instanceof Query.Select select ? select.hints() : List.of();
     }
 
     /**

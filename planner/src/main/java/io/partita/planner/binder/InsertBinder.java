@@ -18,10 +18,12 @@ import io.partita.parser.syntax.Statement.InsertValue;
 import io.partita.planner.catalog.SqlTable;
 import io.partita.planner.column.ColumnRules;
 import io.partita.planner.column.RowDefaults;
+import io.partita.planner.column.StoredForm;
 import io.partita.planner.error.QueryErrorCode;
 import io.partita.planner.error.QueryException;
 import io.partita.planner.expression.Scalar;
 import io.partita.planner.expression.ScalarFunctions;
+import io.partita.planner.names.UnsampledName.Use;
 import io.partita.planner.plan.Plan;
 import io.partita.planner.plan.WritePlan;
 import io.partita.planner.plan.WritePlan.Assignment;
@@ -46,7 +48,7 @@ final class InsertBinder {
         this.binding = binding;
         this.insert = insert;
         this.table = binding.catalog().table(insert.table());
-        this.scope = new TableScope(table, null);
+        this.scope = new TableScope(binding, table, null);
         this.values = new ExpressionBinder(binding, null);
         this.defaults = DefaultBinder.of(table, binding);
     }
@@ -65,7 +67,7 @@ final class InsertBinder {
                 conflict == Conflict.UPDATE ? conflictUpdate() : null,
                 returning.bind(insert.returning(), ReturningBinder.WriteKind.INSERT));
         return insert.source() instanceof InsertQuery query
-                ? new InsertQueryBinder(binding, query, scope, put).bind()
+                ? new InsertQueryBinder(binding.under(insert.hints()), query, scope, put).bind()
                 : new BoundStatement.Planned(new Plan.Writing(put));
     }
 
@@ -91,8 +93,10 @@ final class InsertBinder {
     private ConflictUpdate conflictUpdate() {
         Statement.DoUpdate clause =
                 (Statement.DoUpdate) ConflictColumns.checked(insert.onConflict().orElseThrow(), table);
-        ExpressionBinder expressions = new ExpressionBinder(binding, new ConflictScope(scope));
-        List<Assignment> assignments = new AssignmentBinder(binding, table, expressions).bind(clause.assignments());
+        boolean isOpaque = insert.source() instanceof InsertValue value && !(value.value() instanceof MapLiteral);
+        ConflictScope names = new ConflictScope(scope, isOpaque ? Use.TESTED : Use.READ);
+        ExpressionBinder expressions = new ExpressionBinder(binding, names);
+        List<Assignment> assignments = new AssignmentBinder(binding, scope, names).bind(clause.assignments());
         WritePredicate predicate = WritePredicate.of(table, clause.where().map(expressions::condition));
         return new ConflictUpdate(assignments, predicate.guard(assignments));
     }
@@ -119,7 +123,9 @@ final class InsertBinder {
         List<InsertedColumn> columns = new ArrayList<>();
         List<Expression> row = new ArrayList<>();
         map.entries().forEach(entry -> {
-            columns.add(new InsertedColumn(entry.name(), entry.position()));
+            columns.add(new InsertedColumn(
+                    scope.attribute(new Identifier(entry.name(), true, entry.position()), Use.ASSIGNED),
+                    entry.position()));
             row.add(entry.value());
         });
         return item(columns, row, map.position());
@@ -140,10 +146,26 @@ final class InsertBinder {
             expect(row.get(i), name);
             checkKey(name, row.get(i), value);
             operands.add(new Scalar.Constant(AttributeValue.of(name)));
-            operands.add(value);
+            operands.add(asShown(name, row.get(i), value));
         }
         checkComplete(columns, position);
         return new Scalar.Call(ScalarFunctions.MAP, operands);
+    }
+
+    /** Lets text for an undeclared attribute take the type that the sample shows. The literals of an item stay as written. */
+    private Scalar asShown(String attribute, Expression written, Scalar value) {
+        boolean isExact = insert.source() instanceof InsertValue && !(written instanceof Expression.Parameter);
+        if (isExact || scope.column(attribute).isPresent()) {
+            return value;
+        }
+        AttributeType literal = binding.literals().type(value);
+        StoredForm form = new StoredForm(
+                attribute,
+                binding.names().type(table, attribute),
+                AssignedValueBinder.origin(written, values.types().of(value)));
+        return form.showsOtherThanText() && (literal == null || literal == AttributeType.S)
+                ? new Scalar.Call(form, List.of(value))
+                : value;
     }
 
     private static void checkOnce(List<InsertedColumn> columns) {
@@ -202,7 +224,7 @@ final class InsertBinder {
 
     private List<InsertedColumn> named(List<Identifier> names) {
         List<InsertedColumn> columns = new ArrayList<>(names.size());
-        names.forEach(name -> columns.add(new InsertedColumn(scope.attribute(name), name.position())));
+        names.forEach(name -> columns.add(new InsertedColumn(scope.attribute(name, Use.ASSIGNED), name.position())));
         return columns;
     }
 

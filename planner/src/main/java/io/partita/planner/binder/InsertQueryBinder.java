@@ -1,11 +1,14 @@
 package io.partita.planner.binder;
 
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Statement.InsertQuery;
+import io.partita.planner.catalog.SqlTable;
 import io.partita.planner.error.QueryErrorCode;
 import io.partita.planner.error.QueryException;
 import io.partita.planner.expression.Scalar;
+import io.partita.planner.names.UnsampledName.Use;
 import io.partita.planner.plan.Plan;
 import io.partita.planner.plan.RowNode;
 import io.partita.planner.plan.WritePlan;
@@ -14,10 +17,13 @@ import io.partita.planner.type.SqlType;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * INSERT of the rows of a query. Whole items come of {@code SELECT *} and {@code SELECT VALUE}; otherwise the columns of
- * the query go, by their places, into the attributes that are listed or, without a list, into those of their names.
+ * INSERT of the rows of a query. The columns go into the listed attributes by position; without a list,
+ * {@link InsertTargets} decides, and {@code *} and {@code SELECT VALUE} copy whole items.
  */
 final class InsertQueryBinder {
     private final Binding binding;
@@ -38,22 +44,54 @@ final class InsertQueryBinder {
     }
 
     BoundStatement bind() {
-        return new BoundStatement.Inserting(new QueryBinder(binding).bind(source.query()), this::plan);
+        BoundStatement query = new QueryBinder(binding).bind(source.query());
+        if (source.query().body() instanceof Query.Select select
+                && select.value().isPresent()) {
+            if (!source.columns().isEmpty()) {
+                throw BindingRefusals.invalid(
+                        "whole items are inserted as they are: name the columns of the SELECT too, or leave out the list",
+                        source.columns().get(0).position());
+            }
+            return write(query, this::ofItems);
+        } else if (query instanceof BoundStatement.Queried single
+                && single.query().output() instanceof BoundQuery.AllAttributes) {
+            if (source.columns().isEmpty() && keepsNames(single.query().table())) {
+                return write(query, this::ofItems);
+            }
+            query = new RelationBinder(binding).statement(source.query());
+        }
+        OpenStar star = query instanceof BoundStatement.Related related
+                ? related.query().star()
+                : null;
+        return write(query, rows -> ofColumns(rows, star));
     }
 
-    private Plan plan(Plan query) {
-        if (!(query instanceof Plan.Reading reading)) {
-            throw BindingRefusals.invalid("INSERT takes the rows of a query", source.position());
-        }
-        return new Plan.Writing(
-                isWhole(reading)
-                        ? new WritePlan.PutEach(put, wholeItems(reading), List.of(), namesTable())
-                        : ofColumns(reading));
+    private static BoundStatement write(BoundStatement query, Function<Plan.Reading, WritePlan> write) {
+        return new BoundStatement.Inserting(query, rows -> new Plan.Writing(write.apply((Plan.Reading) rows)));
+    }
+
+    /** Whether each attribute of a table is copied under its own name. */
+    private boolean keepsNames(SqlTable copied) {
+        List<ColumnDescription> columns = SelectListBinder.known(binding.names().expand(copied));
+        Set<String> sampled = columns.stream()
+                .filter(ColumnDescription::isSampled)
+                .map(ColumnDescription::label)
+                .collect(Collectors.toSet());
+        return targets(columns, new OpenStar(List.of(copied), sampled))
+                .equals(columns.stream().map(ColumnDescription::label).toList());
+    }
+
+    private List<String> targets(List<ColumnDescription> columns, @Nullable OpenStar star) {
+        return new InsertTargets(binding.names(), put, source.query()).of(columns, star);
+    }
+
+    private WritePlan ofItems(Plan.Reading query) {
+        return new WritePlan.PutEach(put, wholeItems(query), List.of(), namesTable());
     }
 
     /** A column that its own INSERT left out is NULL in SQL and MISSING in the item. Its copy must not become a default. */
-    private WritePlan ofColumns(Plan.Reading query) {
-        List<String> attributes = attributes(query);
+    private WritePlan ofColumns(Plan.Reading query, @Nullable OpenStar star) {
+        List<String> attributes = attributes(query.columns(), star);
         WritePlan.Put each = new WritePlan.Put(
                 put.table(),
                 put.items(),
@@ -62,19 +100,8 @@ final class InsertQueryBinder {
                 put.conflict(),
                 put.update(),
                 put.returned());
-        return new WritePlan.PutEach(each, query, attributes, namesTable());
-    }
-
-    private boolean isWhole(Plan.Reading query) {
-        boolean whole = query.root() instanceof RowNode.AllAttributes
-                || (source.query().body() instanceof Query.Select select
-                        && select.value().isPresent());
-        if (whole && !source.columns().isEmpty()) {
-            throw BindingRefusals.invalid(
-                    "whole items are inserted as they are: name the columns of the SELECT too, or leave out the list",
-                    source.columns().get(0).position());
-        }
-        return whole;
+        return new WritePlan.PutEach(
+                each, source.columns().isEmpty() ? query.revealed() : query, attributes, namesTable());
     }
 
     private static Plan.Reading wholeItems(Plan.Reading query) {
@@ -85,11 +112,16 @@ final class InsertQueryBinder {
                 : query;
     }
 
-    private List<String> attributes(Plan.Reading query) {
-        List<ColumnDescription> columns = query.columns();
+    private List<String> attributes(List<ColumnDescription> columns, @Nullable OpenStar star) {
         List<String> attributes = source.columns().isEmpty()
-                ? columns.stream().map(ColumnDescription::label).toList()
-                : source.columns().stream().map(scope::attribute).toList();
+                ? targets(columns, star)
+                : source.columns().stream()
+                        .map(name -> scope.attribute(name, Use.ASSIGNED))
+                        .toList();
+        // An unknown name that the query reads is no backfill, although it also labels the target.
+        attributes.stream()
+                .filter(name -> !binding.names().isUnsampled(name))
+                .forEach(name -> scope.attribute(new Identifier(name, true, source.position()), Use.ASSIGNED));
         if (attributes.size() != columns.size()) {
             throw BindingRefusals.invalid(
                     "the query has " + columns.size() + " columns for " + attributes.size() + " attributes",

@@ -12,12 +12,15 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Predicate;
 
 /**
  * ORDER BY: the name of an output, its number, or an expression over the item. NULL and MISSING stand behind the values,
  * before them under DESC.
  */
 final class OrderBinder {
+    private final AliasScope aliases;
     private final ExpressionBinder expressions;
     private final List<SelectListBinder.Item> outputs;
     private final List<ColumnDescription> columns;
@@ -25,11 +28,18 @@ final class OrderBinder {
     /**
      * A binder of one ORDER BY.
      *
+     * @param isColumn whether a name in an expression means a column of the input, and so no alias
      * @param outputs of the SELECT; none for a star
      * @param columns as they are shown; of a star those that are known
      */
-    OrderBinder(ExpressionBinder expressions, List<SelectListBinder.Item> outputs, List<ColumnDescription> columns) {
-        this.expressions = expressions;
+    OrderBinder(
+            Binding binding,
+            Scope scope,
+            Predicate<Identifier> isColumn,
+            List<SelectListBinder.Item> outputs,
+            List<ColumnDescription> columns) {
+        this.aliases = new AliasScope(scope, isColumn.or(name -> binding.names().isUnsampled(name.text())), outputs);
+        this.expressions = new ExpressionBinder(binding, aliases);
         this.outputs = outputs;
         this.columns = columns;
     }
@@ -54,7 +64,7 @@ final class OrderBinder {
             return byNumber(number);
         }
         if (expression instanceof Expression.PathExpression path && path.steps().isEmpty()) {
-            Optional<Scalar> output = byAlias(path.root());
+            Optional<Scalar> output = aliases.aliased(path.root()).or(() -> byLabel(path.root()));
             if (output.isPresent()) {
                 return output.get();
             }
@@ -71,12 +81,18 @@ final class OrderBinder {
         return outputs.get(index).scalar();
     }
 
-    private Optional<Scalar> byAlias(Identifier name) {
-        return outputs.stream()
-                .filter(output -> output.alias().isPresent()
-                        && FromSource.matches(output.alias().get(), name))
+    /** The only column of the result with this name. */
+    private Optional<Scalar> byLabel(Identifier name) {
+        OptionalInt found = outputs.isEmpty() ? OptionalInt.empty() : ViewOutputs.find(columns, name);
+        List<Scalar> named = outputs.stream()
+                .filter(output -> found.isPresent()
+                        && output.column()
+                                .label()
+                                .equals(columns.get(found.getAsInt()).label()))
                 .map(SelectListBinder.Item::scalar)
-                .findFirst();
+                .distinct()
+                .toList();
+        return named.size() == 1 ? Optional.of(named.get(0)) : Optional.empty();
     }
 
     static void checkOfDistinct(List<SortTerm> order, List<Scalar> outputs, Query query) {

@@ -270,7 +270,10 @@ final class PredicateBinder {
         return switch ((Expression.IsState) is.test()) {
             case NULL -> new Scalar.Call(ScalarFunctions.IS_NULL, List.of(operand));
             case UNKNOWN -> new Scalar.Call(ScalarFunctions.IS_NULL, List.of(operand));
-            case MISSING -> new Scalar.Call(ScalarFunctions.IS_MISSING, List.of(operand));
+            case MISSING -> {
+                expressions.expectAbsence(is.operand());
+                yield new Scalar.Call(ScalarFunctions.IS_MISSING, List.of(operand));
+            }
             case TRUE -> new Scalar.Call(ScalarFunctions.IS_TRUE, List.of(operand));
             case FALSE ->
                 new Scalar.Call(

@@ -15,6 +15,8 @@ import io.partita.planner.error.QueryErrorCode;
 import io.partita.planner.error.QueryException;
 import io.partita.planner.expression.Scalar;
 import io.partita.planner.expression.ScalarFunctions;
+import io.partita.planner.names.StatementNames;
+import io.partita.planner.names.UnsampledName.Use;
 import io.partita.planner.type.ColumnDescription;
 import io.partita.planner.type.SqlType;
 import java.util.ArrayList;
@@ -33,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * attribute of the only table there is.
  */
 final class RelationScope implements Scope {
+    private final StatementNames names;
     private final @Nullable RelationScope outer;
     private @Nullable PathExpression correlation;
     private final List<FromSource> sources = new ArrayList<>();
@@ -53,7 +56,8 @@ final class RelationScope implements Scope {
     /**
      * @param outer the scope of the query around this one, or null
      */
-    RelationScope(@Nullable RelationScope outer) {
+    RelationScope(StatementNames names, @Nullable RelationScope outer) {
+        this.names = names;
         this.outer = outer;
     }
 
@@ -163,6 +167,18 @@ final class RelationScope implements Scope {
         return fields.get(field.index()).identity() instanceof SourceColumn;
     }
 
+    /** The fields of the primary key of the table that a field is read of; empty if its source is no table. */
+    List<Scalar> primaryKey(Scalar.Column field) {
+        if (!(fields.get(field.index()).identity() instanceof SourceColumn of)
+                || !(of.source() instanceof FromSource.OfTable table)) {
+            return List.of();
+        }
+        return table.scope().table().description().definition().key().attributes().stream()
+                .<Scalar>map(
+                        key -> field(table, table.column(new Scalar.Attribute(Path.of(key.name()))), written(field)))
+                .toList();
+    }
+
     /** What a field stands for that is a subquery, or null. */
     @Nullable
     BoundField subquery(Scalar.Column field) {
@@ -227,7 +243,30 @@ final class RelationScope implements Scope {
             return null;
         }
         OptionalInt column = source.known(first.name());
-        return column.isEmpty() ? null : column(source, column.getAsInt(), path, 1);
+        return column.isEmpty() ? rare(source, first.name(), path, 1) : column(source, column.getAsInt(), path, 1);
+    }
+
+    /** An attribute that the star of a derived table has no column for, or null if it can have none of this name. */
+    private @Nullable Scalar rare(FromSource source, Identifier name, PathExpression path, int from) {
+        OpenStar star = source.star();
+        if (star == null
+                || star.tables().stream()
+                        .anyMatch(table -> names.find(table, name).isPresent())) {
+            return null;
+        }
+        Scalar value = OpenStar.attribute(
+                field(source, source.otherAttributes(), path), names.use(star.tables(), name, Use.READ));
+        return from == path.steps().size()
+                ? value
+                : stepInto(value, path.steps().subList(from, path.steps().size()));
+    }
+
+    /** Whether a name is that of a source, of a column or of a sampled attribute, here or around. */
+    boolean knows(Identifier name) {
+        return sources.stream()
+                        .anyMatch(source ->
+                                source.isNamed(name) || source.sampled(name).isPresent())
+                || (outer != null && outer.knows(name));
     }
 
     private @Nullable Scalar unqualified(PathExpression path) {
@@ -238,14 +277,9 @@ final class RelationScope implements Scope {
         List<FromSource> owners = sources.stream()
                 .filter(source -> source.known(path.root()).isPresent())
                 .toList();
-        if (owners.isEmpty() && sources.size() > 1) {
-            sources.forEach(source -> {
-                if (source instanceof FromSource.OfTable table) {
-                    table.sample();
-                }
-            });
+        if (owners.isEmpty() && !isQualifierAround(path)) {
             owners = sources.stream()
-                    .filter(source -> source.known(path.root()).isPresent())
+                    .filter(source -> source.sampled(path.root()).isPresent())
                     .toList();
         }
         if (owners.size() > 1) {
@@ -253,7 +287,15 @@ final class RelationScope implements Scope {
         }
         return owners.isEmpty()
                 ? null
-                : column(owners.get(0), owners.get(0).known(path.root()).getAsInt(), path, 0);
+                : column(owners.get(0), owners.get(0).sampled(path.root()).getAsInt(), path, 0);
+    }
+
+    /** Whether a path begins with the name of a table of an outer query, which no undeclared attribute hides. */
+    private boolean isQualifierAround(PathExpression path) {
+        return outer != null
+                && !path.steps().isEmpty()
+                && (outer.sources.stream().anyMatch(source -> source.isNamed(path.root()))
+                        || outer.isQualifierAround(path));
     }
 
     /** All columns of a source of this name as a map. */
@@ -308,7 +350,16 @@ final class RelationScope implements Scope {
             FromSource.OfTable table = tables.get(0);
             return field(table, table.column(table.scope().resolve(path)), path);
         }
-        return tables.isEmpty() && outer != null ? ofOuter(outer.assume(path), path) : null;
+        if (!tables.isEmpty()) {
+            return null;
+        }
+        List<FromSource> open =
+                sources.stream().filter(source -> source.star() != null).toList();
+        boolean isQualified = sources.stream().anyMatch(source -> source.isNamed(path.root()));
+        if (open.size() == 1 && !isQualified) {
+            return rare(open.get(0), path.root(), path, 0);
+        }
+        return outer == null ? null : ofOuter(outer.assume(path), path);
     }
 
     /** The first name that means something of the query around, or null. */
@@ -338,7 +389,7 @@ final class RelationScope implements Scope {
                 around.fields.get(column.index()).meaning().get() instanceof BoundField.Outer further
                         ? new BoundField.Outer(further.levels() + 1, further.field(), further.name())
                         : new BoundField.Outer(1, column.index(), StatementFormatter.format(written)),
-                around.describe(column).type(),
+                around.type(column),
                 written);
     }
 
@@ -374,10 +425,12 @@ final class RelationScope implements Scope {
     }
 
     private QueryException unknown(PathExpression path) {
-        String name = path.root().text();
+        boolean isQualified = sources.stream().anyMatch(source -> source.isNamed(path.root()));
+        String name =
+                isQualified ? StatementFormatter.format(path) : path.root().text();
         long tables =
                 sources.stream().filter(FromSource.OfTable.class::isInstance).count();
-        String where = tables > 1
+        String where = tables > 1 && !isQualified
                 ? "; say whose attribute it is: " + sources.get(0).name().text() + "." + name
                 : sources.isEmpty() ? ", because no table is read" : "";
         return new QueryException(
@@ -388,7 +441,7 @@ final class RelationScope implements Scope {
 
     @Override
     public SqlType type(Scalar leaf) {
-        return leaf instanceof Scalar.Column column ? describe(column).type() : SqlType.ANY;
+        return leaf instanceof Scalar.Column column ? describe(column).certainType() : SqlType.ANY;
     }
 
     @Override
@@ -397,6 +450,11 @@ final class RelationScope implements Scope {
                         && fields.get(column.index()).identity() instanceof SourceColumn of
                 ? of.source().keyType(of.column())
                 : null;
+    }
+
+    @Override
+    public @Nullable String table(Scalar scalar) {
+        return scalar instanceof Scalar.Column column ? describe(column).table() : null;
     }
 
     @Override

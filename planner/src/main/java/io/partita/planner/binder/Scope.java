@@ -28,6 +28,10 @@ interface Scope {
     @Nullable
     String attribute(Scalar scalar);
 
+    /** The table of a scalar that has an {@link #attribute}, or null. */
+    @Nullable
+    String table(Scalar scalar);
+
     /** A call of an aggregate, or of any function over a window. */
     default Scalar aggregate(FunctionCall call) {
         throw BindingRefusals.invalid(

@@ -5,6 +5,7 @@ import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Query.AllColumns;
 import io.partita.parser.syntax.Query.Output;
 import io.partita.parser.syntax.Query.SelectItem;
+import io.partita.planner.catalog.Column;
 import io.partita.planner.catalog.SqlTable;
 import io.partita.planner.expression.Scalar;
 import io.partita.planner.type.ColumnDescription;
@@ -82,12 +83,9 @@ final class SelectListBinder {
     }
 
     ColumnDescription describe(String label, Scalar scalar) {
-        boolean unchanged = scope != null
-                && scalar instanceof Scalar.Attribute attribute
-                && attribute.path().isTopLevel();
-        SqlTable table = unchanged && scope != null ? scope.table() : null;
-        String attribute = unchanged ? ((Scalar.Attribute) scalar).path().attribute() : null;
-        return new ColumnDescription(label, types.of(scalar), table == null ? null : table.name(), attribute);
+        return scope == null
+                ? new ColumnDescription(label, types.of(scalar), null, null)
+                : scope.describe(label, scalar);
     }
 
     private String label(Expression expression, Scalar scalar) {
@@ -123,17 +121,18 @@ final class SelectListBinder {
     }
 
     private static Item called(Item item, String label) {
-        ColumnDescription column = item.column();
-        return new Item(
-                item.scalar(),
-                new ColumnDescription(label, column.type(), column.table(), column.attribute()),
-                item.alias());
+        return new Item(item.scalar(), item.column().as(label), item.alias());
     }
 
     /** The known columns of a table. */
     static List<ColumnDescription> known(SqlTable table) {
         return table.columns().stream()
-                .map(column -> new ColumnDescription(column.name(), column.type(), table.name(), column.name()))
+                .map(column -> new ColumnDescription(
+                        column.name(),
+                        column.type(),
+                        table.name(),
+                        column.name(),
+                        column.origin() == Column.Origin.SAMPLED))
                 .toList();
     }
 }

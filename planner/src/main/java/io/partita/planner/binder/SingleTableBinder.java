@@ -44,7 +44,7 @@ final class SingleTableBinder {
         this.table = table;
         this.index = from.index().map(name -> IndexNames.find(table, name)).orElse(null);
         this.view = null;
-        this.scope = new TableScope(table, from.alias().orElse(null));
+        this.scope = new TableScope(binding, table, from.alias().orElse(null));
         this.expressions = new ExpressionBinder(binding, scope);
     }
 
@@ -58,7 +58,7 @@ final class SingleTableBinder {
         this.index = view.query().index() == null
                 ? null
                 : table.description().definition().index(view.query().index()).orElseThrow();
-        this.scope = view.scope(from.alias().orElse(null));
+        this.scope = view.scope(binding, from.alias().orElse(null));
         this.expressions = new ExpressionBinder(binding, scope);
     }
 
@@ -104,7 +104,10 @@ final class SingleTableBinder {
     private void checkConsistent(BoundHints hints) {
         if (index != null && index.isGlobal() && hints.rules().mustBeConsistent()) {
             throw BindingRefusals.invalid(
-                    RefusalTexts.CONSISTENT_GLOBAL_INDEX, select.hints().get(0).position());
+                    RefusalTexts.CONSISTENT_GLOBAL_INDEX,
+                    select.hints().isEmpty()
+                            ? from.position()
+                            : select.hints().get(0).position());
         }
     }
 
@@ -161,7 +164,8 @@ final class SingleTableBinder {
         List<SortTerm> order = expressions
                 .comparison()
                 .terms(
-                        new OrderBinder(expressions, selected.items(), selected.columns()).bind(query.orderBy()),
+                        new OrderBinder(binding, scope, scope::knows, selected.items(), selected.columns())
+                                .bind(query.orderBy()),
                         selected.output() instanceof Columns columns && columns.distinct());
         if (!order.isEmpty() && selected.output() instanceof CountOfItems) {
             throw BindingRefusals.invalid(

@@ -23,7 +23,7 @@ final class SubqueryBinder {
     Scalar bind(Expression expression) {
         if (expression instanceof Expression.ScalarSubquery subquery) {
             BoundRelation.Query bound = query(subquery.query(), 1, subquery.position());
-            SqlType type = bound.columns().get(0).type();
+            SqlType type = bound.columns().get(0).certainType();
             return scope.field(new BoundField.Value(bound.relation()), type, expression);
         } else if (expression instanceof Expression.Exists exists) {
             BoundRelation.Query bound = relations.bind(exists.query(), scope);

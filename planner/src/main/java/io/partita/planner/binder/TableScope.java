@@ -8,9 +8,10 @@ import io.partita.parser.syntax.Expression.PathStep;
 import io.partita.parser.syntax.Identifier;
 import io.partita.planner.catalog.Column;
 import io.partita.planner.catalog.SqlTable;
-import io.partita.planner.error.QueryErrorCode;
-import io.partita.planner.error.QueryException;
 import io.partita.planner.expression.Scalar;
+import io.partita.planner.names.StatementNames;
+import io.partita.planner.names.UnsampledName.Use;
+import io.partita.planner.type.ColumnDescription;
 import io.partita.planner.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,18 +22,19 @@ import org.jspecify.annotations.Nullable;
  * The names of one table in a statement.
  *
  * <p>A name is the alias of the table or, without one, its name, if something stands behind it; otherwise it is an
- * attribute. An unquoted name that is no known column falls back to the one that matches without case.
+ * attribute. {@link StatementNames} says which.
  *
  * <p>Of a view of the table the names are those of its columns, and stand for what the view makes them of.
  */
 final class TableScope implements Scope {
+    private final StatementNames names;
     private final SqlTable table;
     private final @Nullable Identifier alias;
 
     private final @Nullable ViewOutputs view;
 
-    TableScope(SqlTable table, @Nullable Identifier alias) {
-        this(table, alias, null);
+    TableScope(Binding binding, SqlTable table, @Nullable Identifier alias) {
+        this(binding, table, alias, null);
     }
 
     /**
@@ -40,7 +42,8 @@ final class TableScope implements Scope {
      *
      * @param view of the items of the table, or null for the table itself
      */
-    TableScope(SqlTable table, @Nullable Identifier alias, @Nullable ViewOutputs view) {
+    TableScope(Binding binding, SqlTable table, @Nullable Identifier alias, @Nullable ViewOutputs view) {
+        this.names = binding.names();
         this.table = table;
         this.alias = alias;
 
@@ -69,21 +72,29 @@ final class TableScope implements Scope {
     /** The attribute, the path, or the whole item that a path expression means. */
     @Override
     public Scalar resolve(PathExpression expression) {
+        return resolve(expression, Use.READ);
+    }
+
+    Scalar resolve(PathExpression expression, Use use) {
         if (view != null) {
             return resolve(expression, view);
         }
         List<PathStep> steps = expression.steps();
         if (isTable(expression.root())) {
             if (!steps.isEmpty() && steps.get(0) instanceof NameStep first) {
-                return new Scalar.Attribute(new Path(attribute(first.name()), steps(steps.subList(1, steps.size()))));
+                return new Scalar.Attribute(
+                        new Path(attribute(first.name(), use), steps(steps.subList(1, steps.size()))));
             }
-            if (steps.isEmpty()
-                    && alias != null
-                    && column(expression.root().text()).isEmpty()) {
+            if (steps.isEmpty() && alias != null && !hidesTable(expression.root())) {
                 return new Scalar.WholeItem();
             }
         }
-        return new Scalar.Attribute(new Path(attribute(expression.root()), steps(steps)));
+        return new Scalar.Attribute(new Path(attribute(expression.root(), use), steps(steps)));
+    }
+
+    /** Whether a bare name of the table means an attribute. Only a declared column hides an alias. */
+    private boolean hidesTable(Identifier name) {
+        return (name.text().equalsIgnoreCase(table.name()) ? names.find(table, name) : column(name.text())).isPresent();
     }
 
     /** A column of the view, what lies in one, or all of them as a map. */
@@ -137,37 +148,26 @@ final class TableScope implements Scope {
         return path;
     }
 
-    /**
-     * The attribute that a name means.
-     *
-     * @throws QueryException AMBIGUOUS_NAME if two known columns match without case and none with it
-     */
+    /** The attribute that the statement reads by this name. */
     String attribute(Identifier name) {
-        if (name.quoted() || column(name.text()).isPresent()) {
-            return name.text();
-        }
-        List<String> matches = table.columns().stream()
-                .map(Column::name)
-                .filter(column -> column.equalsIgnoreCase(name.text()))
-                .toList();
-        if (matches.size() > 1) {
-            throw new QueryException(
-                    QueryErrorCode.AMBIGUOUS_NAME,
-                    name.text() + " can mean " + String.join(" or ", matches)
-                            + "; write the one that is meant in double quotes",
-                    name.position());
-        }
-        return matches.isEmpty() ? name.text() : matches.get(0);
+        return attribute(name, Use.READ);
     }
 
-    /** What is known of an attribute. */
+    String attribute(Identifier name, Use use) {
+        return names.use(table, name, use);
+    }
+
+    /** The declared column of exactly this name. */
     Optional<Column> column(String attribute) {
-        for (Column column : table.columns()) {
-            if (column.name().equals(attribute)) {
-                return Optional.of(column);
-            }
-        }
-        return Optional.empty();
+        return table.column(attribute);
+    }
+
+    /** Whether a name is that of the table, of a column or of a sampled attribute. */
+    boolean knows(Identifier name) {
+        return isTable(name)
+                || (view == null
+                        ? names.find(table, name).isPresent()
+                        : view.find(name).isPresent());
     }
 
     @Override
@@ -186,9 +186,28 @@ final class TableScope implements Scope {
     }
 
     @Override
+    public @Nullable String table(Scalar scalar) {
+        return table.name();
+    }
+
+    @Override
     public @Nullable String attribute(Scalar scalar) {
         return scalar instanceof Scalar.Attribute attribute && attribute.path().isTopLevel()
                 ? attribute.path().attribute()
                 : null;
+    }
+
+    /** The column that a scalar over an item is, with the type that metadata shows. */
+    ColumnDescription describe(String label, Scalar scalar) {
+        String attribute = attribute(scalar);
+        if (attribute == null) {
+            return new ColumnDescription(label, new ScalarTypes(this).of(scalar), null, null);
+        }
+        return new ColumnDescription(
+                label,
+                names.type(table, attribute),
+                table.name(),
+                attribute,
+                column(attribute).isEmpty());
     }
 }

@@ -14,13 +14,11 @@ import io.partita.planner.expression.Spread;
 import io.partita.planner.expression.TimeValues;
 import io.partita.planner.path.ComputedKey;
 import io.partita.planner.plan.RowNode.SortTerm;
-import io.partita.planner.type.ColumnDescription;
 import io.partita.planner.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -237,7 +235,7 @@ final class TimeComparison {
         for (int i = 0; i < operands.size(); i++) {
             Scalar operand = operands.get(i);
             SqlType own = types.of(operand);
-            SqlType other = query.columns().get(i).type();
+            SqlType other = query.columns().get(i).certainType();
             if (hasOwnOrder(own) || hasOwnOrder(other)) {
                 compared.add(ordered(operand, hasOwnOrder(own) ? own : other));
                 columns.add(column -> call(ScalarFunctions.TIME_ORDER, column, hasOwnOrder(other) ? other : own));
@@ -261,39 +259,6 @@ final class TimeComparison {
         columns.forEach(
                 type -> forms.add(hasOwnOrder(type) ? column -> call(ScalarFunctions.TIME_FORM, column, type) : null));
         return outputs(relation, forms);
-    }
-
-    /**
-     * Sorts and cuts the rows of a set operation.
-     *
-     * @param order whose terms are columns of the query
-     */
-    static BoundRelation sorted(BoundRelation.Query query, List<SortTerm> order, BoundRelation.Bounds bounds) {
-        List<SqlType> columns =
-                query.columns().stream().map(ColumnDescription::type).toList();
-        BoundRelation rows = order.isEmpty()
-                ? query.relation()
-                : formed(
-                        query.relation(),
-                        columns.stream()
-                                .map(type -> isTime(type) ? type : SqlType.ANY)
-                                .toList());
-        List<SortTerm> keys = order.stream()
-                .map(term -> new SortTerm(
-                        sortKey(term.value(), columns.get(((Scalar.Column) term.value()).index())),
-                        term.ascending(),
-                        term.nullsFirst()))
-                .toList();
-        if (keys.equals(order)) {
-            return new BoundRelation.Ordered(rows, order, bounds);
-        }
-        List<BoundField> fields = IntStream.range(0, columns.size())
-                .<BoundField>mapToObj(BoundField.Input::new)
-                .toList();
-        List<Scalar> outputs = IntStream.range(0, columns.size())
-                .<Scalar>mapToObj(Scalar.Column::new)
-                .toList();
-        return new BoundRelation.Block(rows, fields, null, null, List.of(), outputs, false, keys, bounds);
     }
 
     /** Applies a function to each column that has one. */

@@ -4,6 +4,7 @@ import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Statement;
 import io.partita.planner.plan.Plan;
 import io.partita.planner.plan.Plan.TransactionStep;
+import io.partita.planner.session.Isolation;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,9 @@ final class TransactionBinder {
     static @Nullable Plan bind(Statement statement) {
         if (statement instanceof Statement.Begin begin) {
             return new Plan.Transacting(
-                    begin.readOnly() ? TransactionStep.BEGIN_READ_ONLY : TransactionStep.BEGIN, null);
+                    begin.readOnly() ? TransactionStep.BEGIN_READ_ONLY : TransactionStep.BEGIN,
+                    null,
+                    begin.isolation().map(TransactionBinder::isolation).orElse(null));
         } else if (statement instanceof Statement.Commit) {
             return new Plan.Transacting(TransactionStep.COMMIT, null);
         } else if (statement instanceof Statement.Rollback) {
@@ -28,6 +31,13 @@ final class TransactionBinder {
             return new Plan.Transacting(TransactionStep.RELEASE, name(release.name()));
         }
         return null;
+    }
+
+    private static Isolation isolation(Statement.IsolationLevel level) {
+        return switch (level) {
+            case READ_UNCOMMITTED, READ_COMMITTED -> Isolation.READ_COMMITTED;
+            case REPEATABLE_READ, SERIALIZABLE -> Isolation.SERIALIZABLE;
+        };
     }
 
     /** Without quotes the case does not matter. */

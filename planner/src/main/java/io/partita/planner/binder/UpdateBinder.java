@@ -23,14 +23,14 @@ final class UpdateBinder {
         this.binding = binding;
         this.update = update;
         this.table = binding.catalog().table(update.table());
-        this.scope = new TableScope(table, update.alias().orElse(null));
+        this.scope = new TableScope(binding, table, update.alias().orElse(null));
         this.names = new WriteScope(binding, scope, new WrittenTable(update.table(), update.alias(), update.hints()));
         this.expressions = new ExpressionBinder(binding, names);
     }
 
     BoundStatement bind() {
         BoundHints hints = new HintBinder(binding, scope).bind(update.hints());
-        List<Assignment> assignments = new AssignmentBinder(binding, table, expressions).bind(update.clauses());
+        List<Assignment> assignments = new AssignmentBinder(binding, scope, names).bind(update.clauses());
         WriteConditions conditions = WriteConditions.of(binding, table, names, expressions, update.where());
         WritePredicate predicate = conditions.predicate();
         Returned returned =

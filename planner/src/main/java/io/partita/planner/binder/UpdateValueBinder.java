@@ -110,6 +110,7 @@ final class UpdateValueBinder {
                     call.name().text() + " in SET takes an attribute and a value for when it is absent",
                     call.arguments().get(0).position());
         }
+        binding.names().tested(attribute.path().attribute());
         return new WritePlan.AtOrElse(attribute.path(), bind(call.arguments().get(1)));
     }
 

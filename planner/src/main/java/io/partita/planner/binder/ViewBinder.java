@@ -100,9 +100,7 @@ final class ViewBinder {
                 return new BoundView.OfItems(view, named(queried.query(), names, inner));
             }
         }
-        BoundRelation.Query bound = new RelationBinder(inner).bind(query, null);
-        return new BoundView.OfRows(
-                new BoundRelation.Query(bound.relation(), RelationBinder.renamed(bound.columns(), names)));
+        return new BoundView.OfRows(new RelationBinder(inner).open(query, null).renamed(names));
     }
 
     private static boolean isOfOneTable(Query query) {

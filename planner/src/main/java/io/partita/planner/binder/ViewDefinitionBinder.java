@@ -76,7 +76,8 @@ public final class ViewDefinitionBinder {
                 Literals.FIXED,
                 views,
                 List.of(),
-                binding.warnings());
+                binding.warnings(),
+                binding.names());
         try {
             return ViewBinder.bind(create.view().text(), create.query(), create.columns(), inner);
         } catch (QueryException refused) {

@@ -14,6 +14,8 @@ import io.partita.planner.plan.WritePlan.Returned;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The WHERE of an UPDATE or DELETE: what is known of it without its subqueries, and the query that finds the items. */
@@ -23,7 +25,7 @@ final class WriteConditions {
     private final WriteScope scope;
     private final Optional<Expression> where;
     private final List<Scalar> plain = new ArrayList<>();
-    private boolean hasSubqueries;
+    private final List<Expression> withSubqueries = new ArrayList<>();
 
     private WriteConditions(Binding binding, SqlTable table, WriteScope scope, Optional<Expression> where) {
         this.binding = binding;
@@ -52,7 +54,7 @@ final class WriteConditions {
             if (scope.subqueries().size() == before) {
                 plain.add(bound);
             } else {
-                hasSubqueries = true;
+                withSubqueries.add(conjunct);
                 scope.keep(before);
             }
         }
@@ -60,7 +62,7 @@ final class WriteConditions {
 
     /** Whether the items are found by a query, because the WHERE or an assignment has subqueries. */
     boolean needQuery() {
-        return hasSubqueries || !scope.subqueries().isEmpty();
+        return !withSubqueries.isEmpty() || !scope.subqueries().isEmpty();
     }
 
     /** What is known without subqueries. */
@@ -77,7 +79,14 @@ final class WriteConditions {
      * @param assignments null for a delete
      */
     BoundStatement found(@Nullable List<Assignment> assignments, @Nullable Returned returned) {
-        Guard guard = predicate().guard(assignments == null ? List.of() : assignments);
+        Set<String> rechecked = rechecked();
+        Guard plainGuard = predicate().guard(assignments == null ? List.of() : assignments);
+        Guard guard = new Guard(
+                plainGuard.conjuncts(),
+                plainGuard.condition(),
+                Stream.concat(plainGuard.unchanged().stream(), rechecked.stream())
+                        .distinct()
+                        .toList());
         List<String> attributes = new ArrayList<>();
         table.description().definition().key().attributes().forEach(attribute -> attributes.add(attribute.name()));
         attributes.addAll(guard.unchanged());
@@ -90,8 +99,24 @@ final class WriteConditions {
                     subqueries.get(i), Optional.empty(), subqueries.get(i).position()));
         }
         return new BoundStatement.Inserting(
-                new RelationBinder(binding).statement(scope.written().query(items, where)),
-                plan -> new Plan.Writing(
-                        new WritePlan.EachFound(table, (Plan.Reading) plan, attributes, assignments, guard, returned)));
+                new RelationBinder(binding)
+                        .statement(scope.written().query(items, where))
+                        .readingOnce(),
+                plan -> new Plan.Writing(new WritePlan.EachFound(
+                        table, (Plan.Reading) plan, attributes, rechecked, assignments, guard, returned)));
+    }
+
+    /** The attributes that the parts with subqueries read of the table, under any alias: a subquery may read the written row. */
+    private Set<String> rechecked() {
+        List<SelectItem> parts = Stream.concat(withSubqueries.stream(), scope.subqueries().stream())
+                .<SelectItem>map(part -> new Output(part, Optional.empty(), part.position()))
+                .toList();
+        Set<String> used = binding.names()
+                .usedBy(
+                        () -> new RelationBinder(binding)
+                                .statement(scope.written().query(parts, Optional.empty())),
+                        table);
+        used.removeIf(table.description().definition().key()::contains);
+        return used;
     }
 }

@@ -94,6 +94,11 @@ final class WriteScope implements Scope {
     }
 
     @Override
+    public @Nullable String table(Scalar scalar) {
+        return table.table(scalar);
+    }
+
+    @Override
     public @Nullable String attribute(Scalar scalar) {
         return table.attribute(scalar);
     }

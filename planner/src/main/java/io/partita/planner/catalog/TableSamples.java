@@ -40,6 +40,12 @@ public final class TableSamples {
     private static final long WHOLE_MILLIS = 1_000;
     private static final long PARTIAL_MILLIS = 600_000;
 
+    /** How many items {@link #recent} may read of one table ahead of time, in each period of {@link #PARTIAL_MILLIS}. */
+    private static final int EARLY_ITEMS = 5_000;
+
+    /** The cost of a request, in items. */
+    private static final int REQUEST_ITEMS = 10;
+
     private final ItemStore store;
     private final SampleTable stored;
     private final InstantSource clock;
@@ -80,6 +86,19 @@ public final class TableSamples {
 
         /** Whether the sample was taken for the columns of a statement, and not for metadata. */
         volatile boolean isOfStatement;
+
+        private long period;
+        private long earlyItems;
+
+        /** Takes items from the allowance of this period, if enough are left. */
+        synchronized boolean mayReadEarly(long items, long now) {
+            if (now / PARTIAL_MILLIS != period) {
+                period = now / PARTIAL_MILLIS;
+                earlyItems = 0;
+            }
+            earlyItems += items;
+            return earlyItems <= EARLY_ITEMS;
+        }
     }
 
     /**
@@ -109,6 +128,31 @@ public final class TableSamples {
         return types;
     }
 
+    /**
+     * The table with a sample that includes the latest writes of this process, for resolving names. A table that is
+     * written and asked for by turns uses up an allowance; its sample then only ages as usual.
+     *
+     * @param isWide whether the sample must be as large as that of {@link #describe}
+     */
+    public SqlTable recent(SqlTable table, boolean isWide) {
+        Slot slot = slot(table);
+        Sample known = slot.sample;
+        int limit = isWide ? LISTING_ITEMS : STATEMENT_ITEMS;
+        boolean isPartial = known != null && known.extent() == Extent.PARTIAL;
+        boolean isWhole = known != null && known.extent() == Extent.WHOLE;
+        boolean isDue = known == null
+                || (isPartial
+                        ? known.limit() < limit || (isWide && slot.wasWritten)
+                        : isWhole && (slot.wasWritten || clock.millis() - known.takenAt() >= WHOLE_MILLIS));
+        long items =
+                isPartial ? limit : Math.min(limit, table.description().size().items());
+        return TableColumns.withSampled(
+                table,
+                isDue && slot.mayReadEarly(REQUEST_ITEMS + items, clock.millis())
+                        ? read(table, slot, limit)
+                        : types(table, slot, false));
+    }
+
     /** The type of an undeclared attribute; ANY if the sample does not have it. */
     public SqlType typeOf(SqlTable table, String attribute) {
         Slot slot = slot(table);
@@ -126,8 +170,13 @@ public final class TableSamples {
         } else if (isEnough && !rereadsWhole && clock.millis() - known.takenAt() < WHOLE_MILLIS) {
             return known.types();
         }
+        return read(table, slot, STATEMENT_ITEMS);
+    }
+
+    private Map<String, SqlType> read(SqlTable table, Slot slot, int limit) {
+        Sample known = slot.sample;
         try {
-            return take(table, slot, STATEMENT_ITEMS).types();
+            return take(table, slot, limit).types();
         } catch (StoreException unreadable) {
             // A plan made without the sample is cached, and would outlive the statement that was stopped.
             CallLimit.current().check();
@@ -232,7 +281,10 @@ public final class TableSamples {
     /** Reads at most one page of each segment. */
     private Sample scan(SqlTable table, int limit) {
         int segments = limit >= STATEMENT_ITEMS && table.description().size().items() > limit ? SEGMENTS : 1;
-        ReadOptions options = ReadOptions.DEFAULT.withLimit(limit / segments);
+        // The latest write matters only in a small table.
+        ReadOptions options = ReadOptions.DEFAULT
+                .withLimit(limit / segments)
+                .withConsistent(table.description().size().items() <= STATEMENT_ITEMS);
         List<Item> items = new ArrayList<>();
         Extent extent = Extent.WHOLE;
         try {

@@ -18,7 +18,7 @@ public final class TableTraits {
     private TableTraits() {}
 
     /** A table that has lost its declarations has no declared order, so it counts as a document table. */
-    static boolean isSqlTable(TableDefinition table) {
+    public static boolean isSqlTable(TableDefinition table) {
         return SQL.equals(table.tags().get(KIND_TAG)) && declaresKey(table);
     }
 

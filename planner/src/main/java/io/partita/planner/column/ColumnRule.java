@@ -6,6 +6,7 @@ import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.planner.error.QueryErrorCode;
 import io.partita.planner.error.QueryException;
 import io.partita.planner.expression.Arguments;
+import io.partita.planner.expression.CanonicalText;
 import io.partita.planner.expression.Conversions;
 import io.partita.planner.expression.ScalarText;
 import io.partita.planner.type.DeclaredType;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class ColumnRule {
     /** An attribute that is not declared, or a path into one. */
     public static final ColumnRule ANY =
-            new ColumnRule("", new DeclaredType("ANY", false, false), SqlType.ANY, null, Role.PLAIN);
+            new ColumnRule("", new DeclaredType("ANY", false, false), SqlType.ANY, null, Role.PLAIN, false);
 
     /** Where an attribute stands in the keys of a table. */
     enum Role {
@@ -34,8 +35,16 @@ public final class ColumnRule {
     private final Role role;
     private final @Nullable Bound bound;
     private final boolean isJson;
+    private final @Nullable CanonicalText canonical;
 
-    ColumnRule(String name, DeclaredType declared, SqlType type, @Nullable AttributeType stored, Role role) {
+    ColumnRule(
+            String name,
+            DeclaredType declared,
+            SqlType type,
+            @Nullable AttributeType stored,
+            Role role,
+            boolean isOfSqlTable) {
+        this.canonical = isOfSqlTable ? CanonicalText.of(declared) : null;
         this.name = name;
         this.declared = declared;
         this.type = type;
@@ -56,7 +65,7 @@ public final class ColumnRule {
 
     /** Whether every value of the stored type is taken as it is. */
     public boolean takesAll() {
-        return bound == null && !isTemporal() && !isJson;
+        return bound == null && canonical == null && !isTemporal() && !isJson;
     }
 
     /** The range of its numbers, or null. */
@@ -92,7 +101,7 @@ public final class ColumnRule {
         }
         if (isTemporal()) {
             return time(value, arguments);
-        } else if ((value.type() == stored && !isJson) || stored == null) {
+        } else if ((value.type() == stored && !isJson && canonical == null) || stored == null) {
             return bound == null ? value : fitted(value, value);
         }
         AttributeValue converted = converted(value, arguments);
@@ -146,6 +155,8 @@ public final class ColumnRule {
         try {
             if (isJson) {
                 return ValueJson.parse(((StringValue) value).value());
+            } else if (canonical != null) {
+                return canonical.read(((StringValue) Conversions.convert(value, SqlType.STRING, arguments)).value());
             }
             return value instanceof StringValue text && isDocument(target)
                     ? JsonColumnValue.read(text.value(), target, arguments)

@@ -28,7 +28,8 @@ public final class ColumnRules {
     private ColumnRules(TableDefinition table) {
         this.tableName = table.name();
         this.isClosed = TableTraits.isClosed(table);
-        table.columns().forEach(column -> rules.put(column.name(), rule(column, Role.PLAIN)));
+        table.columns()
+                .forEach(column -> rules.put(column.name(), rule(column, Role.PLAIN, TableTraits.isSqlTable(table))));
         for (IndexDefinition index : table.indexes()) {
             index.key().attributes().forEach(attribute -> addKey(table, attribute, Role.INDEX_KEY));
         }
@@ -46,19 +47,24 @@ public final class ColumnRules {
                 .findFirst()
                 .orElseGet(() -> new ColumnDefinition(
                         key.name(), key.type(), SqlType.of(key.type()).sqlName()));
-        rules.put(key.name(), rule(column, role));
+        rules.put(key.name(), rule(column, role, TableTraits.isSqlTable(table)));
     }
 
-    private static ColumnRule rule(ColumnDefinition column, Role role) {
+    private static ColumnRule rule(ColumnDefinition column, Role role, boolean isOfSqlTable) {
         DeclaredType declared = DeclaredType.of(column.sqlType());
         SqlType type = TypeNames.find(declared.name());
         return new ColumnRule(
-                column.name(), declared, type == null ? SqlType.of(column.type()) : type, column.type(), role);
+                column.name(),
+                declared,
+                type == null ? SqlType.of(column.type()) : type,
+                column.type(),
+                role,
+                isOfSqlTable);
     }
 
     /** What a column takes that is in no key. */
     public static ColumnRule ofPlain(ColumnDefinition column) {
-        return rule(column, Role.PLAIN);
+        return rule(column, Role.PLAIN, false);
     }
 
     /** What an attribute takes. */

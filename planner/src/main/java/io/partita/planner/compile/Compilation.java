@@ -68,13 +68,17 @@ final class Compilation {
             case PARTIQL -> new PartiqlPlanner(binding).bind(statement);
         };
         return new CompiledStatement(
-                plan(bound, literals), parameters.descriptions(), List.of(), List.copyOf(binding.warnings()));
+                plan(bound, literals),
+                parameters.descriptions(),
+                List.of(),
+                List.copyOf(binding.warnings()),
+                binding.names().dependency());
     }
 
     /** A refusal that the planner cannot say the place of is about the first name that reads the query around its own. */
     private Plan plan(BoundStatement.Related related, Literals literals) {
         try {
-            return RelationPlanner.plan(related.query(), literals, options);
+            return RelationPlanner.plan(related.query(), related.readsOnce(), literals, options);
         } catch (QueryException refused) {
             PathExpression outer = related.correlation();
             boolean isPlaced = !refused.position().equals(Position.NONE);

@@ -1,6 +1,7 @@
 package io.partita.planner.compile;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.names.SampleDependency;
 import io.partita.planner.plan.Plan;
 import io.partita.planner.session.Execution.Warning;
 import io.partita.planner.type.ParameterDescription;
@@ -12,9 +13,14 @@ import java.util.List;
  * @param parameters the parameters in the order of the text
  * @param literals the literals that were lifted out of this text, for the slots behind the parameters
  * @param warnings of every execution
+ * @param samples which lacked attributes that the statement may read
  */
 public record CompiledStatement(
-        Plan plan, List<ParameterDescription> parameters, List<AttributeValue> literals, List<Warning> warnings) {
+        Plan plan,
+        List<ParameterDescription> parameters,
+        List<AttributeValue> literals,
+        List<Warning> warnings,
+        SampleDependency samples) {
     public CompiledStatement {
         parameters = List.copyOf(parameters);
         literals = List.copyOf(literals);

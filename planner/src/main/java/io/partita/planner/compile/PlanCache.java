@@ -125,6 +125,7 @@ final class PlanCache {
         for (int slot : slots) {
             values.add(shape.literals().get(slot).value());
         }
-        return new CompiledStatement(statement.plan(), statement.parameters(), values, statement.warnings());
+        return new CompiledStatement(
+                statement.plan(), statement.parameters(), values, statement.warnings(), statement.samples());
     }
 }

@@ -49,6 +49,10 @@ public final class PlanExecutor {
         this.clock = clock;
     }
 
+    public ItemStore store() {
+        return store;
+    }
+
     /** The same on a store that is laid over this one's. */
     public PlanExecutor on(ItemStore other) {
         return new PlanExecutor(other, catalog, workers, clock);
@@ -70,7 +74,7 @@ public final class PlanExecutor {
             new DefinitionExecutor(store, catalog, clock, new BatchBackoff(workers.pause(), execution))
                     .execute(defining);
             if (defining instanceof Plan.RedefiningTable redefining) {
-                Backfill.run(redefining, catalog, context(arguments, execution));
+                Backfill.run(redefining, catalog, context(arguments, execution, true));
             }
             discardSample(defining);
             ShortNames.warn(defining, execution);
@@ -147,16 +151,21 @@ public final class PlanExecutor {
     }
 
     private ReadContext context(Arguments arguments, Execution execution) {
+        return context(arguments, execution, false);
+    }
+
+    private ReadContext context(Arguments arguments, Execution execution, boolean isOfWrite) {
         return new ReadContext(
                 store,
                 workers,
                 arguments,
                 execution,
-                new StatementScans(execution.options().scanLimitUnits(), catalog::latest));
+                new StatementScans(execution.options().scanLimitUnits(), catalog::latest),
+                isOfWrite);
     }
 
     private Outcome write(Plan.Writing plan, Arguments arguments, Execution execution) {
-        ReadContext context = context(arguments, execution);
+        ReadContext context = context(arguments, execution, true);
         Written written = written(plan.write(), context);
         catalog.wrote(plan.write().table().name(), written.items());
         Returned returned = plan.write().returned();
@@ -168,10 +177,13 @@ public final class PlanExecutor {
 
     private Written written(WritePlan write, ReadContext context) {
         if (write instanceof WritePlan.EachFound found) {
-            try (QueriedItems items =
-                    new QueriedItems(RowOpener.openAll(found.query(), catalog, context), found.attributes())) {
-                return WriteExecutor.execute(found, items, context);
-            }
+            return WriteExecutor.execute(
+                    found,
+                    () -> new QueriedItems(
+                            RowOpener.openAll(
+                                    found.query(), catalog, context(context.arguments(), context.execution(), true)),
+                            found.attributes()),
+                    context);
         }
         if (!(write instanceof WritePlan.PutEach put)) {
             return WriteExecutor.execute(write, context, catalog.sequences());
@@ -194,22 +206,42 @@ public final class PlanExecutor {
                 lines.stream().map(line -> List.of(AttributeValue.of(line))).toList());
     }
 
+    /**
+     * Executes a query or write only for its number of rows. Of a plain INSERT it executes at most the query, so
+     * that no sequence moves.
+     */
+    public long count(Plan plan, Arguments arguments, Execution execution) {
+        if (!(plan instanceof Plan.Writing writing)) {
+            return count(execute(plan, arguments, execution));
+        } else if (writing.write() instanceof WritePlan.Put put && put.update() == null) {
+            return put.items().size();
+        }
+        ReadContext context = context(arguments, execution, true);
+        return writing.write() instanceof WritePlan.PutEach each && each.put().update() == null
+                ? count(new Outcome.Rows(RowOpener.openAll(each.query(), catalog, context)))
+                : written(writing.write(), context).items();
+    }
+
+    private static long count(Outcome outcome) {
+        if (!(outcome instanceof Outcome.Rows found)) {
+            return outcome instanceof Outcome.Count count ? count.items() : 0;
+        }
+        long rows = 0;
+        try (RowCursor cursor = found.cursor()) {
+            while (cursor.next()) {
+                rows++;
+            }
+        }
+        return rows;
+    }
+
     private Actual analyze(Plan plan, Arguments arguments, Execution execution) {
         Instant begin = clock.instant();
         StepRows steps = new StepRows();
         Outcome outcome = plan instanceof Plan.Reading reading
                 ? new Outcome.Rows(RowOpener.open(reading, catalog, context(arguments, execution), steps))
                 : execute(plan, arguments, execution);
-        long rows = 0;
-        if (outcome instanceof Outcome.Rows found) {
-            try (RowCursor cursor = found.cursor()) {
-                while (cursor.next()) {
-                    rows++;
-                }
-            }
-        } else if (outcome instanceof Outcome.Count count) {
-            rows = count.items();
-        }
+        long rows = count(outcome);
         Duration taken = Duration.between(begin, clock.instant());
         return new Actual(execution.tally(), rows, steps, taken.toNanos() / 1e6);
     }

@@ -29,7 +29,8 @@ final class PlannedScans {
                 context.workers(),
                 context.arguments(),
                 context.execution(),
-                context.scans().afresh());
+                context.scans().afresh(),
+                context.isOfWrite());
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.partita.planner.execution;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.AttributeValue.MapValue;
 import io.partita.planner.write.RowSource;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,7 +16,8 @@ final class QueriedItems implements RowSource {
     /**
      * Items of rows.
      *
-     * @param attributes one for each column, or empty if the only column is the item
+     * @param attributes one for each column, or empty if the only column is the item. One more column is a map of
+     *     further attributes
      */
     QueriedItems(RowCursor rows, List<String> attributes) {
         this.rows = rows;
@@ -31,6 +33,9 @@ final class QueriedItems implements RowSource {
             return item == null ? AttributeValue.nullValue() : item;
         }
         Map<String, AttributeValue> item = new LinkedHashMap<>();
+        if (rows.columns().size() > attributes.size() && rows.value(attributes.size()) instanceof MapValue others) {
+            item.putAll(others.entries());
+        }
         for (int i = 0; i < attributes.size(); i++) {
             AttributeValue value = rows.value(i);
             if (value != null) {

@@ -40,18 +40,24 @@ final class RowOpener {
 
     /** The same, counting what each step yields. */
     static RowCursor open(Plan.Reading plan, SqlCatalog catalog, ReadContext context, @Nullable StepRows steps) {
-        RowOpener opener = new RowOpener(catalog, context, plan.columns(), steps);
+
         long maxRows = context.execution().maxRows();
         Demand demand = maxRows > 0 ? Demand.ALL.atMost(maxRows) : Demand.ALL;
         PlannedScans.check(plan.root(), demand, context);
-        RowCursor rows = opener.rows(plan.root(), demand);
+        RowCursor rows = rows(plan, catalog, context, steps, demand);
         return maxRows > 0 ? new LimitedRows(rows, 0, maxRows) : rows;
     }
 
     /** All rows of a plan, however many the statement may return. */
     static RowCursor openAll(Plan.Reading plan, SqlCatalog catalog, ReadContext context) {
         PlannedScans.check(plan.root(), Demand.ALL, context);
-        return new RowOpener(catalog, context, plan.columns(), null).rows(plan.root(), Demand.ALL);
+        return rows(plan, catalog, context, null, Demand.ALL);
+    }
+
+    private static RowCursor rows(
+            Plan.Reading plan, SqlCatalog catalog, ReadContext context, @Nullable StepRows steps, Demand demand) {
+        RowCursor rows = new RowOpener(catalog, context, plan.revealed().columns(), steps).rows(plan.root(), demand);
+        return plan.hasOtherAttributes() ? new StarRows(rows, plan.columns(), context.execution()) : rows;
     }
 
     private RowCursor rows(RowNode node, Demand demand) {

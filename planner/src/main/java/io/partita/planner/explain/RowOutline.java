@@ -157,7 +157,8 @@ final class RowOutline {
             RowOutline query = new RowOutline(arguments, labels, stepRows, subquery.outer());
             inputs.add(Outline.of("Subquery " + subquery.number() + outer, query.of(subquery.query())));
         }
-        return new Outline(rows.step(), rows.details(), inputs);
+        Outline whole = new Outline(rows.step(), rows.details(), inputs);
+        return with.fallback() == null ? whole : whole.with(new Outline.Text("row by row", with.fallback()));
     }
 
     /** What a plain access is made into goes without saying: the columns that the join names. */

@@ -160,9 +160,7 @@ public final class Conversions {
     }
 
     private static AttributeValue binary(AttributeValue value) {
-        return value instanceof BinaryValue
-                ? value
-                : AttributeValue.of(string(value, SqlType.BINARY).getBytes(StandardCharsets.UTF_8));
+        return value instanceof BinaryValue ? value : CanonicalText.BYTES.read(string(value, SqlType.BINARY));
     }
 
     private static AttributeValue document(AttributeValue value, SqlType type) {

@@ -44,8 +44,13 @@ public final class Moments {
         return temporal instanceof OffsetDateTime moment ? moment.atZoneSameInstant(arguments.timeZone()) : temporal;
     }
 
+    /** Whether a number counts milliseconds since 1970, and not seconds. */
+    public static boolean isMilliseconds(BigDecimal number) {
+        return number.abs().compareTo(LEAST_MILLISECONDS) >= 0;
+    }
+
     static OffsetDateTime ofEpoch(BigDecimal number) {
-        boolean milliseconds = number.abs().compareTo(LEAST_MILLISECONDS) >= 0;
+        boolean milliseconds = isMilliseconds(number);
         return ofEpochSeconds(milliseconds ? number.movePointLeft(3) : number);
     }
 

@@ -60,10 +60,10 @@ public enum UntypedText implements ScalarFunction {
         List<AttributeValue> values = readings(text.value());
         values.add(0, value);
         BigDecimal seconds = epochSeconds(value, arguments);
-        if (seconds != null && !countsMilliseconds(seconds)) {
+        if (seconds != null && !Moments.isMilliseconds(seconds)) {
             values.add(AttributeValue.of(seconds));
         }
-        if (seconds != null && countsMilliseconds(seconds.movePointRight(3))) {
+        if (seconds != null && Moments.isMilliseconds(seconds.movePointRight(3))) {
             values.add(AttributeValue.of(seconds.movePointRight(3)));
         }
         return values;
@@ -83,13 +83,9 @@ public enum UntypedText implements ScalarFunction {
             BigDecimal seconds = epochSeconds(value, arguments);
             return seconds == null
                     ? value
-                    : AttributeValue.of(seconds.movePointRight(countsMilliseconds(number.value()) ? 3 : 0));
+                    : AttributeValue.of(seconds.movePointRight(Moments.isMilliseconds(number.value()) ? 3 : 0));
         }
         return reading == null ? value : reading;
-    }
-
-    private static boolean countsMilliseconds(BigDecimal number) {
-        return number.abs().compareTo(Moments.LEAST_MILLISECONDS) >= 0;
     }
 
     /** Returns the seconds since 1970 if the value is the text of a timestamp, and otherwise null. */

@@ -29,7 +29,7 @@ record UpdateClauseBinder(PartiqlBinding binding, OperandBinder operands) {
                 return new WritePlan.DeleteFromSet(path, elements(call, path));
             }
         }
-        return new WritePlan.SetTo(path, value(set.value()), null);
+        return new WritePlan.SetTo(path, value(set.value()));
     }
 
     private Path path(Expression.PathExpression path) {

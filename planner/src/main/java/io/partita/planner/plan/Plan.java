@@ -9,16 +9,39 @@ import io.partita.planner.catalog.Column;
 import io.partita.planner.catalog.Sequence;
 import io.partita.planner.catalog.View;
 import io.partita.planner.expression.Scalar;
+import io.partita.planner.session.Isolation;
 import io.partita.planner.type.ColumnDescription;
+import io.partita.planner.type.SqlType;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What a statement does, ready to execute again and again. Immutable, free of Calcite's types, and cached. */
 public sealed interface Plan {
 
-    /** Rows. */
-    record Reading(RowNode root, List<ColumnDescription> columns) implements Plan {
+    /**
+     * Rows.
+     *
+     * @param hasOtherAttributes whether a hidden column follows, with a map of the attributes that {@code *} leaves out
+     */
+    record Reading(RowNode root, List<ColumnDescription> columns, boolean hasOtherAttributes) implements Plan {
+        public Reading(RowNode root, List<ColumnDescription> columns) {
+            this(root, columns, false);
+        }
+
+        /** The same rows with the hidden column as an ordinary one. */
+        public Reading revealed() {
+            return hasOtherAttributes
+                    ? new Reading(
+                            root,
+                            Stream.concat(
+                                            columns.stream(),
+                                            Stream.of(new ColumnDescription("", SqlType.MAP, null, null)))
+                                    .toList())
+                    : this;
+        }
+
         public Reading {
             columns = List.copyOf(columns);
         }
@@ -118,8 +141,16 @@ public sealed interface Plan {
      * BEGIN, COMMIT, ROLLBACK and savepoints. The session executes them, because the transaction is its own.
      *
      * @param savepoint its name, where the step is about one
+     * @param isolation that BEGIN names; null for that of the session
      */
-    record Transacting(TransactionStep step, @Nullable String savepoint) implements Plan {}
+    record Transacting(
+            TransactionStep step,
+            @Nullable String savepoint,
+            @Nullable Isolation isolation) implements Plan {
+        public Transacting(TransactionStep step, @Nullable String savepoint) {
+            this(step, savepoint, null);
+        }
+    }
 
     /** What a statement does to the transaction of its session. */
     enum TransactionStep {

@@ -207,8 +207,15 @@ public sealed interface RowNode {
      */
     record Unnest(RowNode input, int width, Scalar collection, boolean outer) implements RowNode {}
 
-    /** The rows of a query whose scalars have subqueries that are executed for each row; at the top of a plan. */
-    record WithSubqueries(RowNode input, List<Subquery> subqueries) implements RowNode {
+    /**
+     * The rows of a query whose scalars have subqueries that are executed for each row; at the top of a plan.
+     *
+     * @param fallback why the planner gave up making joins of them, or null if it did not
+     */
+    record WithSubqueries(
+            RowNode input,
+            List<Subquery> subqueries,
+            @Nullable String fallback) implements RowNode {
         public WithSubqueries {
             subqueries = List.copyOf(subqueries);
         }

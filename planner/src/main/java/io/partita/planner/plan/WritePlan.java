@@ -5,9 +5,11 @@ import io.partita.planner.catalog.SqlTable;
 import io.partita.planner.column.ColumnRule;
 import io.partita.planner.column.ColumnRules;
 import io.partita.planner.column.RowDefaults;
+import io.partita.planner.column.StoredForm;
 import io.partita.planner.expression.Scalar;
 import io.partita.planner.type.ColumnDescription;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A write of items, each of them one conditional request or a few. */
@@ -133,22 +135,26 @@ public sealed interface WritePlan {
 
     /**
      * UPDATE or DELETE of the items that a query finds, because their WHERE or what is assigned has subqueries. All of
-     * them are found before the first is written; what the subqueries say is not asked for again.
+     * them are found before the first is written.
      *
      * @param attributes what the columns of the query are: the key, what the guard needs, and names that no item has for
      *     what subqueries give to the assignments
+     * @param rechecked the attributes that subqueries, or conditions with subqueries, read; if one of them changes
+     *     before its item is written, the query runs again for that item
      * @param assignments null for a delete
      */
     record EachFound(
             SqlTable table,
             Plan.Reading query,
             List<String> attributes,
+            Set<String> rechecked,
             @Nullable List<Assignment> assignments,
             Guard guard,
             @Nullable Returned returned)
             implements WritePlan {
         public EachFound {
             attributes = List.copyOf(attributes);
+            rechecked = Set.copyOf(rechecked);
             assignments = assignments == null ? null : List.copyOf(assignments);
         }
     }
@@ -201,8 +207,18 @@ public sealed interface WritePlan {
      * SET path = value.
      *
      * @param column what the attribute takes; null in Amazon's dialect, which stores values as they are
+     * @param form how the value follows the one that it replaces; null if the column is
      */
-    record SetTo(Path path, UpdateValue value, @Nullable ColumnRule column) implements Assignment {}
+    record SetTo(
+            Path path,
+            UpdateValue value,
+            @Nullable ColumnRule column,
+            @Nullable StoredForm form) implements Assignment {
+        /** Stores the value as it is. */
+        public SetTo(Path path, UpdateValue value) {
+            this(path, value, null, null);
+        }
+    }
 
     record Remove(Path path) implements Assignment {}
 

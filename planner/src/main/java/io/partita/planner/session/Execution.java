@@ -10,6 +10,7 @@ import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -33,6 +34,10 @@ public final class Execution extends CallLimit {
     /** The key is the warning itself, or the name of the attribute whose values it counts. */
     private final Map<Object, Supplier<Warning>> warnings = new LinkedHashMap<>();
 
+    /** The keys of the warnings that were cleared. */
+    private Set<Object> dismissed = Set.of();
+
+    private @Nullable Execution parent;
     private volatile boolean cancelled;
 
     /**
@@ -56,6 +61,13 @@ public final class Execution extends CallLimit {
     /** An execution without limits of its own. */
     public static Execution of(SessionOptions options) {
         return new Execution(options, 0, 0, Deadline.NEVER);
+    }
+
+    /** An execution for preparatory work. It stops when this one stops and adds to its cost, but has its own warnings. */
+    public Execution child() {
+        Execution child = new Execution(options, maxRows, fetchSize, deadline, timeZone);
+        child.parent = this;
+        return child;
     }
 
     public SessionOptions options() {
@@ -102,7 +114,7 @@ public final class Execution extends CallLimit {
             // The workers of the statement stop with its thread.
             cancel();
             return new QueryException(QueryErrorCode.CANCELLED, "the statement was interrupted");
-        } else if (cancelled) {
+        } else if (cancelled || (parent != null && parent.cancelled)) {
             return new QueryException(QueryErrorCode.CANCELLED, "the statement was cancelled");
         }
         return deadline.hasPassed()
@@ -113,6 +125,9 @@ public final class Execution extends CallLimit {
     /** Adds one request. */
     public void addRequest(Consumed consumed, long itemsRead, long itemsReturned) {
         tally.accumulateAndGet(new Tally(consumed, 1, itemsRead, itemsReturned), Tally::plus);
+        if (parent != null) {
+            parent.addRequest(consumed, itemsRead, itemsReturned);
+        }
     }
 
     public Tally tally() {
@@ -163,12 +178,29 @@ public final class Execution extends CallLimit {
         return (TypeMismatches) warnings.computeIfAbsent(attribute, key -> new TypeMismatches(attribute));
     }
 
+    /** Takes back a warning that has turned out to be unfounded. */
+    public void withdraw(Warning warning) {
+        synchronized (warnings) {
+            warnings.remove(warning);
+        }
+    }
+
+    /** Hides the warnings so far, also if they are given again. */
+    public void clearWarnings() {
+        synchronized (warnings) {
+            dismissed = Set.copyOf(warnings.keySet());
+        }
+    }
+
     /** What there is to warn of so far, in order. */
     public List<Warning> warnings() {
         synchronized (warnings) {
             return warnings.isEmpty()
                     ? List.of()
-                    : warnings.values().stream().map(Supplier::get).toList();
+                    : warnings.entrySet().stream()
+                            .filter(entry -> !dismissed.contains(entry.getKey()))
+                            .map(entry -> entry.getValue().get())
+                            .toList();
         }
     }
 

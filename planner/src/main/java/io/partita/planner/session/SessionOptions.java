@@ -1,5 +1,7 @@
 package io.partita.planner.session;
 
+import java.util.function.Consumer;
+
 /**
  * What a session decides about its statements. Hints in a statement go before it.
  *
@@ -13,6 +15,7 @@ package io.partita.planner.session;
  * @param maxReadUnits the budget of one statement; 0 for none
  * @param consistentReads whether reads of tables and local indexes are strongly consistent
  * @param maxIntermediateBytes bound on rows that are held in memory, for instance to sort them
+ * @param unknownNames whether a name that no column and no item has is refused
  */
 public record SessionOptions(
         Dialect dialect,
@@ -23,10 +26,20 @@ public record SessionOptions(
         double scanUnitsPerSecond,
         double maxReadUnits,
         boolean consistentReads,
-        long maxIntermediateBytes) {
+        long maxIntermediateBytes,
+        UnknownNames unknownNames) {
 
     public static final SessionOptions DEFAULT = new SessionOptions(
-            Dialect.SQL, ScanPolicy.REJECT, 10_000, 10_000, 0, 0, 0, false, defaultIntermediateBytes());
+            Dialect.SQL,
+            ScanPolicy.REJECT,
+            10_000,
+            10_000,
+            0,
+            0,
+            0,
+            false,
+            defaultIntermediateBytes(),
+            UnknownNames.AUTO);
 
     /** The smaller of 256 MB and a quarter of the heap. */
     private static long defaultIntermediateBytes() {
@@ -47,120 +60,76 @@ public record SessionOptions(
         ALLOW
     }
 
-    public SessionOptions withDialect(Dialect newDialect) {
-        return new SessionOptions(
-                newDialect,
-                scanPolicy,
-                scanLimitUnits,
-                scanPreviewItems,
-                scanSegments,
-                scanUnitsPerSecond,
-                maxReadUnits,
-                consistentReads,
-                maxIntermediateBytes);
+    /** What happens to a name that is no column, and that no item has. */
+    public enum UnknownNames {
+        /** A write is refused where the name is likely a mistake; other statements run with a warning. */
+        AUTO,
+        WARN,
+        ERROR
     }
 
-    public SessionOptions withScanPolicy(ScanPolicy newScanPolicy) {
-        return new SessionOptions(
-                dialect,
-                newScanPolicy,
-                scanLimitUnits,
-                scanPreviewItems,
-                scanSegments,
-                scanUnitsPerSecond,
-                maxReadUnits,
-                consistentReads,
-                maxIntermediateBytes);
+    public SessionOptions withDialect(Dialect value) {
+        return with(copy -> copy.dialect = value);
     }
 
-    public SessionOptions withScanLimitUnits(double newScanLimitUnits) {
-        return new SessionOptions(
-                dialect,
-                scanPolicy,
-                newScanLimitUnits,
-                scanPreviewItems,
-                scanSegments,
-                scanUnitsPerSecond,
-                maxReadUnits,
-                consistentReads,
-                maxIntermediateBytes);
+    public SessionOptions withScanPolicy(ScanPolicy value) {
+        return with(copy -> copy.scanPolicy = value);
     }
 
-    public SessionOptions withScanPreviewItems(int newScanPreviewItems) {
-        return new SessionOptions(
-                dialect,
-                scanPolicy,
-                scanLimitUnits,
-                newScanPreviewItems,
-                scanSegments,
-                scanUnitsPerSecond,
-                maxReadUnits,
-                consistentReads,
-                maxIntermediateBytes);
+    public SessionOptions withScanLimitUnits(double value) {
+        return with(copy -> copy.scanLimitUnits = value);
     }
 
-    public SessionOptions withScanSegments(int newScanSegments) {
-        return new SessionOptions(
-                dialect,
-                scanPolicy,
-                scanLimitUnits,
-                scanPreviewItems,
-                newScanSegments,
-                scanUnitsPerSecond,
-                maxReadUnits,
-                consistentReads,
-                maxIntermediateBytes);
+    public SessionOptions withScanPreviewItems(int value) {
+        return with(copy -> copy.scanPreviewItems = value);
     }
 
-    public SessionOptions withScanUnitsPerSecond(double newScanUnitsPerSecond) {
-        return new SessionOptions(
-                dialect,
-                scanPolicy,
-                scanLimitUnits,
-                scanPreviewItems,
-                scanSegments,
-                newScanUnitsPerSecond,
-                maxReadUnits,
-                consistentReads,
-                maxIntermediateBytes);
+    public SessionOptions withScanSegments(int value) {
+        return with(copy -> copy.scanSegments = value);
     }
 
-    public SessionOptions withMaxReadUnits(double newMaxReadUnits) {
-        return new SessionOptions(
-                dialect,
-                scanPolicy,
-                scanLimitUnits,
-                scanPreviewItems,
-                scanSegments,
-                scanUnitsPerSecond,
-                newMaxReadUnits,
-                consistentReads,
-                maxIntermediateBytes);
+    public SessionOptions withScanUnitsPerSecond(double value) {
+        return with(copy -> copy.scanUnitsPerSecond = value);
     }
 
-    public SessionOptions withConsistentReads(boolean newConsistentReads) {
-        return new SessionOptions(
-                dialect,
-                scanPolicy,
-                scanLimitUnits,
-                scanPreviewItems,
-                scanSegments,
-                scanUnitsPerSecond,
-                maxReadUnits,
-                newConsistentReads,
-                maxIntermediateBytes);
+    public SessionOptions withMaxReadUnits(double value) {
+        return with(copy -> copy.maxReadUnits = value);
     }
 
-    public SessionOptions withMaxIntermediateBytes(long newMaxIntermediateBytes) {
+    public SessionOptions withConsistentReads(boolean value) {
+        return with(copy -> copy.consistentReads = value);
+    }
+
+    public SessionOptions withMaxIntermediateBytes(long value) {
+        return with(copy -> copy.maxIntermediateBytes = value);
+    }
+
+    private SessionOptions with(Consumer<Builder> change) {
+        Builder copy = new Builder();
+        change.accept(copy);
         return new SessionOptions(
-                dialect,
-                scanPolicy,
-                scanLimitUnits,
-                scanPreviewItems,
-                scanSegments,
-                scanUnitsPerSecond,
-                maxReadUnits,
-                consistentReads,
-                newMaxIntermediateBytes);
+                copy.dialect,
+                copy.scanPolicy,
+                copy.scanLimitUnits,
+                copy.scanPreviewItems,
+                copy.scanSegments,
+                copy.scanUnitsPerSecond,
+                copy.maxReadUnits,
+                copy.consistentReads,
+                copy.maxIntermediateBytes,
+                unknownNames);
+    }
+
+    /** A mutable copy of these options. */
+    private final class Builder {
+        Dialect dialect = dialect();
+        ScanPolicy scanPolicy = scanPolicy();
+        double scanLimitUnits = scanLimitUnits();
+        int scanPreviewItems = scanPreviewItems();
+        int scanSegments = scanSegments();
+        double scanUnitsPerSecond = scanUnitsPerSecond();
+        double maxReadUnits = maxReadUnits();
+        boolean consistentReads = consistentReads();
+        long maxIntermediateBytes = maxIntermediateBytes();
     }
 }

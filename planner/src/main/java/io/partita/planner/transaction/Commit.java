@@ -13,6 +13,7 @@ import io.partita.planner.error.QueryException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,5 +112,10 @@ public final class Commit {
         } catch (StoreException failure) {
             return CommitFailures.isProof(failure) ? Resolution.NOT_COMMITTED : Resolution.UNKNOWN;
         }
+    }
+
+    /** The tables that it writes or checks. */
+    public Stream<String> tables() {
+        return request.writes().stream().map(WriteRequest::table);
     }
 }

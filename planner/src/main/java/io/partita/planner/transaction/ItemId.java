@@ -5,7 +5,7 @@ import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.expression.ScalarText;
 
 /** One item of one table. */
-record ItemId(String table, PrimaryKey key) {
+public record ItemId(String table, PrimaryKey key) {
 
     /** As messages name it: {@code "orders" (customer = 'a', day = 3)}. */
     String text(KeySchema schema) {

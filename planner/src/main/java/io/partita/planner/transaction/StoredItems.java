@@ -20,18 +20,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Whole items as the store has them, read strongly; those that are asked for together come in few requests. For one thread. */
-final class StoredItems {
+public final class StoredItems {
     private final ItemStore store;
     private final Map<ItemId, Optional<Item>> fetched = new HashMap<>();
     private Consumed consumed = Consumed.NOTHING;
 
-    StoredItems(ItemStore store) {
+    public StoredItems(ItemStore store) {
         this.store = store;
     }
 
     /** The item, or null if there is none. Each is read anew once it was taken. */
-    @Nullable
-    Item take(ItemId id) {
+    public @Nullable Item take(ItemId id) {
         Optional<Item> known = fetched.remove(id);
         if (known != null) {
             return known.orElse(null);
@@ -42,7 +41,7 @@ final class StoredItems {
     }
 
     /** Reads items of one table that are going to be taken. */
-    void fetch(String table, KeySchema schema, List<PrimaryKey> keys) {
+    public void fetch(String table, KeySchema schema, List<PrimaryKey> keys) {
         for (int begin = 0; begin < keys.size(); begin += BatchGetRequest.MAX_KEYS) {
             List<PrimaryKey> some = keys.subList(begin, Math.min(keys.size(), begin + BatchGetRequest.MAX_KEYS));
             BatchGetResponse response = store.batchGet(new BatchGetRequest(table, some, Projection.ALL, true));
@@ -59,7 +58,7 @@ final class StoredItems {
     }
 
     /** What reading has cost since this was asked last. */
-    Consumed takeConsumed() {
+    public Consumed takeConsumed() {
         Consumed taken = consumed;
         consumed = Consumed.NOTHING;
         return taken;

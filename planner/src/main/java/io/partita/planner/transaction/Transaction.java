@@ -3,6 +3,7 @@ package io.partita.planner.transaction;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.planner.session.Isolation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

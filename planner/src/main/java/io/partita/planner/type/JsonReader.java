@@ -45,7 +45,10 @@ final class JsonReader {
             }
             return value;
         } catch (JsonProcessingException malformed) {
-            throw refused(malformed.getOriginalMessage(), malformed.getLocation());
+            // Jackson appends the place where the array or object began, in terms of its own settings.
+            throw refused(
+                    malformed.getOriginalMessage().replaceFirst(" \\((start marker|for \\w+ starting) at .*", ""),
+                    malformed.getLocation());
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }

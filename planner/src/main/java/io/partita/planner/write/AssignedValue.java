@@ -1,15 +1,12 @@
 package io.partita.planner.write;
 
 import io.partita.engine.api.expression.Condition;
-import io.partita.engine.api.expression.Condition.HasType;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.expression.Update;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.engine.api.item.Item;
 import io.partita.planner.column.ColumnRule;
-import io.partita.planner.column.JsonColumnValue;
 import io.partita.planner.error.QueryErrorCode;
 import io.partita.planner.error.QueryException;
 import io.partita.planner.expression.Arguments;
@@ -36,9 +33,20 @@ final class AssignedValue {
     private final boolean isWhole;
     private final Arguments arguments;
     private final List<Condition> conditions;
+    private final List<Condition> assumptions;
 
-    /** @param conditions to which those are added on which the value is right */
-    AssignedValue(WritePlan.SetTo set, Item item, boolean isWhole, Arguments arguments, List<Condition> conditions) {
+    /**
+     * @param conditions to which those are added on which the value is right
+     * @param assumptions the same for the conditions of a {@link KeptForm}
+     */
+    AssignedValue(
+            WritePlan.SetTo set,
+            Item item,
+            boolean isWhole,
+            Arguments arguments,
+            List<Condition> conditions,
+            List<Condition> assumptions) {
+        this.assumptions = assumptions;
         this.set = set;
         this.column = Objects.requireNonNull(set.column());
         this.item = item;
@@ -67,8 +75,7 @@ final class AssignedValue {
             conditions.addAll(form.conditions());
             return new Update.SetTo(set.path(), value);
         } else if (!isWhole) {
-            // No item satisfies this, so it comes back with the failure.
-            conditions.add(new Condition.Or(List.of()));
+            conditions.add(KeptForm.NEEDS_ITEM);
             return new Update.Remove(set.path());
         }
         for (String attribute : made.reads()) {
@@ -130,42 +137,10 @@ final class AssignedValue {
 
     private Update.Action constant(@Nullable AttributeValue value) {
         AttributeValue known = value == null ? AttributeValue.nullValue() : value;
-        AttributeType type = column.stored();
-        boolean mayBeDocument = type == null || type == AttributeType.M || type == AttributeType.L;
-        AttributeValue stored =
-                column.assign(mayBeDocument && known instanceof StringValue text ? replacing(text) : known, arguments);
+        KeptForm form = new KeptForm(set, arguments);
+        AttributeValue stored = isWhole ? form.following(known, item) : form.assumed(known, assumptions);
         return stored == null
                 ? new Update.Remove(set.path())
                 : new Update.SetTo(set.path(), new Update.Constant(stored));
-    }
-
-    /** JSON text that replaces a document is one of the same types: JSON itself has neither sets nor binaries. */
-    private AttributeValue replacing(StringValue text) {
-        AttributeType document = JsonColumnValue.outermost(text.value());
-        if (document == null) {
-            return text;
-        }
-        Path path = set.path();
-        AttributeValue before = isWhole ? path.in(item) : null;
-        if (before != null && isDocument(before.type())) {
-            conditions.add(Condition.equal(path, before));
-            return JsonColumnValue.like(text, before);
-        }
-        List<Condition> documents = document == AttributeType.M
-                ? List.of(new HasType(path, AttributeType.M))
-                : List.of(
-                        new HasType(path, AttributeType.L),
-                        new HasType(path, AttributeType.SS),
-                        new HasType(path, AttributeType.NS),
-                        new HasType(path, AttributeType.BS));
-        conditions.add(new Condition.Not(documents.size() == 1 ? documents.get(0) : new Condition.Or(documents)));
-        return text;
-    }
-
-    private static boolean isDocument(AttributeType type) {
-        return switch (type) {
-            case M, L, SS, NS, BS -> true;
-            default -> false;
-        };
     }
 }

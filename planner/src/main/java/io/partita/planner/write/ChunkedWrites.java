@@ -68,7 +68,8 @@ final class ChunkedWrites implements AutoCloseable {
         return new Written(written, images);
     }
 
-    private void send() {
+    /** Sends the writes that were added so far. */
+    void send() {
         List<WriteResult> results = store.executeChunk(List.copyOf(chunk));
         chunk.clear();
         chunkBytes = 0;

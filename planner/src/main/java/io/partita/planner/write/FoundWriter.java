@@ -1,13 +1,25 @@
 package io.partita.planner.write;
 
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.planner.access.KeyValues;
 import io.partita.planner.access.ReadContext;
+import io.partita.planner.catalog.SqlTable;
+import io.partita.planner.error.QueryErrorCode;
 import io.partita.planner.error.QueryException;
 import io.partita.planner.plan.WritePlan;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** UPDATE and DELETE of the items that a query finds, in chunks, once all of them are found. */
 final class FoundWriter {
+    private static final int MOST_ROUNDS = 100;
+
+    private final SqlTable table;
+    private final Set<PrimaryKey> outdated = new HashSet<>();
     private final GuardedWrites writes;
     private final ReadContext context;
     private final String verb;
@@ -15,7 +27,9 @@ final class FoundWriter {
     FoundWriter(WritePlan.EachFound write, ReadContext context) {
         this.writes = new GuardedWrites(
                         write.table(), write.guard(), write.assignments(), write.returned(), context.arguments())
-                .carrying(made(write));
+                .carrying(made(write))
+                .rechecking(write.rechecked(), outdated::add);
+        this.table = write.table();
         this.context = context;
         this.verb = write.assignments() == null ? "deleted" : "updated";
     }
@@ -28,19 +42,46 @@ final class FoundWriter {
         return made;
     }
 
-    Written execute(RowSource found) {
+    /** @param query runs the query; again for the items that another writer has changed meanwhile */
+    Written execute(Supplier<RowSource> query) {
         try (ChunkedWrites chunks = new ChunkedWrites(context, verb)) {
             try {
-                CollectedRows.forEach(found::next, chunks.memory(), row -> {
-                    PendingWrite write = writes.of(CollectedRows.item(row));
-                    if (write != null) {
-                        chunks.add(write);
+                write(query, key -> true, chunks);
+                for (int round = 1; !outdated.isEmpty(); round++) {
+                    if (round == MOST_ROUNDS) {
+                        throw contended();
                     }
-                });
+                    context.workers().pause().inSteps(Duration.ofMillis(round), context.execution());
+                    Set<PrimaryKey> keys = Set.copyOf(outdated);
+                    outdated.clear();
+                    write(query, keys::contains, chunks);
+                }
                 return chunks.finish();
             } catch (QueryException failure) {
                 throw chunks.halfWay(failure, "executed again, it also writes those again that it still finds");
             }
         }
+    }
+
+    private void write(Supplier<RowSource> query, Predicate<PrimaryKey> isWanted, ChunkedWrites chunks) {
+        try (RowSource found = query.get()) {
+            CollectedRows.forEach(found::next, chunks.memory(), row -> {
+                Item item = CollectedRows.item(row);
+                PendingWrite write =
+                        isWanted.test(KeyValues.of(WriteKeys.schema(table), item)) ? writes.of(item) : null;
+                if (write != null) {
+                    chunks.add(write);
+                }
+            });
+        }
+        chunks.send();
+    }
+
+    private QueryException contended() {
+        return new QueryException(
+                QueryErrorCode.TRANSACTION_CONFLICT,
+                "other writers changed the item "
+                        + WriteKeys.text(table, outdated.iterator().next()) + " each of the " + MOST_ROUNDS
+                        + " times that the statement read it; try again");
     }
 }

@@ -22,7 +22,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +44,8 @@ final class GuardedWrites {
     private final Arguments arguments;
     private final @Nullable Condition condition;
     private Set<String> carried = Set.of();
+    private Set<String> rechecked = Set.of();
+    private Consumer<PrimaryKey> onOutdated = key -> {};
 
     /**
      * Writes of one statement.
@@ -65,6 +69,13 @@ final class GuardedWrites {
     /** Keeps attributes that are none of the item, but were made for it, when the item is looked at again. */
     GuardedWrites carrying(Set<String> attributes) {
         carried = Set.copyOf(attributes);
+        return this;
+    }
+
+    /** Leaves an item unwritten and reports its key if one of these attributes has changed since it was read. */
+    GuardedWrites rechecking(Set<String> attributes, Consumer<PrimaryKey> outdated) {
+        rechecked = attributes;
+        onOutdated = outdated;
         return this;
     }
 
@@ -164,9 +175,13 @@ final class GuardedWrites {
 
         private Step failed(StoreException failure) {
             if (failure.code() != ErrorCode.CONDITIONAL_CHECK_FAILED) {
-                throw QueryException.of(failure);
+                throw UpdateFailures.of(failure, request);
             }
             Item now = failure.item();
+            if (now != null && rechecked.stream().anyMatch(name -> !Objects.equals(now.get(name), item.get(name)))) {
+                onOutdated.accept(KeyValues.of(WriteKeys.schema(table), now));
+                return Step.over(Written.NOTHING);
+            }
             return now == null ? ifGone.get() : start(withCarried(now), attempt + 1, ifGone);
         }
     }

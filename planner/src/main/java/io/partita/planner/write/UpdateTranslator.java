@@ -18,6 +18,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Says SET and REMOVE as an update of the store, with the arguments filled in. */
 public final class UpdateTranslator {
+    /** More would take too much of the 4 KB of a condition, so the item is read first. */
+    private static final int MOST_ASSUMPTIONS = 40;
+
+    private final List<Condition> assumptions = new ArrayList<>();
     private final Item item;
     private final boolean isWhole;
     private final Arguments arguments;
@@ -45,6 +49,7 @@ public final class UpdateTranslator {
     Change translate(List<Assignment> assignments) {
         List<Update.Action> actions = new ArrayList<>(assignments.size());
         assignments.forEach(assignment -> actions.add(action(assignment)));
+        conditions.addAll(assumptions.size() > MOST_ASSUMPTIONS ? List.of(KeptForm.NEEDS_ITEM) : assumptions);
         return new Change(new Update(actions), conditions);
     }
 
@@ -52,7 +57,7 @@ public final class UpdateTranslator {
         if (assignment instanceof WritePlan.SetTo set) {
             return set.column() == null
                     ? set(set)
-                    : new AssignedValue(set, item, isWhole, arguments, conditions).action();
+                    : new AssignedValue(set, item, isWhole, arguments, conditions, assumptions).action();
         } else if (assignment instanceof WritePlan.Remove remove) {
             return new Update.Remove(remove.path());
         } else if (assignment instanceof WritePlan.AddToSet add) {

@@ -101,7 +101,7 @@ final class UpdateWriter {
 
         private Step failed(StoreException failure) {
             if (failure.code() != ErrorCode.CONDITIONAL_CHECK_FAILED) {
-                throw QueryException.of(failure);
+                throw update.failsIfAbsent() ? QueryException.of(failure) : UpdateFailures.of(failure, request);
             } else if (update.failsIfAbsent()) {
                 throw conditionFailed();
             }

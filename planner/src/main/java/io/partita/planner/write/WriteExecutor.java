@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Executes writes. */
@@ -51,7 +52,7 @@ public final class WriteExecutor {
      *
      * @throws QueryException as {@link #execute}, or if the query fails
      */
-    public static Written execute(WritePlan.EachFound write, RowSource found, ReadContext context) {
+    public static Written execute(WritePlan.EachFound write, Supplier<RowSource> found, ReadContext context) {
         return new FoundWriter(write, context).execute(found);
     }
 

@@ -2,13 +2,17 @@ package io.partita.planner.write;
 
 import io.partita.engine.api.expression.Update;
 import io.partita.engine.api.item.ItemSize;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.planner.access.MeteredStore;
 import io.partita.planner.access.ReadContext;
 import io.partita.planner.error.QueryException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,17 +105,38 @@ final class WriteSender {
     List<WriteResult> executeChunk(List<? extends @Nullable PendingWrite> writes) {
         List<WriteResult> results = new ArrayList<>(writes.size());
         List<IndexedWrite> open = new ArrayList<>(writes.size());
+        Map<PrimaryKey, WriteOptions> undecided = new HashMap<>();
         for (int i = 0; i < writes.size(); i++) {
             PendingWrite write = writes.get(i);
             results.add(new WriteResult.Success(Written.NOTHING));
-            if (write != null) {
-                open.add(new IndexedWrite(i, write));
+            if (write == null) {
+                continue;
+            } else if (mayOvertake(write.request(), undecided)) {
+                complete(open, results);
+                open.clear();
+                undecided.clear();
+            }
+            open.add(new IndexedWrite(i, write));
+            if (write.request() instanceof WriteRequest.UpdateItem update
+                    && update.options().returnItemOnFailure()) {
+                undecided.put(update.key(), update.options());
             }
         }
+        complete(open, results);
+        return results;
+    }
+
+    /** Whether an update may succeed at once, while an earlier one of its item needs a second request. */
+    private static boolean mayOvertake(WriteRequest request, Map<PrimaryKey, WriteOptions> undecided) {
+        WriteOptions earlier = request instanceof WriteRequest.UpdateItem update ? undecided.get(update.key()) : null;
+        return earlier != null && !earlier.equals(request.options());
+    }
+
+    private void complete(List<IndexedWrite> writes, List<WriteResult> results) {
+        List<IndexedWrite> open = writes;
         while (!open.isEmpty()) {
             open = advance(open, results);
         }
-        return results;
     }
 
     /** A write, and where its result belongs. */

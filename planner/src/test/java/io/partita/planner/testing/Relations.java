@@ -108,7 +108,8 @@ public final class Relations {
     }
 
     public static SessionOptions options(ScanPolicy policy, int segments, long maxBytes) {
-        return new SessionOptions(Dialect.SQL, policy, 10_000, 10_000, segments, 0, 0, false, maxBytes);
+        return new SessionOptions(
+                Dialect.SQL, policy, 10_000, 10_000, segments, 0, 0, false, maxBytes, SessionOptions.UnknownNames.AUTO);
     }
 
     /** An execution that may hold so much. */

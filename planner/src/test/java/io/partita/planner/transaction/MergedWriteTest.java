@@ -19,6 +19,7 @@ import io.partita.planner.error.QueryErrorCode;
 import io.partita.planner.error.QueryException;
 import io.partita.planner.execution.Outcome;
 import io.partita.planner.session.Execution;
+import io.partita.planner.session.Isolation;
 import io.partita.planner.session.SessionOptions;
 import io.partita.planner.testing.Bench;
 import java.util.List;

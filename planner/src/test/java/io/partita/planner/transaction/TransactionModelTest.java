@@ -17,6 +17,7 @@ import io.partita.engine.api.request.WriteRequest;
 import io.partita.planner.access.KeyValues;
 import io.partita.planner.error.QueryErrorCode;
 import io.partita.planner.error.QueryException;
+import io.partita.planner.session.Isolation;
 import io.partita.planner.testing.Bench;
 import io.partita.tck.fixtures.Seeds;
 import java.util.ArrayList;

@@ -36,6 +36,9 @@ class ErrorsPageTest {
         }
         codes.addAll(List.of(
                 Warning.SCAN,
+                Warning.UNKNOWN_NAME,
+                Warning.OTHER_TYPE,
+                Warning.LAGGING_INDEX,
                 Warning.OTHER_CASE,
                 Warning.HIDDEN_ATTRIBUTE,
                 Warning.NOT_ATOMIC,

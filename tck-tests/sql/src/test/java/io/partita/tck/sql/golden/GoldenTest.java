@@ -149,7 +149,7 @@ class GoldenTest {
         assertThat(blocks.stream().filter(block -> block.is("statement"))).hasSizeGreaterThan(250);
     }
 
-    private static List<Path> chosen() throws IOException {
+    static List<Path> chosen() throws IOException {
         String only = System.getProperty("golden.file");
         return files().stream()
                 .filter(file -> only == null || GoldenFile.name(file).equals(only))

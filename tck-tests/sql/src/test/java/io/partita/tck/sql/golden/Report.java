@@ -45,8 +45,12 @@ final class Report {
         answer.error().ifPresent(error -> sections.put(ERROR, error(error)));
         answer.rows().ifPresent(rows -> sections.put(isOrdered(block, isNew) ? ROWS : UNORDERED, rows(answer, rows)));
         answer.count().ifPresent(count -> sections.put(COUNT, List.of(count.toString())));
-        if (!answer.warnings().isEmpty()) {
-            sections.put(WARNING, lines(answer.warnings()));
+        // Whether a global index may lag depends on the store.
+        List<String> warnings = answer.warnings().stream()
+                .filter(warning -> !warning.startsWith("01P13"))
+                .toList();
+        if (!warnings.isEmpty()) {
+            sections.put(WARNING, lines(warnings));
         }
         if (block.has(CONSUMED) || (isNew && answer.rows().isPresent())) {
             answer.consumed().ifPresent(consumed -> sections.put(CONSUMED, List.of(consumed(consumed))));

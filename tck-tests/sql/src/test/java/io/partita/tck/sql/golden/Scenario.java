@@ -56,7 +56,16 @@ final class Scenario implements AutoCloseable {
     /** Executes a statement and says what it answered. */
     Answer execute(Block block) throws SQLException {
         before = database.dump();
-        return Answer.of(connection(block), block.statement(), parameters(block));
+        return ask(block, block.statement());
+    }
+
+    /** Executes another text with the options and parameters of a block. */
+    Answer ask(Block block, String text) throws SQLException {
+        return Answer.of(connection(block), text, parameters(block));
+    }
+
+    Database database() {
+        return database;
     }
 
     /**
@@ -98,7 +107,7 @@ final class Scenario implements AutoCloseable {
         return database.connection(properties);
     }
 
-    private static Map<String, String> options(Block block) {
+    static Map<String, String> options(Block block) {
         Map<String, String> options = new LinkedHashMap<>();
         for (String option : block.section(Report.OPTIONS)) {
             String[] sides = option.split("=", 2);

@@ -1,4 +1,4 @@
-package io.partita.planner.transaction;
+package io.partita.planner.session;
 
 /** What a transaction checks when it commits. */
 public enum Isolation {

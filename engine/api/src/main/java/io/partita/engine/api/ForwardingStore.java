@@ -1,0 +1,145 @@
+package io.partita.engine.api;
+
+import io.partita.engine.api.request.BatchGetRequest;
+import io.partita.engine.api.request.BatchGetResponse;
+import io.partita.engine.api.request.BatchWriteRequest;
+import io.partita.engine.api.request.BatchWriteResponse;
+import io.partita.engine.api.request.GetRequest;
+import io.partita.engine.api.request.GetResponse;
+import io.partita.engine.api.request.Page;
+import io.partita.engine.api.request.QueryRequest;
+import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.request.TransactGetRequest;
+import io.partita.engine.api.request.TransactWriteRequest;
+import io.partita.engine.api.request.TransactWriteResponse;
+import io.partita.engine.api.request.WriteOutcome;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.request.WriteResponse;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableDescription;
+import java.util.List;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Forwards every call to another store, also those with a default. So a subclass that overrides {@link #write} does not
+ * see the writes of {@link #writeEach} or {@link #begin(WriteRequest)}.
+ */
+public abstract class ForwardingStore implements ItemStore {
+    private final ItemStore delegate;
+
+    protected ForwardingStore(ItemStore delegate) {
+        this.delegate = delegate;
+    }
+
+    @Override
+    public GetResponse get(GetRequest request) {
+        return delegate.get(request);
+    }
+
+    @Override
+    public BatchGetResponse batchGet(BatchGetRequest request) {
+        return delegate.batchGet(request);
+    }
+
+    @Override
+    public Page query(QueryRequest request) {
+        return delegate.query(request);
+    }
+
+    @Override
+    public Page scan(ScanRequest request) {
+        return delegate.scan(request);
+    }
+
+    @Override
+    public OptionalLong count(String table, @Nullable String index, boolean consistent) {
+        return delegate.count(table, index, consistent);
+    }
+
+    @Override
+    public WriteResponse write(WriteRequest request) {
+        return delegate.write(request);
+    }
+
+    @Override
+    public Pending<GetResponse> begin(GetRequest request) {
+        return delegate.begin(request);
+    }
+
+    @Override
+    public Pending<WriteResponse> begin(WriteRequest request) {
+        return delegate.begin(request);
+    }
+
+    @Override
+    public BatchWriteResponse batchWrite(BatchWriteRequest request) {
+        return delegate.batchWrite(request);
+    }
+
+    @Override
+    public List<WriteOutcome> writeEach(List<WriteRequest> writes) {
+        return delegate.writeEach(writes);
+    }
+
+    @Override
+    public TransactWriteResponse transactWrite(TransactWriteRequest request) {
+        return delegate.transactWrite(request);
+    }
+
+    @Override
+    public List<GetResponse> transactGet(TransactGetRequest request) {
+        return delegate.transactGet(request);
+    }
+
+    @Override
+    public TableDescription createTable(TableDefinition definition) {
+        return delegate.createTable(definition);
+    }
+
+    @Override
+    public TableDescription describeTable(String table) {
+        return delegate.describeTable(table);
+    }
+
+    @Override
+    public TableDescription describeKeys(String table) {
+        return delegate.describeKeys(table);
+    }
+
+    @Override
+    public TableDefinition definition(String table) {
+        return delegate.definition(table);
+    }
+
+    @Override
+    public @Nullable TableDefinition knownDefinition(String table) {
+        return delegate.knownDefinition(table);
+    }
+
+    @Override
+    public TableDescription updateTable(TableUpdate update) {
+        return delegate.updateTable(update);
+    }
+
+    @Override
+    public void deleteTable(String table) {
+        delegate.deleteTable(table);
+    }
+
+    @Override
+    public List<String> listTables() {
+        return delegate.listTables();
+    }
+
+    @Override
+    public Capabilities capabilities() {
+        return delegate.capabilities();
+    }
+
+    @Override
+    public void close() {
+        delegate.close();
+    }
+}
