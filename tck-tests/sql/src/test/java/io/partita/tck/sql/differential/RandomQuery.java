@@ -77,6 +77,12 @@ final class RandomQuery {
             String write = new RandomWrite(choices, expressions, predicates, table).text();
             return new RandomStatement(write, false, false, table);
         }
+        if (reference.isWhole() && choices.percent(6)) {
+            RandomTable table = choices.oneOf(tables);
+            if (table.isSqlTable()) {
+                return RandomStatement.query(star(table), true, false);
+            }
+        }
         hinted = choices.percent(50);
         String with = choices.percent(15) ? with() : "";
         List<Kind> kinds = kinds(4);
@@ -91,6 +97,22 @@ final class RandomQuery {
         String bounds = choices.percent(70) ? " LIMIT " + choices.between(1, 7) : "";
         String offset = !bounds.isEmpty() && choices.percent(30) ? " OFFSET " + choices.between(1, 3) : "";
         return RandomStatement.query(with + body + order(kinds.size()) + bounds + offset, true, false);
+    }
+
+    /** A query whose result depends on the order of the columns of {@code *}. */
+    private String star(RandomTable table) {
+        String alias = alias();
+        Scope rows = new Scope(table.atoms(alias), List.of(), 1);
+        String from = " FROM " + table.name() + " " + alias;
+        String star =
+                choices.either("SELECT *", "SELECT DISTINCT *", "SELECT " + alias + ".*") + from + where(rows, 65);
+        String named = String.join(", ", rows.own().stream().map(Atom::text).toList());
+        return choices.either(
+                        star,
+                        "SELECT * FROM (" + star + ") " + alias(),
+                        star + choices.either(" UNION ALL", " UNION", " EXCEPT") + " SELECT " + named + from
+                                + where(rows, 90))
+                + order(table.columns().size());
     }
 
     private String with() {

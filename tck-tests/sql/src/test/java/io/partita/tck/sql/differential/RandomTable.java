@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A table and its rows.
  *
- * @param key the partition key, and the sort key if it has one: the first columns
+ * @param key the partition key, and the sort key if it has one
  * @param indexed the key of the global index, empty if there is none
  * @param rows literals by column, {@code NULL} where there is nothing
  */
@@ -106,11 +106,20 @@ record RandomTable(String name, List<Atom> columns, List<String> key, List<Strin
         return new RandomTable(name, columns, key, indexed, others);
     }
 
+    /** Whether {@code *} has the declared order, wherever the key stands. The other tables are document tables. */
+    boolean isSqlTable() {
+        return name.charAt(name.length() - 1) % 2 == 0;
+    }
+
     /** The definition here. */
     String ours() {
         List<String> elements = new ArrayList<>();
         for (Atom column : columns) {
-            elements.add(column.text() + " " + type(column, column.kind().name()) + role(key, column.text()));
+            elements.add(column.text() + " " + type(column, column.kind().name())
+                    + (isSqlTable() ? "" : role(key, column.text())));
+        }
+        if (isSqlTable()) {
+            elements.add("PRIMARY KEY (" + String.join(", ", key) + ")");
         }
         if (!indexed.isEmpty()) {
             String keys =

@@ -61,17 +61,23 @@ final class RandomWrite {
         Scope source = new Scope(table.atoms(SOURCE), List.of(), row.subqueries());
         List<String> names = new ArrayList<>();
         List<String> values = new ArrayList<>();
-        for (Atom key : table.keyAtoms("")) {
-            names.add(key.text());
-            values.add(key(key));
-        }
-        for (Atom column : someColumns()) {
+        boolean isByPosition = choices.percent(40);
+        List<Atom> computed = someColumns();
+        for (Atom column : table.columns()) {
+            if (table.key().contains(column.text())) {
+                values.add(key(column));
+            } else if (computed.contains(column)) {
+                values.add(expressions.of(column.kind(), source, choices.either(1, 0, 2)));
+            } else if (isByPosition) {
+                values.add(SOURCE + "." + column.text());
+            } else {
+                continue;
+            }
             names.add(column.text());
-            values.add(expressions.of(column.kind(), source, choices.either(1, 0, 2)));
         }
-        return "INSERT INTO " + table.name() + " (" + String.join(", ", names) + ") SELECT "
-                + String.join(", ", values) + " FROM " + table.name() + " " + SOURCE
-                + (choices.percent(50) ? " WHERE " + predicates.text(source, 1) : "") + conflict();
+        return "INSERT INTO " + table.name() + (isByPosition ? "" : " (" + String.join(", ", names) + ")") + " SELECT "
+                + (isByPosition && choices.percent(20) ? "*" : String.join(", ", values)) + " FROM " + table.name()
+                + " " + SOURCE + (choices.percent(50) ? " WHERE " + predicates.text(source, 1) : "") + conflict();
     }
 
     private String key(Atom column) {

@@ -1,0 +1,77 @@
+package io.partita.tck.sql.golden;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.partita.tck.fixtures.Seeds;
+import io.partita.tck.sql.store.Answer;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Test;
+
+/** Wraps each query of the golden files in a derived table, a common table, or a UNION ALL with an empty branch. */
+class WrappedQueriesTest {
+    private static final Pattern HINTS = Pattern.compile("^SELECT (/\\*\\+.*?\\*/)");
+
+    /** Hints that name a table or a segment belong to the SELECT that reads it. */
+    private static final Pattern LOCAL_HINT = Pattern.compile("(?i)INDEX|SEGMENT\\(");
+
+    /** Without a total order, each plan may keep other rows. */
+    private static final Pattern ANY_ROWS = Pattern.compile("(?is)(?!.*ORDER BY).*\\b(LIMIT|OFFSET|FETCH|TOP)\\b.*");
+
+    /** Two forms whose released meaning differs within another query: the star of an index, and the bare name of a table. */
+    private static final Pattern OWN_MEANING = Pattern.compile("SELECT (\\* FROM \\S+\\.|(\\w+) FROM \\2 WHERE)");
+
+    private final Random random = new Random(Seeds.orElse(1));
+
+    @Test
+    void rowsTypesAndHintsStay() throws IOException, SQLException {
+        assertThat(GoldenReplay.run("wrapped", this::check)).isGreaterThan(1_000);
+    }
+
+    private boolean check(Scenario scenario, Block block, SoftAssertions softly) throws SQLException {
+        String text = block.statement().replaceAll(";\\s*$", "");
+        if (!text.startsWith("SELECT")
+                || text.contains("NEXTVAL")
+                || OWN_MEANING.matcher(text).lookingAt()
+                || ANY_ROWS.matcher(text).matches()) {
+            return false;
+        }
+        Answer plain = scenario.ask(block, text);
+        String wrapped = wrap(text, plain.labels().size());
+        softly.assertThat(essence(scenario.ask(block, wrapped))).as(wrapped).isEqualTo(essence(plain));
+        return true;
+    }
+
+    /** The hints move to the outermost SELECT, where a tool or a person would put them. */
+    private String wrap(String text, int width) {
+        Matcher leading = HINTS.matcher(text);
+        boolean moves = leading.find() && !LOCAL_HINT.matcher(leading.group(1)).find();
+        String select = moves ? leading.group() : "SELECT";
+        String query = "(" + (moves ? leading.replaceFirst("SELECT") : text) + "\n)";
+        return switch (random.nextInt(3)) {
+            case 0 -> select + " * FROM " + query + " wrapped";
+            case 1 -> "WITH wrapped AS " + query + " " + select + " * FROM wrapped";
+            default ->
+                select + " " + String.join(", ", Collections.nCopies(width, "NULL")) + " WHERE 1 = 0 UNION ALL "
+                        + query;
+        };
+    }
+
+    private static List<Object> essence(Answer answer) {
+        return List.of(
+                answer.error().map(SQLException::getMessage),
+                answer.types(),
+                answer.rows().map(rows -> rows.stream().sorted().toList()),
+                answer.plan().map(plan -> plan.contains("consistent: ")),
+                answer.warnings().stream()
+                        .map(warning -> warning.substring(0, 5))
+                        .collect(Collectors.toSet()));
+    }
+}
