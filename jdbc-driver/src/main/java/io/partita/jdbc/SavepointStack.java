@@ -2,7 +2,7 @@ package io.partita.jdbc;
 
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
-import io.partita.planner.transaction.Transaction;
+import io.partita.planner.execute.transaction.Transaction;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.util.ArrayList;
@@ -63,9 +63,9 @@ final class SavepointStack {
     private static final class Entry implements Savepoint {
         private final int id;
         private final @Nullable String name;
-        private final io.partita.planner.transaction.Savepoint saved;
+        private final io.partita.planner.execute.transaction.Savepoint saved;
 
-        Entry(int id, @Nullable String name, io.partita.planner.transaction.Savepoint saved) {
+        Entry(int id, @Nullable String name, io.partita.planner.execute.transaction.Savepoint saved) {
             this.id = id;
             this.name = name;
             this.saved = saved;

@@ -2,7 +2,7 @@ package io.partita.jdbc;
 
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
-import io.partita.planner.session.Isolation;
+import io.partita.planner.model.session.Isolation;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;

@@ -2,8 +2,8 @@ package io.partita.jdbc;
 
 import io.partita.jdbc.open.StoreTarget;
 import io.partita.planner.QueryEngine;
-import io.partita.planner.transaction.Commit;
-import io.partita.planner.transaction.Resolution;
+import io.partita.planner.execute.transaction.Commit;
+import io.partita.planner.execute.transaction.Resolution;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;

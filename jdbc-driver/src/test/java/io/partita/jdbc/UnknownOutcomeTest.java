@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.partita.jdbc.open.StoreTarget;
 import io.partita.planner.QueryEngine;
-import io.partita.planner.execution.Outcome;
-import io.partita.planner.session.Execution;
-import io.partita.planner.session.SessionOptions;
+import io.partita.planner.execute.Outcome;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.SessionOptions;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;

@@ -2,16 +2,17 @@ package io.partita.planner;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.parser.StatementParser;
-import io.partita.planner.access.Workers;
-import io.partita.planner.catalog.SqlCatalog;
+import io.partita.planner.bind.ViewDefinitionBinder;
 import io.partita.planner.compile.StatementCompiler;
-import io.partita.planner.execution.PlanExecutor;
-import io.partita.planner.session.Execution;
-import io.partita.planner.session.Isolation;
-import io.partita.planner.session.SessionOptions;
-import io.partita.planner.transaction.Commit;
-import io.partita.planner.transaction.Resolution;
-import io.partita.planner.transaction.Transaction;
+import io.partita.planner.execute.PlanExecutor;
+import io.partita.planner.execute.read.Workers;
+import io.partita.planner.execute.transaction.Commit;
+import io.partita.planner.execute.transaction.Resolution;
+import io.partita.planner.execute.transaction.Transaction;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Isolation;
+import io.partita.planner.model.session.SessionOptions;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
@@ -47,7 +48,8 @@ public final class QueryEngine implements AutoCloseable {
         this.store = store;
         this.catalog = new SqlCatalog(store, clock, workers.executor());
         this.compiler = new StatementCompiler(catalog);
-        this.executor = new PlanExecutor(store, catalog, workers, clock);
+        this.executor =
+                new PlanExecutor(store, catalog, workers, clock, view -> ViewDefinitionBinder.tables(view, catalog));
         this.clock = clock;
         this.stopWorkers = stopWorkers;
     }

@@ -1,12 +1,12 @@
 package io.partita.planner;
 
 import io.partita.engine.api.expression.Path;
-import io.partita.planner.catalog.Column;
-import io.partita.planner.catalog.SqlTable;
-import io.partita.planner.expression.Scalar;
-import io.partita.planner.plan.WritePlan;
-import io.partita.planner.type.ColumnDescription;
-import io.partita.planner.type.SqlType;
+import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.plan.WritePlan;
+import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.SqlType;
 import java.util.List;
 
 /** Adds RETURNING to a write that is planned already. */

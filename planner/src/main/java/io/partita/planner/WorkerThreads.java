@@ -1,6 +1,6 @@
 package io.partita.planner;
 
-import io.partita.planner.access.Workers;
+import io.partita.planner.execute.read.Workers;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;

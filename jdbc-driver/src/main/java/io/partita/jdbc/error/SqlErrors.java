@@ -2,8 +2,8 @@ package io.partita.jdbc.error;
 
 import io.partita.engine.api.error.ControlCharacters;
 import io.partita.engine.api.error.StoreException;
-import io.partita.planner.error.QueryErrorCode;
-import io.partita.planner.error.QueryException;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;

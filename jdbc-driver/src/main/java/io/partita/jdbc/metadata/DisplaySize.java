@@ -1,7 +1,7 @@
 package io.partita.jdbc.metadata;
 
 import io.partita.jdbc.value.JdbcType;
-import io.partita.planner.type.SqlType;
+import io.partita.planner.model.type.SqlType;
 import java.sql.Types;
 
 /** The width of a column in a grid, in characters. A declaration makes it narrower than the stored type allows. */

@@ -1,11 +1,11 @@
 package io.partita.jdbc.metadata;
 
 import io.partita.jdbc.value.JdbcType;
-import io.partita.planner.function.FunctionLibrary;
-import io.partita.planner.function.ListedFunction;
-import io.partita.planner.function.NamedFunction;
-import io.partita.planner.function.Parameter;
-import io.partita.planner.type.SqlType;
+import io.partita.planner.model.function.FunctionLibrary;
+import io.partita.planner.model.function.ListedFunction;
+import io.partita.planner.model.function.NamedFunction;
+import io.partita.planner.model.function.Parameter;
+import io.partita.planner.model.type.SqlType;
 import java.sql.DatabaseMetaData;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package io.partita.jdbc.metadata;
 
-import io.partita.planner.function.Theme;
-import io.partita.planner.type.SqlType;
-import io.partita.planner.type.TypeNames;
+import io.partita.planner.model.function.Theme;
+import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.TypeNames;
 import java.sql.JDBCType;
 import java.sql.SQLException;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package io.partita.jdbc.metadata;
 
-import io.partita.planner.type.ColumnDescription;
+import io.partita.planner.model.type.ColumnDescription;
 import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.partita.jdbc.metadata;
 
 import io.partita.jdbc.value.JdbcType;
-import io.partita.planner.type.DeclaredType;
-import io.partita.planner.type.SqlType;
-import io.partita.planner.type.TypeNames;
+import io.partita.planner.model.type.DeclaredType;
+import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.TypeNames;
 import java.sql.DatabaseMetaData;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package io.partita.jdbc.metadata;
 
-import io.partita.planner.function.FunctionLibrary;
-import io.partita.planner.function.Theme;
+import io.partita.planner.model.function.FunctionLibrary;
+import io.partita.planner.model.function.Theme;
 
 /** Words of the language, in the comma-separated form that tools read for their highlighting and completion. */
 final class WordLists {

@@ -2,7 +2,7 @@ package io.partita.jdbc.open;
 
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
-import io.partita.planner.session.SessionOptions;
+import io.partita.planner.model.session.SessionOptions;
 import java.sql.SQLException;
 import java.time.DateTimeException;
 import java.time.ZoneId;

@@ -1,8 +1,8 @@
 package io.partita.jdbc.open;
 
-import io.partita.planner.session.SessionOptions;
-import io.partita.planner.session.SessionOptions.Dialect;
-import io.partita.planner.session.SessionOptions.ScanPolicy;
+import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.session.SessionOptions.Dialect;
+import io.partita.planner.model.session.SessionOptions.ScanPolicy;
 import java.sql.SQLException;
 import java.time.ZoneId;
 import java.util.EnumMap;

@@ -1,8 +1,8 @@
 package io.partita.jdbc.result;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.planner.execution.RowCursor;
-import io.partita.planner.type.ColumnDescription;
+import io.partita.planner.execute.RowCursor;
+import io.partita.planner.model.type.ColumnDescription;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

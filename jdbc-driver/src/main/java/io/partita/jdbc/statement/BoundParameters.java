@@ -6,7 +6,7 @@ import io.partita.engine.api.item.ItemSize;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.value.DocumentText;
-import io.partita.planner.type.ParameterDescription;
+import io.partita.planner.model.type.ParameterDescription;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package io.partita.jdbc.statement;
 
-import io.partita.planner.session.Execution.Deadline;
+import io.partita.planner.model.session.Execution.Deadline;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 

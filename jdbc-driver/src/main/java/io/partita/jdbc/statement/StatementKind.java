@@ -2,7 +2,7 @@ package io.partita.jdbc.statement;
 
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.planner.PreparedQuery;
-import io.partita.planner.plan.Plan;
+import io.partita.planner.model.plan.Plan;
 import java.sql.SQLException;
 
 /** What a statement will answer, known before it is executed. */

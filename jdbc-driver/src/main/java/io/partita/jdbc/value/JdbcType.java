@@ -1,8 +1,8 @@
 package io.partita.jdbc.value;
 
-import io.partita.planner.type.ColumnDefault;
-import io.partita.planner.type.DeclaredType;
-import io.partita.planner.type.SqlType;
+import io.partita.planner.model.type.ColumnDefault;
+import io.partita.planner.model.type.DeclaredType;
+import io.partita.planner.model.type.SqlType;
 import java.math.BigDecimal;
 import java.sql.Array;
 import java.sql.Date;

@@ -5,19 +5,20 @@ import io.partita.parser.SyntaxException;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Statement;
-import io.partita.planner.algebra.RelationPlanner;
-import io.partita.planner.algebra.SingleTablePlanner;
-import io.partita.planner.binder.Binding;
-import io.partita.planner.binder.BoundStatement;
-import io.partita.planner.binder.Literals;
-import io.partita.planner.binder.ParameterSlots;
-import io.partita.planner.binder.StatementBinder;
-import io.partita.planner.catalog.SqlCatalog;
-import io.partita.planner.error.QueryErrorCode;
-import io.partita.planner.error.QueryException;
-import io.partita.planner.partiql.driver.PartiqlPlanner;
-import io.partita.planner.plan.Plan;
-import io.partita.planner.session.SessionOptions;
+import io.partita.planner.bind.StatementBinder;
+import io.partita.planner.bind.bound.BoundStatement;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.context.Literals;
+import io.partita.planner.bind.context.ParameterSlots;
+import io.partita.planner.bind.partiql.driver.PartiqlPlanner;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.optimize.algebra.RelationPlanner;
+import io.partita.planner.optimize.algebra.SingleTablePlanner;
+import io.partita.planner.optimize.path.SearchPlanner;
 import java.util.List;
 
 /** One statement on its way from text to plan. */
@@ -93,6 +94,8 @@ final class Compilation {
     private Plan plan(BoundStatement bound, Literals literals) {
         if (bound instanceof BoundStatement.Queried queried) {
             return SingleTablePlanner.plan(queried.query(), literals);
+        } else if (bound instanceof BoundStatement.Searching searching) {
+            return new Plan.Writing(new SearchPlanner(searching, literals).plan());
         } else if (bound instanceof BoundStatement.Inserting inserting) {
             return inserting.toPlan().apply(plan(inserting.query(), literals));
         } else if (bound instanceof BoundStatement.Related related) {

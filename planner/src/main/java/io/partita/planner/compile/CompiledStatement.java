@@ -1,10 +1,10 @@
 package io.partita.planner.compile;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.planner.names.SampleDependency;
-import io.partita.planner.plan.Plan;
-import io.partita.planner.session.Execution.Warning;
-import io.partita.planner.type.ParameterDescription;
+import io.partita.planner.model.names.SampleDependency;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.Execution.Warning;
+import io.partita.planner.model.type.ParameterDescription;
 import java.util.List;
 
 /**

@@ -1,8 +1,8 @@
 package io.partita.planner.compile;
 
 import io.partita.parser.StatementParser;
-import io.partita.planner.catalog.SqlCatalog;
-import io.partita.planner.session.SessionOptions;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.session.SessionOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +20,7 @@ public final class StatementCompiler {
     /**
      * Compiles a statement.
      *
-     * @throws io.partita.planner.error.QueryException if it is not a statement, or cannot be planned
+     * @throws io.partita.planner.model.error.QueryException if it is not a statement, or cannot be planned
      */
     public CompiledStatement compile(String text, SessionOptions options) {
         // Read before the tables are: a plan that is made while one changes counts as made before.

@@ -3,9 +3,9 @@ package io.partita.planner.compile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.engine.api.ItemStore;
-import io.partita.planner.catalog.SqlCatalog;
-import io.partita.planner.plan.Plan;
-import io.partita.planner.session.SessionOptions;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.testing.Bench;
 import java.io.File;
 import java.net.MalformedURLException;

@@ -13,17 +13,18 @@ import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDefinition;
-import io.partita.planner.access.Workers;
-import io.partita.planner.catalog.SqlCatalog;
-import io.partita.planner.catalog.SqlTable;
-import io.partita.planner.execution.Outcome;
-import io.partita.planner.execution.PlanExecutor;
-import io.partita.planner.execution.RowCursor;
-import io.partita.planner.expression.Arguments;
-import io.partita.planner.expression.Scalars;
-import io.partita.planner.plan.Plan;
-import io.partita.planner.session.Execution;
-import io.partita.planner.session.SessionOptions;
+import io.partita.planner.execute.Outcome;
+import io.partita.planner.execute.PlanExecutor;
+import io.partita.planner.execute.RowCursor;
+import io.partita.planner.execute.read.Workers;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Scalars;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.SessionOptions;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -149,7 +150,7 @@ public final class Bench implements AutoCloseable {
     }
 
     public PlanExecutor executor() {
-        return new PlanExecutor(store, catalog, workers, clock());
+        return new PlanExecutor(store, catalog, workers, clock(), View::tables);
     }
 
     public RowCursor open(Plan plan, Execution execution, @Nullable Object... arguments) {

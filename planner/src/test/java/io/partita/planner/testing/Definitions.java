@@ -1,9 +1,9 @@
 package io.partita.planner.testing;
 
-import io.partita.planner.catalog.SqlCatalog;
 import io.partita.planner.compile.StatementCompiler;
-import io.partita.planner.plan.Plan;
-import io.partita.planner.session.SessionOptions;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.SessionOptions;
 
 /** Plans of definitions, which are not executed. */
 public final class Definitions {

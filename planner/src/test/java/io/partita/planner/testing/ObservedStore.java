@@ -1,7 +1,8 @@
 package io.partita.planner.testing;
 
-import io.partita.engine.api.Capabilities;
+import io.partita.engine.api.ForwardingStore;
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
 import io.partita.engine.api.request.BatchWriteRequest;
@@ -15,6 +16,7 @@ import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.request.TransactGetRequest;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.TransactWriteResponse;
+import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.api.table.TableDefinition;
@@ -27,14 +29,13 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A store that keeps the requests it was sent, and lets a test step in before one and behind a batch. */
-public final class ObservedStore implements ItemStore {
-    private final ItemStore store;
+public final class ObservedStore extends ForwardingStore {
     private final List<Object> requests = new CopyOnWriteArrayList<>();
     private volatile Consumer<Object> before = request -> {};
     private volatile UnaryOperator<BatchGetResponse> batchAnswer = UnaryOperator.identity();
 
     public ObservedStore(ItemStore store) {
-        this.store = store;
+        super(store);
     }
 
     /** The requests so far, in the order in which they came; the names of described tables among them. */
@@ -67,93 +68,92 @@ public final class ObservedStore implements ItemStore {
     @Override
     public GetResponse get(GetRequest request) {
         note(request);
-        return store.get(request);
+        return super.get(request);
     }
 
     @Override
     public BatchGetResponse batchGet(BatchGetRequest request) {
         note(request);
-        return batchAnswer.apply(store.batchGet(request));
+        return batchAnswer.apply(super.batchGet(request));
     }
 
     @Override
     public Page query(QueryRequest request) {
         note(request);
-        return store.query(request);
+        return super.query(request);
     }
 
     @Override
     public Page scan(ScanRequest request) {
         note(request);
-        return store.scan(request);
+        return super.scan(request);
     }
 
     @Override
     public OptionalLong count(String table, @Nullable String index, boolean consistent) {
         note(table);
-        return store.count(table, index, consistent);
+        return super.count(table, index, consistent);
     }
 
     @Override
     public WriteResponse write(WriteRequest request) {
         note(request);
-        return store.write(request);
+        return super.write(request);
     }
 
     @Override
     public TransactWriteResponse transactWrite(TransactWriteRequest request) {
         note(request);
-        return store.transactWrite(request);
+        return super.transactWrite(request);
     }
 
     @Override
     public List<GetResponse> transactGet(TransactGetRequest request) {
         note(request);
-        return store.transactGet(request);
+        return super.transactGet(request);
     }
 
     @Override
     public BatchWriteResponse batchWrite(BatchWriteRequest request) {
         note(request);
-        return store.batchWrite(request);
+        return super.batchWrite(request);
     }
 
     @Override
     public TableDescription createTable(TableDefinition definition) {
         note(definition);
-        return store.createTable(definition);
+        return super.createTable(definition);
     }
 
     @Override
     public TableDescription describeTable(String table) {
         note(table);
-        return store.describeTable(table);
+        return super.describeTable(table);
     }
 
     @Override
     public TableDescription updateTable(TableUpdate update) {
         note(update);
-        return store.updateTable(update);
+        return super.updateTable(update);
     }
 
     @Override
     public void deleteTable(String table) {
         note(table);
-        store.deleteTable(table);
+        super.deleteTable(table);
     }
 
+    /** Sends the writes one by one, so that a test can fail each of them. */
     @Override
-    public List<String> listTables() {
-        return store.listTables();
+    public List<WriteOutcome> writeEach(List<WriteRequest> writes) {
+        return writes.stream().map(this::outcome).toList();
     }
 
-    @Override
-    public Capabilities capabilities() {
-        return store.capabilities();
-    }
-
-    @Override
-    public void close() {
-        store.close();
+    private WriteOutcome outcome(WriteRequest write) {
+        try {
+            return new WriteOutcome.Done(write(write));
+        } catch (StoreException failure) {
+            return new WriteOutcome.Failed(failure);
+        }
     }
 }

@@ -19,6 +19,7 @@ import io.partita.tck.architecture.House.Module;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 /** Every rule that the compiled classes of a house can be asked about. */
 final class HouseRules {
@@ -50,6 +51,7 @@ final class HouseRules {
     List<ArchRule> all() {
         List<ArchRule> rules = new ArrayList<>();
         rules.addAll(arrowsGoDown());
+        rules.addAll(partsOfThePlanner());
         rules.addAll(librariesAreConfined());
         rules.add(noPackageCycles());
         rules.addAll(namesSaySomething());
@@ -74,9 +76,28 @@ final class HouseRules {
         return rules;
     }
 
+    List<ArchRule> partsOfThePlanner() {
+        return List.of(
+                part("model"), part("bind", "model"), part("optimize", "bind", "model"), part("execute", "model"));
+    }
+
+    private ArchRule part(String part, String... used) {
+        String planner = house.root() + ".planner.";
+        String[] allowed = Stream.concat(Stream.of(part), Stream.of(used))
+                .map(each -> planner + each + "..")
+                .toArray(String[]::new);
+        return noClasses()
+                .that()
+                .resideInAPackage(planner + part + "..")
+                .should()
+                .dependOnClassesThat(
+                        resideInAnyPackage(planner + ".").and(DescribedPredicate.not(resideInAnyPackage(allowed))))
+                .as("arrows of the planner: " + part);
+    }
+
     List<ArchRule> librariesAreConfined() {
         return List.of(
-                confined("Calcite", "org.apache.calcite..", house.root() + ".planner.algebra.."),
+                confined("Calcite", "org.apache.calcite..", house.root() + ".planner.optimize.algebra.."),
                 confined("ANTLR", "org.antlr..", house.root() + ".parser.internal.."),
                 confined("RocksDB", "org.rocksdb..", house.root() + ".engine.storage.."),
                 confined("JRaft", "com.alipay..", house.root() + ".engine.consensus.."),

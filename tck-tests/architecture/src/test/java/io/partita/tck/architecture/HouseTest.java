@@ -7,7 +7,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.Source;
-import io.partita.planner.session.SessionOptions.Dialect;
+import io.partita.planner.model.session.SessionOptions.Dialect;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +69,7 @@ class HouseTest {
         assertThat(house.get(Dialect.class).getDirectDependenciesToSelf())
                 .map(dependency -> dependency.getOriginClass().getPackageName())
                 .filteredOn(name -> name.startsWith("io.partita.planner"))
-                .containsOnly("io.partita.planner.compile", "io.partita.planner.session");
+                .containsOnly("io.partita.planner.compile", "io.partita.planner.model.session");
     }
 
     /** Other nested classes are known by the name of their outer class, but no reader sees that beside a private one. */

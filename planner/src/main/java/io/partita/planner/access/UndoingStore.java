@@ -1,6 +1,0 @@
-package io.partita.planner.access;
-
-import io.partita.engine.api.ItemStore;
-
-/** A store that takes back what a statement has written if it fails, so that nothing is left to report. */
-public interface UndoingStore extends ItemStore {}

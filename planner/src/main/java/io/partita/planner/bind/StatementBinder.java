@@ -1,0 +1,89 @@
+package io.partita.planner.bind;
+
+import io.partita.parser.syntax.Statement;
+import io.partita.planner.bind.bound.BoundStatement;
+import io.partita.planner.bind.bound.BoundStatement.Explained;
+import io.partita.planner.bind.bound.BoundStatement.Planned;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.definition.DefinitionBinder;
+import io.partita.planner.bind.definition.SequenceBinder;
+import io.partita.planner.bind.expression.ExpressionBinder;
+import io.partita.planner.bind.query.QueryBinder;
+import io.partita.planner.bind.table.SegmentHint;
+import io.partita.planner.bind.write.DeleteBinder;
+import io.partita.planner.bind.write.InsertBinder;
+import io.partita.planner.bind.write.UpdateBinder;
+import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.plan.Plan;
+import org.jspecify.annotations.Nullable;
+
+/** Binds statements: queries as far as the choice of their path, everything else to its plan. */
+public final class StatementBinder {
+    private final Binding binding;
+
+    public StatementBinder(Binding binding) {
+        this.binding = binding;
+    }
+
+    /**
+     * Binds a statement.
+     *
+     * @throws io.partita.planner.model.error.QueryException for every mistake, with its position
+     */
+    public BoundStatement bind(Statement statement) {
+        Plan ofSequence = SequenceBinder.bind(statement);
+        return ofSequence == null ? explainable(statement) : planned(ofSequence);
+    }
+
+    private BoundStatement explainable(Statement statement) {
+        SegmentHint.refuseInWrite(statement);
+        if (statement instanceof Statement.QueryStatement query) {
+            return new QueryBinder(binding).bind(query.query());
+        } else if (statement instanceof Statement.Insert insert) {
+            return new InsertBinder(binding, insert).bind();
+        } else if (statement instanceof Statement.Update update) {
+            return new UpdateBinder(binding, update).bind();
+        } else if (statement instanceof Statement.Delete delete) {
+            return new DeleteBinder(binding).bind(delete);
+        } else if (statement instanceof Statement.ExistsCheck check) {
+            throw BindingRefusals.notYet("EXISTS as a statement is", check.position());
+        } else if (statement instanceof Statement.Explain explain) {
+            return explained(explain);
+        }
+        return planned(other(statement));
+    }
+
+    private static BoundStatement planned(Plan plan) {
+        return new Planned(plan);
+    }
+
+    private BoundStatement explained(Statement.Explain explain) {
+        if (explain.statement() instanceof Statement.Explain inner) {
+            throw BindingRefusals.invalid("EXPLAIN cannot be explained", inner.position());
+        }
+        return new Explained(explainable(explain.statement()), explain.analyze(), explain.format());
+    }
+
+    private Plan other(Statement statement) {
+        if (statement instanceof Statement.CreateView create) {
+            return new ViewDefinitionBinder(binding).create(create);
+        } else if (statement instanceof Statement.DropView drop) {
+            return new ViewDefinitionBinder(binding).drop(drop);
+        } else if (statement instanceof Statement.Describe describe
+                && binding.catalog().named(describe.table()) instanceof View view) {
+            return new Plan.Describing(ViewDefinitionBinder.columns(view, binding.catalog()));
+        }
+        @Nullable
+        Plan definition = new DefinitionBinder(
+                        binding.catalog(), new ExpressionBinder(binding.fixed(), null)::bind, binding.warnings()::add)
+                .bind(statement);
+        if (definition == null) {
+            definition = TransactionBinder.bind(statement);
+        }
+        if (definition == null) {
+            throw BindingRefusals.notYet("this statement is", statement.position());
+        }
+        return definition;
+    }
+}

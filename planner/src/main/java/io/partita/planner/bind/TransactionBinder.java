@@ -1,0 +1,47 @@
+package io.partita.planner.bind;
+
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Statement;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.plan.Plan.TransactionStep;
+import io.partita.planner.model.session.Isolation;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** BEGIN, COMMIT, ROLLBACK and savepoints. */
+final class TransactionBinder {
+    private TransactionBinder() {}
+
+    /** Null if the statement is none of them. */
+    static @Nullable Plan bind(Statement statement) {
+        if (statement instanceof Statement.Begin begin) {
+            return new Plan.Transacting(
+                    begin.readOnly() ? TransactionStep.BEGIN_READ_ONLY : TransactionStep.BEGIN,
+                    null,
+                    begin.isolation().map(TransactionBinder::isolation).orElse(null));
+        } else if (statement instanceof Statement.Commit) {
+            return new Plan.Transacting(TransactionStep.COMMIT, null);
+        } else if (statement instanceof Statement.Rollback) {
+            return new Plan.Transacting(TransactionStep.ROLLBACK, null);
+        } else if (statement instanceof Statement.Savepoint savepoint) {
+            return new Plan.Transacting(TransactionStep.SAVEPOINT, name(savepoint.name()));
+        } else if (statement instanceof Statement.RollbackTo rollback) {
+            return new Plan.Transacting(TransactionStep.ROLLBACK_TO, name(rollback.name()));
+        } else if (statement instanceof Statement.ReleaseSavepoint release) {
+            return new Plan.Transacting(TransactionStep.RELEASE, name(release.name()));
+        }
+        return null;
+    }
+
+    private static Isolation isolation(Statement.IsolationLevel level) {
+        return switch (level) {
+            case READ_UNCOMMITTED, READ_COMMITTED -> Isolation.READ_COMMITTED;
+            case REPEATABLE_READ, SERIALIZABLE -> Isolation.SERIALIZABLE;
+        };
+    }
+
+    /** Without quotes the case does not matter. */
+    private static String name(Identifier identifier) {
+        return identifier.quoted() ? identifier.text() : identifier.text().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,162 @@
+package io.partita.planner.bind;
+
+import io.partita.engine.api.CallLimit;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Position;
+import io.partita.parser.syntax.Statement.CreateView;
+import io.partita.parser.syntax.Statement.DropView;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.context.Literals;
+import io.partita.planner.bind.context.OpenViews;
+import io.partita.planner.bind.context.ParameterSlots;
+import io.partita.planner.bind.definition.DefinedNames;
+import io.partita.planner.bind.query.ViewQueryBinder;
+import io.partita.planner.bind.view.BoundView;
+import io.partita.planner.bind.view.ViewBinder;
+import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.NameCase;
+import io.partita.planner.model.catalog.Named;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.type.ColumnDescription;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The statements that make, drop and describe views. */
+public final class ViewDefinitionBinder {
+    private static final int MAX_NAME = 255;
+    private static final int MAX_TEXT = 65_536;
+
+    private final Binding binding;
+
+    ViewDefinitionBinder(Binding binding) {
+        this.binding = binding;
+    }
+
+    /** The plan of CREATE VIEW, once its query has been bound. */
+    Plan create(CreateView create) {
+        Identifier name = create.view();
+        if (create.orReplace() && create.ifNotExists()) {
+            throw BindingRefusals.invalid(
+                    "OR REPLACE and IF NOT EXISTS exclude each other: choose whether a view that is there gives way",
+                    create.position());
+        } else if (name.text().isEmpty() || name.text().length() > MAX_NAME) {
+            throw invalid("the name of a view has 1 to " + MAX_NAME + " characters", name.position());
+        }
+        Named existing = names().colliding(name);
+        String stored = existing == null ? name.text() : existing.name();
+        if (existing instanceof SqlTable) {
+            throw new QueryException(
+                    QueryErrorCode.DUPLICATE_TABLE,
+                    "there is a table \"" + stored + "\"; a view needs a name of its own",
+                    name.position());
+        }
+        Position query = create.query().position();
+        String text = binding.text().substring(query.offset(), query.offset() + query.length());
+        if (text.length() > MAX_TEXT) {
+            throw invalid(
+                    "the query of a view has at most " + MAX_TEXT + " characters, and this one has " + text.length()
+                            + "; make several views of it that read each other",
+                    query);
+        }
+        OpenViews views = OpenViews.none().with(stored);
+        checkNames(create, bound(create, views));
+        List<String> columns = create.columns().stream().map(Identifier::text).toList();
+        NameCase nameCase = existing == null ? NameCase.of(name) : existing.nameCase();
+        View view = new View(stored, nameCase, columns, text, List.copyOf(views.tables()), Instant.EPOCH);
+        return new Plan.CreatingView(view, create.orReplace(), create.ifNotExists());
+    }
+
+    private BoundView bound(CreateView create, OpenViews views) {
+        Binding inner = new Binding(
+                binding.text(),
+                binding.catalog(),
+                binding.options(),
+                new ParameterSlots(),
+                Literals.FIXED,
+                views,
+                List.of(),
+                binding.warnings(),
+                binding.names());
+        try {
+            return ViewQueryBinder.bind(create.view().text(), create.query(), create.columns(), inner);
+        } catch (QueryException refused) {
+            throw BindingRefusals.at(refused, create.view().position());
+        }
+    }
+
+    private static void checkNames(CreateView create, BoundView bound) {
+        Set<String> names = new HashSet<>();
+        for (ColumnDescription column : bound.columns()) {
+            if (!names.add(column.label())) {
+                throw invalid(
+                        "the view would have two columns called " + column.label()
+                                + "; give one of them another name, with AS or in a list behind the name of the view",
+                        create.view().position());
+            }
+        }
+    }
+
+    private static QueryException invalid(String message, Position position) {
+        return new QueryException(QueryErrorCode.INVALID_DEFINITION, message, position);
+    }
+
+    /** The plan of DROP VIEW. */
+    Plan drop(DropView drop) {
+        Identifier name = drop.view();
+        Named named = names().target(name, drop.ifExists());
+        if (named instanceof SqlTable) {
+            throw new QueryException(
+                    QueryErrorCode.WRONG_OBJECT,
+                    "\"" + named.name() + "\" is a table; drop it by DROP TABLE",
+                    name.position());
+        } else if (named == null && !drop.ifExists()) {
+            throw new QueryException(
+                    QueryErrorCode.UNKNOWN_TABLE, "there is no view \"" + name.text() + "\"", name.position());
+        }
+        return new Plan.DroppingView(named == null ? name.text() : named.name(), drop.ifExists());
+    }
+
+    private DefinedNames names() {
+        return new DefinedNames(binding.catalog(), binding.warnings()::add);
+    }
+
+    /** The tables that a view reads now, through views that were replaced too; of a broken view, those that it read. */
+    public static List<String> tables(View view, SqlCatalog catalog) {
+        Binding binding = new Binding("", catalog, SessionOptions.DEFAULT, new ParameterSlots(), Literals.FIXED);
+        try {
+            new ViewBinder(binding, ViewQueryBinder::bind).bind(view, Position.NONE, List.of());
+            return List.copyOf(binding.views().tables());
+        } catch (QueryException unreadable) {
+            CallLimit.current().check();
+            return view.tables();
+        }
+    }
+
+    /**
+     * The columns of a view, in their order; of a view of whole items those that are declared or show up in a sample.
+     *
+     * @throws QueryException if the view cannot be read any more
+     */
+    public static List<Column> columns(View view, SqlCatalog catalog) {
+        Binding binding = new Binding("", catalog, SessionOptions.DEFAULT, new ParameterSlots(), Literals.FIXED);
+        BoundView bound = new ViewBinder(binding, ViewQueryBinder::bind).bind(view, Position.NONE, List.of());
+        if (bound instanceof BoundView.OfItems items && items.isOpen()) {
+            return catalog.withSample(items.query().table()).columns().stream()
+                    .map(column -> new Column(column.name(), column.type(), column.declaredType(), Column.Origin.VIEW))
+                    .toList();
+        }
+        return bound.columns().stream()
+                .map(column ->
+                        new Column(column.label(), column.type(), column.type().sqlName(), Column.Origin.VIEW))
+                .toList();
+    }
+}

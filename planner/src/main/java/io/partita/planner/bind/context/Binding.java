@@ -1,0 +1,114 @@
+package io.partita.planner.bind.context;
+
+import io.partita.parser.syntax.Hint;
+import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.InferredTypes;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.names.StatementNames;
+import io.partita.planner.model.session.Execution.Warning;
+import io.partita.planner.model.session.SessionOptions;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * One statement while it is bound.
+ *
+ * @param text as it was written, for the labels of columns
+ * @param views whose definitions the text is within
+ * @param hints of the SELECTs that name the innermost view, which its own give way to
+ * @param warnings collects what every execution of the statement warns of
+ * @param names resolves and collects the attributes that the statement names
+ */
+public record Binding(
+        String text,
+        SqlCatalog catalog,
+        SessionOptions options,
+        ParameterSlots parameters,
+        Literals literals,
+        OpenViews views,
+        List<Hint> hints,
+        Set<Warning> warnings,
+        StatementNames names) {
+
+    private static final Set<String> OF_ONE_TABLE = Set.of("INDEX", "NO_INDEX");
+
+    /** A statement that stands in no view. */
+    public Binding(
+            String text, SqlCatalog catalog, SessionOptions options, ParameterSlots parameters, Literals literals) {
+        this(
+                text,
+                catalog,
+                options,
+                parameters,
+                literals,
+                OpenViews.none(),
+                List.of(),
+                new LinkedHashSet<>(),
+                new StatementNames(catalog.samples()));
+    }
+
+    /**
+     * The definition of a view that is named here: a text of its own, without parameters.
+     *
+     * @param around the hints of the SELECT that names the view
+     */
+    public Binding within(View view, List<Hint> around) {
+        return new Binding(
+                view.query(),
+                catalog,
+                options,
+                new ParameterSlots(),
+                Literals.FIXED,
+                views.with(view.name()),
+                ofAllTables(settled(around)),
+                warnings,
+                names);
+    }
+
+    /** The hints of a SELECT of this text, and behind them those that go before them. */
+    public List<Hint> settled(List<Hint> own) {
+        if (hints.isEmpty()) {
+            return own;
+        }
+        List<Hint> all = new ArrayList<>(own);
+        all.addAll(hints);
+        return all;
+    }
+
+    /**
+     * The same for what must be equal where it is written alike, as in {@code SELECT a + 1 ... GROUP BY a + 1}: its
+     * literals are in the plan.
+     */
+    public Binding fixed() {
+        return new Binding(text, catalog, options, parameters, Literals.FIXED, views, hints, warnings, names);
+    }
+
+    /** The same for the query of an INSERT, whose hints hold for every table that it reads. */
+    public Binding under(List<Hint> outer) {
+        return new Binding(text, catalog, options, parameters, literals, views, ofAllTables(outer), warnings, names);
+    }
+
+    /** The columns of {@code *} in a view that renames them. Warns if the sample has reached its limit. */
+    public List<Column> starColumns(SqlTable sampled) {
+        if (sampled.columns().size() >= InferredTypes.MAX_ATTRIBUTES) {
+            warnings.add(new Warning(
+                    Warning.HIDDEN_ATTRIBUTE,
+                    "* stands for " + sampled.columns().size() + " attributes of \"" + sampled.name()
+                            + "\" here, and leaves out any others; name them in the statement"));
+        }
+        return sampled.columns();
+    }
+
+    /** The hints that name no table. */
+    public static List<Hint> ofAllTables(List<Hint> hints) {
+        return hints.stream().filter(hint -> !isOfOneTable(hint)).toList();
+    }
+
+    public static boolean isOfOneTable(Hint hint) {
+        return OF_ONE_TABLE.contains(hint.name()) && !hint.arguments().isEmpty();
+    }
+}

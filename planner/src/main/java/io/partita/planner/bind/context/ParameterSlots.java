@@ -1,0 +1,61 @@
+package io.partita.planner.bind.context;
+
+import io.partita.parser.syntax.Expression;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.type.ParameterDescription;
+import io.partita.planner.model.type.SqlType;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The parameters of one statement, and what its text says of them. */
+public final class ParameterSlots {
+    private static final ParameterDescription UNKNOWN = new ParameterDescription(SqlType.ANY, null, false, null);
+
+    private final List<ParameterDescription> descriptions = new ArrayList<>();
+
+    /** The slot of a parameter. */
+    public Scalar.Argument bind(Expression.Parameter parameter, boolean spreads) {
+        while (descriptions.size() <= parameter.index()) {
+            descriptions.add(UNKNOWN);
+        }
+        if (spreads) {
+            describe(parameter.index(), new ParameterDescription(SqlType.ANY, null, true, null));
+        }
+        return new Scalar.Argument(parameter.index(), spreads);
+    }
+
+    /** Notes what is expected where a parameter stands; of anything but a parameter nothing is noted. */
+    public void expect(Expression expression, SqlType type, @Nullable String attribute) {
+        if (expression instanceof Expression.Parameter parameter) {
+            expect(new Scalar.Argument(parameter.index(), false), type, attribute);
+        }
+    }
+
+    /** The same for a bound expression. Lifted literals have the slots after the parameters. */
+    public void expect(Scalar value, SqlType type, @Nullable String attribute) {
+        if (value instanceof Scalar.Argument argument && argument.slot() < descriptions.size()) {
+            ParameterDescription known = descriptions.get(argument.slot());
+            describe(argument.slot(), new ParameterDescription(type, attribute, known.spreads(), known.operator()));
+        }
+    }
+
+    /** Notes that a parameter, if the value is one, is compared by an operator that does not take NULL. */
+    public void expectKnown(Scalar value, String operator) {
+        if (value instanceof Scalar.Argument argument && argument.slot() < descriptions.size()) {
+            ParameterDescription known = descriptions.get(argument.slot());
+            describe(
+                    argument.slot(),
+                    new ParameterDescription(known.type(), known.attribute(), known.spreads(), operator));
+        }
+    }
+
+    private void describe(int index, ParameterDescription description) {
+        descriptions.set(index, description);
+    }
+
+    /** One for each parameter, in the order of the text. */
+    public List<ParameterDescription> descriptions() {
+        return List.copyOf(descriptions);
+    }
+}

@@ -1,0 +1,119 @@
+package io.partita.planner.bind.definition;
+
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.parser.syntax.Identifier;
+import io.partita.planner.model.catalog.NameCase;
+import io.partita.planner.model.catalog.Named;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Execution.Warning;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Resolves the names of tables and views for CREATE, DROP, TRUNCATE and RENAME. A statement destroys only an object with
+ * which CREATE of the same spelling would collide.
+ */
+public final class DefinedNames {
+    private final SqlCatalog catalog;
+    private final Consumer<Warning> warnings;
+
+    public DefinedNames(SqlCatalog catalog, Consumer<Warning> warnings) {
+        this.catalog = catalog;
+        this.warnings = warnings;
+    }
+
+    /** The table or view with which a new one of this name collides, or null. */
+    public @Nullable Named colliding(Identifier name) {
+        Named exact = catalog.exactly(name.text());
+        return exact == null ? colliding(name, inOtherCase(name)) : exact;
+    }
+
+    private static @Nullable Named colliding(Identifier name, List<Named> others) {
+        List<Named> matches = others.stream()
+                .filter(other -> other.nameCase() != NameCase.SENSITIVE)
+                .toList();
+        if (matches.size() > 1) {
+            throw new QueryException(
+                    QueryErrorCode.AMBIGUOUS_NAME,
+                    name.text() + " may be the " + words(matches.get(0)) + " or the " + words(matches.get(1))
+                            + "; put the name that is meant in double quotes",
+                    name.position());
+        }
+        return matches.isEmpty() ? null : matches.get(0);
+    }
+
+    /**
+     * The table or view that DROP, TRUNCATE or RENAME means, or null.
+     *
+     * @param ifExists whether the statement allows that the object is absent. An unrecorded name in another case may
+     *     then belong to another program, so it does not match
+     * @throws QueryException UNKNOWN_TABLE if only a case-sensitive name is similar, and the object must exist
+     */
+    public @Nullable Named target(Identifier name, boolean ifExists) {
+        Named exact = catalog.exactly(name.text());
+        if (exact != null) {
+            return exact;
+        }
+        List<Named> others = inOtherCase(name);
+        Named match = colliding(name, others);
+        if (others.isEmpty() || (match != null && (!ifExists || match.nameCase() == NameCase.INSENSITIVE))) {
+            return match;
+        }
+        Named spared = match == null ? others.get(0) : match;
+        String message = "the " + words(spared)
+                + " is left as it is, because this statement needs its name in the exact case; if " + name.text()
+                + " means it, write \"" + spared.name() + "\"";
+        if (!ifExists) {
+            throw new QueryException(QueryErrorCode.UNKNOWN_TABLE, message, name.position());
+        }
+        warnings.accept(new Warning(Warning.OTHER_CASE, message));
+        return null;
+    }
+
+    /** The error for a new name that differs only in case from an existing one. */
+    static QueryException taken(Identifier name, String kind, String existing) {
+        return new QueryException(
+                QueryErrorCode.DUPLICATE_TABLE,
+                "the " + kind + " \"" + existing
+                        + "\" exists already, and names without quotes ignore case; choose another name, or write \""
+                        + name.text() + "\" in double quotes for a second " + kind,
+                name.position());
+    }
+
+    private List<Named> inOtherCase(Identifier name) {
+        if (name.quoted()) {
+            return List.of();
+        }
+        List<String> names = new ArrayList<>(catalog.views().keySet());
+        ifPermitted(catalog::tableNames).forEach(names::addAll);
+        return names.stream()
+                .filter(name.text()::equalsIgnoreCase)
+                .distinct()
+                .flatMap(other -> ifPermitted(() -> catalog.exactly(other)))
+                .toList();
+    }
+
+    /** Creating a table needs no permission to list or describe the tables of other programs. */
+    private static <T> Stream<T> ifPermitted(Supplier<@Nullable T> request) {
+        try {
+            return Stream.ofNullable(request.get());
+        } catch (QueryException failure) {
+            if (failure.getCause() instanceof StoreException store && store.code() == ErrorCode.ACCESS_DENIED) {
+                return Stream.empty();
+            }
+            throw failure;
+        }
+    }
+
+    private static String words(Named named) {
+        return (named instanceof View ? "view" : "table") + " \"" + named.name() + "\"";
+    }
+}

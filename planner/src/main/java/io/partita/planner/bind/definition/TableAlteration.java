@@ -1,0 +1,177 @@
+package io.partita.planner.bind.definition;
+
+import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Statement;
+import io.partita.parser.syntax.Statement.Alteration;
+import io.partita.parser.syntax.Statement.ColumnDeclaration;
+import io.partita.planner.model.catalog.NameCase;
+import io.partita.planner.model.catalog.NameMatch;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.type.ColumnDefault;
+import io.partita.planner.model.type.DeclaredType;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * ALTER TABLE of declared columns, options and the name. The items stay as they are, but for the default of a new
+ * column; a column that is dropped is only not declared any more.
+ */
+final class TableAlteration {
+    private final TableDefinition table;
+    private final List<ColumnDefinition> added = new ArrayList<>();
+    private final List<String> dropped = new ArrayList<>();
+    private final Map<String, String> tags = new HashMap<>();
+    private final Map<String, Scalar> backfill = new HashMap<>();
+    private final ColumnBinder binder;
+    private final KeyConstraints constraints;
+    private @Nullable String name;
+
+    TableAlteration(SqlTable table, ColumnBinder binder) {
+        this.table = table.description().definition();
+        this.binder = binder;
+        this.constraints = new KeyConstraints(this.table.key(), table.columns());
+    }
+
+    /**
+     * The plan of all changes together.
+     *
+     * @throws QueryException if one of them makes no sense
+     */
+    Plan bind(List<Alteration> alterations) {
+        alterations.forEach(this::add);
+        return new Plan.RedefiningTable(table.name(), name, added, dropped, tags, backfill);
+    }
+
+    private void add(Alteration alteration) {
+        if (alteration instanceof Statement.AddColumn add) {
+            addColumn(add.column());
+        } else if (alteration instanceof Statement.DropColumn drop) {
+            dropColumn(drop.column());
+        } else if (alteration instanceof Statement.KeyConstraint constraint) {
+            constraints.check(constraint);
+        } else if (alteration instanceof Statement.SetDefault set) {
+            change(
+                    set.column(),
+                    column -> set.value()
+                            .map(value -> binder.withDefault(column, value))
+                            .orElseGet(() -> ColumnBinder.with(
+                                    column, DeclaredType.of(column.sqlType()).with(null))));
+        } else if (alteration instanceof Statement.DropNotNull drop) {
+            change(drop.column(), column -> optional(column, drop));
+        } else if (alteration instanceof Statement.SetOptions set) {
+            tags.putAll(TableOptions.tags(set.options()));
+        } else if (alteration instanceof Statement.RenameTo rename) {
+            name = rename.name().text();
+            // A table of the protocol stays case-sensitive, so renaming it needs no permission for tags.
+            if (!table.columns().isEmpty() || table.tags().containsKey(NameCase.TAG)) {
+                tags.putIfAbsent(NameCase.TAG, NameCase.of(rename.name()).text());
+            }
+        } else {
+            throw Refusal.notYet("this change of a table is", alteration.position());
+        }
+    }
+
+    private void addColumn(ColumnDeclaration column) {
+        Identifier columnName = column.name();
+        if (column.key().isPresent()) {
+            throw Refusal.invalid(
+                    "the key of a table does not change; make another table and INSERT INTO it SELECT * FROM "
+                            + table.name(),
+                    column.position());
+        }
+        if (column.identity().isPresent()) {
+            throw Refusal.invalid("an identity column is declared with its table, in CREATE TABLE", column.position());
+        } else if (column.unique()) {
+            constraints.checkUnique(List.of(columnName));
+        }
+        boolean known = declared(columnName.text()).isPresent() && !dropped.contains(columnName.text());
+        if (known || added.stream().anyMatch(other -> other.name().equals(columnName.text()))) {
+            throw Refusal.twice("column", columnName);
+        }
+        ColumnDefinition definition = binder.bind(column, table.name());
+        column.defaultValue().ifPresent(value -> backfill.put(columnName.text(), binder.value(value)));
+        keyAttribute(columnName.text())
+                .filter(key -> key.type() != definition.type())
+                .ifPresent(key -> {
+                    throw Refusal.invalid(
+                            columnName.text() + " is a " + key.type().words() + " in a key of the table",
+                            column.type().position());
+                });
+        added.add(definition);
+    }
+
+    private void change(Identifier name, UnaryOperator<ColumnDefinition> change) {
+        ColumnDefinition column = find(added, name).orElseGet(() -> existing(name, "; declare it with ADD COLUMN"));
+        if (DeclaredType.of(column.sqlType()).byDefault() instanceof ColumnDefault.Identity) {
+            throw Refusal.invalid(
+                    "an identity column does not change; ALTER SEQUENCE .. RESTART WITH sets its next value",
+                    name.position());
+        }
+        added.remove(column);
+        added.add(change.apply(column));
+    }
+
+    private ColumnDefinition optional(ColumnDefinition column, Statement.DropNotNull drop) {
+        if (table.key().contains(column.name())) {
+            throw Refusal.invalid("column " + column.name() + " is in the key, and so never NULL", drop.position());
+        }
+        DeclaredType declared = DeclaredType.of(column.sqlType());
+        return ColumnBinder.with(
+                column, new DeclaredType(declared.text(), declared.isKept(), false, declared.byDefault()));
+    }
+
+    private ColumnDefinition existing(Identifier column, String cure) {
+        return find(table.columns(), column)
+                .filter(found -> !dropped.contains(found.name()))
+                .orElseThrow(() -> new QueryException(
+                        QueryErrorCode.UNKNOWN_COLUMN,
+                        "table " + table.name() + " declares no column " + column.text() + cure,
+                        column.position()));
+    }
+
+    private static Optional<ColumnDefinition> find(List<ColumnDefinition> columns, Identifier name) {
+        String found = NameMatch.of(
+                        name, columns.stream().map(ColumnDefinition::name).toList())
+                .found();
+        return columns.stream().filter(column -> column.name().equals(found)).findFirst();
+    }
+
+    private void dropColumn(Identifier column) {
+        String columnName = existing(column, "; an attribute of the items goes with UPDATE .. REMOVE")
+                .name();
+        if (keyAttribute(columnName).isPresent()) {
+            throw Refusal.invalid(
+                    "column " + columnName + " is in a key of the table or of one of its indexes", column.position());
+        }
+        dropped.add(columnName);
+        added.removeIf(changed -> changed.name().equals(columnName));
+    }
+
+    private Optional<ColumnDefinition> declared(String column) {
+        return table.columns().stream()
+                .filter(each -> each.name().equals(column))
+                .findFirst();
+    }
+
+    private Optional<KeyAttribute> keyAttribute(String column) {
+        return Stream.concat(
+                        table.key().attributes().stream(),
+                        table.indexes().stream().map(IndexDefinition::key).flatMap(key -> key.attributes().stream()))
+                .filter(attribute -> attribute.name().equals(column))
+                .findFirst();
+    }
+}

@@ -1,0 +1,65 @@
+package io.partita.planner.bind.definition;
+
+import io.partita.parser.syntax.Expression.StringLiteral;
+import io.partita.parser.syntax.Statement.Option;
+import io.partita.planner.model.catalog.NameCase;
+import io.partita.planner.model.catalog.TableTraits;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The options of WITH (…). */
+final class TableOptions {
+    private static final List<Choice> CHOICES = List.of(
+            new Choice("scan", "partita:scan", List.of("reject", "warn", "allow")),
+            new Choice("columns", TableTraits.COLUMNS_TAG, List.of(TableTraits.OPEN, TableTraits.CLOSED)),
+            new Choice(NameCase.OPTION, NameCase.TAG, List.of(NameCase.SENSITIVE.text(), NameCase.INSENSITIVE.text())));
+
+    private static final Set<String> LATER = Set.of("billing", "read_units", "write_units", "ttl", "stream");
+
+    private TableOptions() {}
+
+    static Map<String, String> tags(List<Option> options) {
+        Map<String, String> tags = new HashMap<>();
+        for (Option option : options) {
+            String name = option.name().text().toLowerCase(Locale.ROOT);
+            if (LATER.contains(name)) {
+                throw Refusal.notYet("the option " + name + " is", option.position());
+            }
+            Choice choice = CHOICES.stream()
+                    .filter(each -> each.name().equals(name))
+                    .findFirst()
+                    .orElseThrow(() -> Refusal.invalid(
+                            "there is no table option " + name + "; there is "
+                                    + CHOICES.stream().map(Choice::syntax).collect(Collectors.joining(", ")),
+                            option.position()));
+            if (tags.put(choice.tag(), choice.valueOf(option)) != null) {
+                throw Refusal.twice("option", option.name());
+            }
+        }
+        return tags;
+    }
+
+    /** An option, the tag that stores it, and its possible values. */
+    private record Choice(String name, String tag, List<String> values) {
+        String syntax() {
+            return name + " = '" + String.join("' | '", values) + "'";
+        }
+
+        String valueOf(Option option) {
+            String value = option.value() instanceof StringLiteral literal
+                    ? literal.value().toLowerCase(Locale.ROOT)
+                    : "";
+            if (values.contains(value)) {
+                return value;
+            }
+            int last = values.size() - 1;
+            throw Refusal.invalid(
+                    name + " is '" + String.join("', '", values.subList(0, last)) + "' or '" + values.get(last) + "'",
+                    option.value().position());
+        }
+    }
+}

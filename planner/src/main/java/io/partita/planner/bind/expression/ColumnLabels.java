@@ -1,0 +1,27 @@
+package io.partita.planner.bind.expression;
+
+import io.partita.engine.api.expression.Path;
+import io.partita.parser.syntax.Expression.PathExpression;
+
+/** The label of a column that is a document path without an alias. */
+public final class ColumnLabels {
+    private ColumnLabels() {}
+
+    /** {@code m.k[0]} is called {@code k[0]}. */
+    public static String of(Path path) {
+        StringBuilder name = new StringBuilder(path.attribute());
+        for (Path.Step step : path.steps()) {
+            if (step instanceof Path.Name next) {
+                name.setLength(0);
+                name.append(next.name());
+            } else {
+                name.append(step);
+            }
+        }
+        return name.toString();
+    }
+
+    public static String of(PathExpression path) {
+        return of(new Path(path.root().text(), PathSteps.steps(path.steps())));
+    }
+}

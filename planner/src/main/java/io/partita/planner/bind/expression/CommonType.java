@@ -1,0 +1,164 @@
+package io.partita.planner.bind.expression;
+
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Coercion;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunction;
+import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.expression.StoredTimeText;
+import io.partita.planner.model.expression.TextReadings;
+import io.partita.planner.model.expression.TimeExtreme;
+import io.partita.planner.model.function.LibraryFunction;
+import io.partita.planner.model.interval.IntervalText;
+import io.partita.planner.model.type.SqlType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives one type to the values that CASE, COALESCE, GREATEST and similar functions choose from. A quoted literal, a
+ * parameter and NULL take the type of the other values. A date beside a timestamp becomes its midnight.
+ */
+public final class CommonType {
+    private final ScalarTypes types;
+    private final OperandCoercion coercion;
+
+    CommonType(ScalarTypes types, OperandCoercion coercion) {
+        this.types = types;
+        this.coercion = coercion;
+    }
+
+    /** Returns the places of the operands that a call may return. */
+    static List<Integer> resultPlaces(ScalarFunction function, int count) {
+        return IntStream.range(0, count)
+                .filter(place -> function instanceof LibraryFunction library
+                        ? library.signature().parameter(place).isGeneric()
+                        : function != ScalarFunctions.CASE || place % 2 == 1 || place == count - 1)
+                .boxed()
+                .toList();
+    }
+
+    /** Returns the type that holds values of both types, or ANY. */
+    public static SqlType of(SqlType left, SqlType right) {
+        if (left == right) {
+            return left;
+        } else if (left.stored() == AttributeType.N && right.stored() == AttributeType.N) {
+            return SqlType.NUMBER;
+        }
+        Set<SqlType> both = Set.of(left, right);
+        if (both.equals(Set.of(SqlType.INTERVAL, SqlType.STRING))) {
+            return SqlType.STRING;
+        }
+        return both.equals(Set.of(SqlType.DATE, SqlType.TIMESTAMP)) ? SqlType.TIMESTAMP : SqlType.ANY;
+    }
+
+    /** Returns the type of a choice among values that {@link #call} has converted. */
+    static SqlType of(List<Scalar> values, ScalarTypes types) {
+        SqlType stated = stated(values, types);
+        boolean hasText = values.stream().anyMatch(value -> quotedText(value) != null);
+        boolean hasParameter = values.stream().anyMatch(Scalar.Argument.class::isInstance);
+        if (stated == null) {
+            return hasText && !hasParameter ? SqlType.STRING : SqlType.ANY;
+        } else if (TimeComparison.isTime(stated)) {
+            return stated;
+        } else if (hasParameter) {
+            return SqlType.ANY;
+        } else if (hasText) {
+            return of(stated, SqlType.STRING);
+        }
+        // Programs read a choice between an integer and NULL as a BigDecimal.
+        return stated.stored() == AttributeType.N && values.stream().anyMatch(CommonType::isOpen)
+                ? SqlType.NUMBER
+                : stated;
+    }
+
+    private static @Nullable SqlType stated(List<Scalar> values, ScalarTypes types) {
+        return values.stream()
+                .filter(value -> !isOpen(value))
+                .map(types::of)
+                .reduce(CommonType::of)
+                .orElse(null);
+    }
+
+    private static boolean isOpen(Scalar value) {
+        return value instanceof Scalar.Argument
+                || quotedText(value) != null
+                || (value instanceof Scalar.Constant constant
+                        && constant.value().type() == AttributeType.NULL);
+    }
+
+    private static @Nullable String quotedText(Scalar value) {
+        return value instanceof Scalar.Constant constant
+                        && constant.type() == null
+                        && constant.value() instanceof StringValue text
+                ? text.value()
+                : null;
+    }
+
+    /** Makes a call of CASE, COALESCE or a library function, with its possible results converted to their common type. */
+    Scalar call(ScalarFunction function, List<Scalar> operands) {
+        List<Integer> places = resultPlaces(function, operands.size());
+        List<Scalar> results = places.stream().map(operands::get).toList();
+        boolean isExtreme =
+                function.symbol().equals("GREATEST") || function.symbol().equals("LEAST");
+        SqlType type = isExtreme ? comparedAs(results) : stated(results, types);
+        // An assignment lifts the literals of COALESCE, so its plan must not depend on their text.
+        if (type == null
+                || (function == ScalarFunctions.COALESCE && coercion.isInAssignment() && type != SqlType.INTERVAL)) {
+            return new Scalar.Call(function, operands);
+        }
+        List<Scalar> converted = new ArrayList<>(operands);
+        places.forEach(place -> converted.set(place, converted(operands.get(place), type)));
+        return new Scalar.Call(
+                isExtreme && TimeComparison.hasOwnOrder(type)
+                        ? new TimeExtreme(function.symbol().equals("GREATEST"), type)
+                        : function,
+                converted);
+    }
+
+    /** An attribute without a type is compared as a time if another value is one. It may have a time of day. */
+    private @Nullable SqlType comparedAs(List<Scalar> values) {
+        SqlType all = stated(values, types);
+        if (all != SqlType.ANY) {
+            return all;
+        }
+        SqlType typed = stated(
+                values.stream().filter(value -> types.of(value) != SqlType.ANY).toList(), types);
+        return typed == SqlType.DATE ? SqlType.TIMESTAMP : typed;
+    }
+
+    /** Converts a value to the type of the values beside it. Text that does not fit stays text. */
+    public Scalar converted(Scalar value, SqlType type) {
+        String text = quotedText(value);
+        if (text != null) {
+            return literal(text, type).orElse(value);
+        } else if (value instanceof Scalar.Argument && type.stored() == AttributeType.N) {
+            return Coercion.NUMBER.of(value);
+        }
+        boolean needsForm = (type == SqlType.TIMESTAMP && types.of(value) == SqlType.DATE)
+                || (type == SqlType.INTERVAL && value instanceof Scalar.Argument);
+        return needsForm ? TimeComparison.call(ScalarFunctions.TIME_FORM, value, type) : value;
+    }
+
+    private static Optional<Scalar> literal(String text, SqlType type) {
+        try {
+            return switch (type) {
+                case DATE, TIME, TIMESTAMP ->
+                    Optional.of(new Scalar.Constant(AttributeValue.of(StoredTimeText.convert(text, type)), type));
+                case INTERVAL -> Optional.of(IntervalBinder.constant(IntervalText.parse(text)));
+                case NUMBER, INTEGER, BIGINT, DOUBLE ->
+                    Optional.ofNullable(TextReadings.number(text)).map(Scalar.Constant::new);
+                case BOOLEAN -> Optional.ofNullable(TextReadings.bool(text)).map(Scalar.Constant::new);
+                default -> Optional.empty();
+            };
+        } catch (QueryException unfit) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,135 @@
+package io.partita.planner.bind.expression;
+
+import io.partita.engine.api.item.AttributeType;
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Expression.StringLiteral;
+import io.partita.planner.model.expression.CanonicalText;
+import io.partita.planner.model.expression.Coercion;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.UntypedText;
+import io.partita.planner.model.type.SqlType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Brings the operands of a comparison, of BETWEEN or of IN to types that can be compared. The first operand is compared
+ * with each of the others. Only the statement and the declared columns decide, never a sample.
+ */
+final class ComparedOperands {
+    private final ExpressionBinder expressions;
+    private final ScalarTypes types;
+
+    private record Side(Expression written, Scalar scalar, SqlType type) {
+        boolean isParameter() {
+            return written instanceof Expression.Parameter;
+        }
+
+        /** The type of a quoted literal or a parameter depends on the other side. */
+        boolean isOpen() {
+            return isParameter() || written instanceof StringLiteral;
+        }
+    }
+
+    ComparedOperands(ExpressionBinder expressions, ScalarTypes types) {
+        this.expressions = expressions;
+        this.types = types;
+    }
+
+    List<Scalar> of(List<Expression> written, List<Scalar> operands) {
+        List<Side> sides = IntStream.range(0, operands.size())
+                .mapToObj(place -> side(written.get(place), operands.get(place)))
+                .toList();
+        if (sides.stream().anyMatch(side -> TimeComparison.hasOwnOrder(side.type()))) {
+            return expressions.comparison().operands(written, operands);
+        }
+        Side first = sides.get(0);
+        List<Side> others = sides.subList(1, sides.size());
+        Side partner = others.stream()
+                .filter(side -> !side.isOpen() && !(side.written() instanceof Expression.NullLiteral))
+                .findFirst()
+                .orElse(others.get(0));
+        boolean hasFlags =
+                sides.stream().anyMatch(side -> expressions.coercion().mayHoldFlag(side.written(), side.scalar()));
+        // Text stays text if one of the values that it is compared with is text.
+        boolean staysText = first.type() == SqlType.STRING
+                && others.stream()
+                        .anyMatch(side -> side.type() == SqlType.STRING && (first.isOpen() || !side.isOpen()));
+        Scalar subject = staysText ? first.scalar() : coerced(first, partner, hasFlags);
+        List<Scalar> compared = new ArrayList<>(List.of(spelt(subject, first, partner)));
+        // Converted text is a number in some rows and text in others.
+        boolean isConverted = !first.isOpen() && types.of(subject) != first.type() && types.of(subject) != SqlType.ANY;
+        Side beside =
+                isConverted && first.type() == SqlType.STRING ? new Side(first.written(), subject, SqlType.ANY) : first;
+        others.forEach(side -> compared.add(spelt(coerced(side, beside, hasFlags), side, first)));
+        return compared;
+    }
+
+    /** Gives a value the spelling of the column beside it. A key stays as it is, so that a join can look it up. */
+    private Scalar spelt(Scalar value, Side side, Side other) {
+        CanonicalText text = expressions.canonicalText(other.scalar());
+        return text == null
+                        || text == expressions.canonicalText(side.scalar())
+                        || expressions.keyType(side.scalar()) != null
+                ? value
+                : new Scalar.Call(text, List.of(value));
+    }
+
+    private Side side(Expression written, Scalar scalar) {
+        AttributeType lifted = scalar instanceof Scalar.Argument
+                ? expressions.binding().literals().type(scalar)
+                : null;
+        return new Side(written, scalar, lifted == null ? types.of(scalar) : SqlType.of(lifted));
+    }
+
+    private Scalar coerced(Side side, Side other, boolean hasFlags) {
+        Scalar scalar = side.scalar();
+        if (side.isOpen()) {
+            return other.isOpen() ? scalar : constant(side, other);
+        } else if (other.isParameter() && isComputedText(side)) {
+            return new Scalar.Call(
+                    Coercion.AS_PARAMETER,
+                    List.of(expressions.coercion().named(side.written(), scalar), other.scalar()));
+        } else if (side.type() == SqlType.STRING) {
+            Coercion coercion = Coercion.between(side.type(), other.type());
+            return coercion == null
+                    ? scalar
+                    : coercion.of(expressions.coercion().named(side.written(), scalar));
+        }
+        return hasFlags && ScalarTypes.certain(scalar) != SqlType.BOOLEAN ? Coercion.FLAG.of(scalar) : scalar;
+    }
+
+    private boolean isComputedText(Side side) {
+        return side.type() == SqlType.STRING
+                && side.scalar() instanceof Scalar.Call
+                && !expressions.comparison().mayBePartOfKey(side.scalar());
+    }
+
+    private Scalar constant(Side side, Side other) {
+        Scalar scalar = side.scalar();
+        return switch (other.type()) {
+            case NUMBER, INTEGER, BIGINT, DOUBLE -> converted(Coercion.NUMBER, side, other);
+            case BOOLEAN -> converted(Coercion.BOOLEAN, side, other);
+            // A key refuses a parameter of another type by itself.
+            case STRING ->
+                side.isParameter() && !isComputedText(other) && expressions.keyType(other.scalar()) == null
+                        ? converted(Coercion.TEXT, side, other)
+                        : scalar;
+            case BINARY ->
+                expressions.keyType(other.scalar()) == null
+                        ? new Scalar.Call(CanonicalText.BYTES, List.of(scalar))
+                        : scalar;
+            default ->
+                other.scalar().isConstant()
+                                || (scalar instanceof Scalar.Constant literal
+                                        && !UntypedText.isAmbiguous(literal.value()))
+                        ? scalar
+                        : UntypedText.of(scalar);
+        };
+    }
+
+    private Scalar converted(Coercion coercion, Side side, Side other) {
+        return coercion.of(
+                expressions.coercion().name(other.written(), other.scalar()).around(side.scalar()));
+    }
+}

@@ -1,0 +1,383 @@
+package io.partita.planner.bind.expression;
+
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Expression.Arithmetic;
+import io.partita.parser.syntax.Expression.Case;
+import io.partita.parser.syntax.Expression.NameStep;
+import io.partita.parser.syntax.Expression.PathExpression;
+import io.partita.parser.syntax.Expression.StringLiteral;
+import io.partita.parser.syntax.Position;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.CanonicalText;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.function.FunctionLibrary;
+import io.partita.planner.model.type.DeclaredType;
+import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.TypeNames;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Expressions over the attributes of one table, or over none. */
+public final class ExpressionBinder {
+    private static final int LONGEST_LABEL = 128;
+
+    private final Binding binding;
+    private final @Nullable Scope scope;
+    private final LiteralBinder literals;
+    private final FunctionBinder functions;
+    private final TimeBinder times;
+    private final TimeComparison comparison;
+    private final ScalarTypes types;
+    private final IntervalBinder intervals;
+    private final OperandCoercion coercion;
+    private final ComparedOperands compared;
+    private final CommonType common;
+    private final PredicateBinder predicates;
+
+    /**
+     * @param scope null where no attribute can be named
+     */
+    public ExpressionBinder(Binding binding, @Nullable Scope scope) {
+        this.binding = binding;
+        this.scope = scope;
+        this.literals = new LiteralBinder(this);
+        this.types = new ScalarTypes(scope);
+        this.functions = new FunctionBinder(binding, this);
+        this.intervals = new IntervalBinder(this, types);
+        this.times = new TimeBinder(functions, types);
+        this.comparison = new TimeComparison(types);
+        this.coercion = new OperandCoercion(this, scope);
+        this.compared = new ComparedOperands(this, types);
+        this.common = new CommonType(types, coercion);
+        this.predicates = new PredicateBinder(binding, this);
+    }
+
+    public Binding binding() {
+        return binding;
+    }
+
+    /** How dates and times are compared here. */
+    public TimeComparison comparison() {
+        return comparison;
+    }
+
+    /** The literal as what it means beside a value, which is bound already. */
+    Expression quoted(Expression written, Scalar beside) {
+        return QuotedValues.read(written, types.of(beside));
+    }
+
+    public ScalarTypes types() {
+        return types;
+    }
+
+    public OperandCoercion coercion() {
+        return coercion;
+    }
+
+    ComparedOperands compared() {
+        return compared;
+    }
+
+    public CommonType common() {
+        return common;
+    }
+
+    /** Whether a sum or difference is one of a date or time. */
+    public boolean isOfTimes(Arithmetic sum) {
+        return sum.left() instanceof Expression.IntervalLiteral
+                || sum.right() instanceof Expression.IntervalLiteral
+                || isOfTime(sum.left())
+                || isOfTime(sum.right());
+    }
+
+    /** Functions that only SET has are of numbers and lists. */
+    private boolean isOfTime(Expression operand) {
+        return !(operand instanceof Expression.FunctionCall call
+                        && FunctionLibrary.find(call.name().text()) == null)
+                && comparison.isTime(bind(operand));
+    }
+
+    /** Binds an expression whose literals belong to the plan. */
+    public Scalar bind(Expression expression) {
+        AttributeValue literal = literals.plain(expression);
+        return literal == null ? bindOther(expression) : new Scalar.Constant(literal);
+    }
+
+    /** Binds an expression that may be a literal which the plan does not depend on. */
+    public Scalar bindValue(Expression expression) {
+        AttributeValue literal = literals.plain(expression);
+        return literal == null ? bindOther(expression) : binding.literals().liftable(literal, expression.position());
+    }
+
+    /** Binds an expression that stands where a truth value is expected, as in WHERE. */
+    public Scalar condition(Expression expression) {
+        return coercion.truth(expression, bind(expression));
+    }
+
+    public List<Scalar> bindAll(List<Expression> expressions) {
+        List<Scalar> scalars = new ArrayList<>(expressions.size());
+        expressions.forEach(expression -> scalars.add(bind(expression)));
+        return scalars;
+    }
+
+    private Scalar bindOther(Expression expression) {
+        if (expression instanceof PathExpression path) {
+            return path(path);
+        } else if (expression instanceof Expression.Parameter parameter) {
+            return binding.parameters().bind(parameter, false);
+        } else if (expression instanceof Expression.MissingLiteral) {
+            return new Scalar.Missing();
+        } else if (expression instanceof Expression.FunctionCall call) {
+            return functions.bind(call);
+        } else if (predicates.binds(expression)) {
+            return coercion.withinCondition(() -> predicates.bind(expression));
+        } else if (isCollection(expression)) {
+            return collection(expression);
+        }
+        return operation(expression);
+    }
+
+    private static boolean isCollection(Expression expression) {
+        return expression instanceof Expression.MapLiteral
+                || expression instanceof Expression.ListLiteral
+                || expression instanceof Expression.SetLiteral;
+    }
+
+    private Scalar collection(Expression expression) {
+        if (expression instanceof Expression.MapLiteral map) {
+            return literals.map(map);
+        }
+        return expression instanceof Expression.ListLiteral list
+                ? literals.list(list)
+                : literals.set((Expression.SetLiteral) expression);
+    }
+
+    private Scalar path(PathExpression path) {
+        if (scope == null) {
+            throw new QueryException(
+                    QueryErrorCode.UNKNOWN_COLUMN,
+                    "there is no attribute " + path.root().text() + " here, because no table is read",
+                    path.position());
+        }
+        return scope.resolve(path);
+    }
+
+    private Scalar operation(Expression expression) {
+        if (expression instanceof Arithmetic arithmetic) {
+            return arithmetic(arithmetic);
+        } else if (expression instanceof Expression.Signed signed) {
+            return signed.negative() ? negated(signed.operand()) : bind(signed.operand());
+        } else if (expression instanceof Expression.IntervalLiteral interval) {
+            return IntervalBinder.constant(IntervalBinder.value(interval));
+        } else if (expression instanceof Case conditional) {
+            return conditional(conditional);
+        } else if (expression instanceof Expression.Cast cast) {
+            return cast(cast);
+        } else if (expression instanceof Expression.Trim trim) {
+            return functions.trim(trim);
+        } else if (expression instanceof Expression.TemporalLiteral temporal) {
+            return literals.temporal(temporal);
+        } else if (expression instanceof Expression.CurrentTime now) {
+            return times.now(now);
+        } else if (expression instanceof Expression.Extract extract) {
+            return times.extract(extract);
+        } else if (expression instanceof Expression.StepInto step) {
+            return PathSteps.stepInto(bind(step.base()), step.steps());
+        }
+        if (expression instanceof Expression.ScalarSubquery) {
+            return subquery(expression);
+        }
+        throw refused(expression);
+    }
+
+    private static QueryException refused(Expression expression) {
+        if (expression instanceof Expression.RowValue) {
+            return BindingRefusals.invalid(
+                    "a row of values can only be compared to another row, or by IN to several", expression.position());
+        }
+        return BindingRefusals.notYet("expressions of this kind are", expression.position());
+    }
+
+    private Scalar negated(Expression written) {
+        Scalar operand = bind(written);
+        return types.of(operand) == SqlType.INTERVAL
+                ? IntervalBinder.negated(operand)
+                : ScalarFunctions.NEGATE.of(number(written, operand));
+    }
+
+    private Scalar arithmetic(Arithmetic arithmetic) {
+        ScalarFunctions function = switch (arithmetic.operator()) {
+            case PLUS -> ScalarFunctions.PLUS;
+            case MINUS -> ScalarFunctions.MINUS;
+            case TIMES -> ScalarFunctions.TIMES;
+            case DIVIDE -> ScalarFunctions.DIVIDE;
+            case REMAINDER -> ScalarFunctions.REMAINDER;
+            case CONCATENATE -> ScalarFunctions.CONCATENATE;
+        };
+        Scalar left = bind(arithmetic.left());
+        Scalar right = bind(arithmetic.right());
+        if (function != ScalarFunctions.CONCATENATE) {
+            Scalar temporal = temporal(arithmetic, left, right);
+            if (temporal != null) {
+                return temporal;
+            }
+        }
+        return function.of(
+                operand(arithmetic, arithmetic.left(), left), operand(arithmetic, arithmetic.right(), right));
+    }
+
+    /** Binds arithmetic on dates, times and intervals. Returns null for arithmetic on numbers. */
+    private @Nullable Scalar temporal(Arithmetic arithmetic, Scalar left, Scalar right) {
+        Scalar result = times.interval(arithmetic, left, right);
+        if (result == null) {
+            result = intervals.arithmetic(arithmetic, left, right);
+        }
+        return result == null ? times.sum(arithmetic, left, right) : result;
+    }
+
+    private Scalar operand(Arithmetic arithmetic, Expression written, Scalar bound) {
+        boolean joins = arithmetic.operator() == Expression.ArithmeticOperator.CONCATENATE;
+        Scalar operand = joins ? coercion.named(written, bound) : number(written, bound);
+        checkOperand(arithmetic, written, operand);
+        binding.parameters().expect(written, joins ? SqlType.STRING : SqlType.NUMBER, null);
+        return operand;
+    }
+
+    /** {@code '5' + 3} is 8: there is nothing but numbers that a literal in quotes could mean. */
+    public Scalar number(Expression written, Scalar operand) {
+        Expression number = QuotedValues.read(written, SqlType.NUMBER);
+        return number == written ? coercion.number(written, operand) : bind(number);
+    }
+
+    /** What cannot be a number, whatever the items hold, is a mistake. */
+    private void checkOperand(Arithmetic arithmetic, Expression expression, Scalar operand) {
+        AttributeType type = ScalarTypes.certain(operand).stored();
+        boolean joins = arithmetic.operator() == Expression.ArithmeticOperator.CONCATENATE;
+        boolean isText = type == AttributeType.S || type == AttributeType.BOOL;
+        if (type == null || type == AttributeType.N || (joins && isText)) {
+            return;
+        }
+        throw new QueryException(
+                QueryErrorCode.TYPE_MISMATCH,
+                "an operand of " + arithmetic.operator().symbol() + " is a "
+                        + (joins ? "string, number or boolean" : "number") + ", not a " + type.words(),
+                expression.position());
+    }
+
+    private Scalar conditional(Case conditional) {
+        List<Scalar> operands = new ArrayList<>();
+        for (Expression.When branch : conditional.branches()) {
+            operands.add(
+                    conditional.operand().isEmpty()
+                            ? condition(branch.condition())
+                            : equal(conditional.operand().get(), branch.condition()));
+            operands.add(bind(branch.result()));
+        }
+        conditional.otherwise().ifPresent(otherwise -> operands.add(bind(otherwise)));
+        return common.call(ScalarFunctions.CASE, operands);
+    }
+
+    /** {@code CASE operand WHEN candidate}. */
+    private Scalar equal(Expression operand, Expression candidate) {
+        Scalar bound = bind(operand);
+        Expression written = quoted(candidate, bound);
+        return new Scalar.Call(
+                ScalarFunctions.EQUAL, compared.of(List.of(operand, written), List.of(bound, bind(written))));
+    }
+
+    private Scalar cast(Expression.Cast cast) {
+        SqlType type = cast.type().name().equals("INTERVAL")
+                ? SqlType.INTERVAL
+                : TypeNames.find(cast.type().name());
+        if (type == null) {
+            throw BindingRefusals.invalid(
+                    "there is no type " + cast.type().name(), cast.type().position());
+        }
+        if (type == SqlType.INTERVAL && !cast.type().arguments().isEmpty()) {
+            throw BindingRefusals.invalid(
+                    "INTERVAL takes no precision; leave it out", cast.type().position());
+        } else if (type == SqlType.INTERVAL && !cast.lenient() && cast.operand() instanceof StringLiteral text) {
+            return IntervalBinder.constant(IntervalBinder.parse(text.value(), text.position()));
+        }
+        Scalar operand = bind(cast.operand());
+        binding.parameters().expect(cast.operand(), type, null);
+        List<Scalar> operands = new ArrayList<>();
+        operands.add(operand);
+        operands.add(new Scalar.Constant(AttributeValue.of(type.name())));
+        operands.addAll(TypeBoundsBinder.bounds(cast.type(), type));
+        return new Scalar.Call(cast.lenient() ? ScalarFunctions.TRY_CAST : ScalarFunctions.CAST, operands);
+    }
+
+    /** Records that the statement tests whether a bound path exists. Its first name may be that of a table. */
+    void expectAbsence(Expression written) {
+        if (written instanceof PathExpression path) {
+            binding.names().tested(path.root().text());
+            if (!path.steps().isEmpty() && path.steps().get(0) instanceof NameStep first) {
+                binding.names().tested(first.name().text());
+            }
+        }
+    }
+
+    /** How the column that a scalar reads spells its text, or null if it keeps any spelling. */
+    @Nullable
+    CanonicalText canonicalText(Scalar scalar) {
+        String table = scope == null ? null : scope.table(scalar);
+        String attribute = scope == null ? null : scope.attribute(scalar);
+        if (table == null || attribute == null) {
+            return null;
+        }
+        SqlTable owner = binding.catalog().table(table);
+        return owner.column(attribute)
+                .filter(column -> owner.isSqlTable())
+                .map(column -> CanonicalText.of(DeclaredType.of(column.declaredType())))
+                .orElse(null);
+    }
+
+    /** Notes of a parameter that it is compared with, or assigned to, what the scalar reads. */
+    public void expect(Expression expression, Scalar counterpart) {
+        boolean isLeaf = counterpart instanceof Scalar.Attribute || counterpart instanceof Scalar.Column;
+        if (scope != null && isLeaf) {
+            binding.parameters().expect(expression, scope.type(counterpart), scope.attribute(counterpart));
+        }
+    }
+
+    /** The type of the key attribute that a scalar is, or null if it is none of the table's own key. */
+    @Nullable
+    KeyType keyType(Scalar scalar) {
+        return scope == null ? null : scope.keyType(scalar);
+    }
+
+    /** A call of an aggregate, or of any function over a window. */
+    Scalar aggregate(Expression.FunctionCall call) {
+        if (scope == null) {
+            throw BindingRefusals.invalid("an aggregate needs rows: add FROM", call.position());
+        }
+        return scope.aggregate(call);
+    }
+
+    /** A subquery, in any of its forms. */
+    Scalar subquery(Expression expression) {
+        if (scope == null) {
+            throw BindingRefusals.notYet("subqueries outside of a SELECT are", expression.position());
+        }
+        return scope.subquery(expression);
+    }
+
+    /** An expression as it is written. */
+    public String text(Expression expression) {
+        Position position = expression.position();
+        String text = binding.text()
+                .substring(position.offset(), position.offset() + position.length())
+                .strip()
+                .replaceAll("\\s+", " ");
+        return text.length() > LONGEST_LABEL ? text.substring(0, LONGEST_LABEL) : text;
+    }
+}

@@ -1,0 +1,270 @@
+package io.partita.planner.bind.expression;
+
+import io.partita.engine.api.error.EditDistance;
+import io.partita.engine.api.error.RefusalTexts;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Expression.FunctionCall;
+import io.partita.parser.syntax.Expression.StringLiteral;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.definition.SequenceBinder;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.AttributeTypes;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.expression.UntypedText;
+import io.partita.planner.model.function.FunctionLibrary;
+import io.partita.planner.model.function.IntervalOperator;
+import io.partita.planner.model.function.LibraryFunction;
+import io.partita.planner.model.function.ListedFunction;
+import io.partita.planner.model.function.NamedFunction;
+import io.partita.planner.model.function.Parameter;
+import io.partita.planner.model.function.Signature;
+import io.partita.planner.model.interval.Interval;
+import io.partita.planner.model.type.SqlType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** Calls of functions. */
+public final class FunctionBinder {
+    private final Binding binding;
+    private final ExpressionBinder expressions;
+
+    FunctionBinder(Binding binding, ExpressionBinder expressions) {
+        this.binding = binding;
+        this.expressions = expressions;
+    }
+
+    Scalar bind(FunctionCall call) {
+        if (call.name().text().equalsIgnoreCase(SequenceBinder.NEXTVAL)) {
+            throw BindingRefusals.invalid(
+                    "NEXTVAL stands alone, as in SELECT NEXTVAL('name'); to number rows, declare an identity column",
+                    call.position());
+        }
+        String name = call.name().text();
+        NamedFunction named = FunctionLibrary.find(name);
+        if (call.over().isPresent() || AggregateNames.find(name) != null) {
+            return expressions.aggregate(call);
+        }
+        if (named == null) {
+            throw new QueryException(
+                    QueryErrorCode.UNKNOWN_FUNCTION,
+                    "there is no function " + name
+                            + suggestion(
+                                    name,
+                                    ListedFunction.all().stream()
+                                            .map(ListedFunction::name)
+                                            .toList()),
+                    call.name().position());
+        }
+        if (call.distinct()
+                || call.star()
+                || call.filter().isPresent()
+                || !call.withinGroup().isEmpty()) {
+            throw BindingRefusals.invalid(
+                    "DISTINCT, *, FILTER and WITHIN GROUP belong to aggregates, and " + name + " is none",
+                    call.position());
+        }
+        checkCount(call, named.signature());
+        if (named.isNow()) {
+            return new Scalar.Now(SqlType.valueOf(named.signature().result()));
+        }
+        return named.operator() instanceof ScalarFunctions operator
+                ? bind(call, operator)
+                : bind(call, (LibraryFunction) named.operator());
+    }
+
+    /** Returns the end of a message that names the nearest function, or an empty text if none is near. */
+    public static String suggestion(String written, List<String> names) {
+        return EditDistance.nearest(written, names, written.length() > 5 ? 2 : 1)
+                .map(name -> "; did you mean " + name + "?")
+                .orElse("");
+    }
+
+    private void checkCount(FunctionCall call, Signature signature) {
+        int count = TimeBinder.arguments(call).size();
+        if (count >= signature.required() && count <= signature.most()) {
+            return;
+        }
+        String most = signature.required() == signature.most() ? "" : " to " + signature.most();
+        throw BindingRefusals.invalid(
+                "wrong number of arguments: " + call.name().text() + " takes " + signature.required() + most + ", not "
+                        + count + ": " + signature.text(),
+                call.position());
+    }
+
+    private Scalar bind(FunctionCall call, ScalarFunctions function) {
+        List<Expression> arguments = call.arguments();
+        return switch (function) {
+            case IS_MISSING -> isMissing(call);
+            case NOT -> ScalarFunctions.NOT.of(isMissing(call));
+            case HAS_TYPE -> hasType(call);
+            case BEGINS_WITH, CONTAINS -> search(call, function);
+            case MAP -> map(call);
+            case NULLIF -> nullIfEqual(arguments.get(0), arguments.get(1));
+            case COALESCE -> expressions.common().call(function, expressions.bindAll(arguments));
+            case REMAINDER ->
+                new Scalar.Call(
+                        function,
+                        arguments.stream()
+                                .map(argument -> expressions.number(argument, expressions.bind(argument)))
+                                .toList());
+            default -> new Scalar.Call(function, expressions.bindAll(arguments));
+        };
+    }
+
+    private Scalar nullIfEqual(Expression value, Expression other) {
+        List<Scalar> operands = expressions.bindAll(List.of(value, other));
+        List<Scalar> compared = expressions.compared().of(List.of(value, other), operands);
+        return compared.stream().map(UntypedText::strip).toList().equals(operands)
+                ? new Scalar.Call(ScalarFunctions.NULLIF, compared)
+                : new Scalar.Call(
+                        ScalarFunctions.CASE,
+                        List.of(
+                                new Scalar.Call(ScalarFunctions.EQUAL, compared),
+                                new Scalar.Constant(AttributeValue.nullValue()),
+                                operands.get(0)));
+    }
+
+    private Scalar isMissing(FunctionCall call) {
+        Scalar path = document(call);
+        expressions.expectAbsence(call.arguments().get(0));
+        return ScalarFunctions.IS_MISSING.of(path);
+    }
+
+    /** The first argument, which must be a document path. */
+    private Scalar document(FunctionCall call) {
+        Scalar path = expressions.bind(call.arguments().get(0));
+        if (call.arguments().get(0) instanceof Expression.PathExpression && !(path instanceof Scalar.WholeItem)) {
+            return path;
+        }
+        throw BindingRefusals.invalid(
+                RefusalTexts.pathRequired(call.name().text().toLowerCase(Locale.ROOT)),
+                call.arguments().get(0).position());
+    }
+
+    private Scalar hasType(FunctionCall call) {
+        Scalar type = expressions.bind(call.arguments().get(1));
+        if (type instanceof Scalar.Constant constant) {
+            try {
+                AttributeTypes.named(constant.value());
+            } catch (QueryException unknown) {
+                throw BindingRefusals.at(unknown, call.arguments().get(1).position());
+            }
+        }
+        return new Scalar.Call(ScalarFunctions.HAS_TYPE, List.of(document(call), type));
+    }
+
+    private Scalar search(FunctionCall call, ScalarFunctions function) {
+        Scalar searched = expressions.bind(call.arguments().get(0));
+        Scalar sought = expressions.bindValue(call.arguments().get(1));
+        expressions.expect(call.arguments().get(1), searched);
+        return new Scalar.Call(function, List.of(searched, sought));
+    }
+
+    private Scalar map(FunctionCall call) {
+        if (call.arguments().size() % 2 == 1) {
+            throw BindingRefusals.invalid("the last name has no value", call.position());
+        }
+        return new Scalar.Call(ScalarFunctions.MAP, expressions.bindAll(call.arguments()));
+    }
+
+    private Scalar bind(FunctionCall call, LibraryFunction function) {
+        if (function.symbol().equals("DATE_PART")) {
+            return datePart(call.arguments().get(0), call.arguments().get(1));
+        }
+        return call(function, TimeBinder.arguments(call));
+    }
+
+    /** Binds EXTRACT and DATE_PART, of a date, a time or an interval. */
+    Scalar datePart(Expression part, Expression written) {
+        Scalar name = expressions.bind(part);
+        Scalar operand = IntervalBinder.ofDateDifference(expressions.bind(written));
+        if (expressions.types().of(operand) != SqlType.INTERVAL) {
+            TimeBinder.requirePart(part);
+            return call("DATE_PART", List.of(part, written), List.of(name, operand));
+        } else if (part instanceof StringLiteral text) {
+            try {
+                Interval.ZERO.part(text.value());
+            } catch (QueryException unknown) {
+                throw BindingRefusals.at(unknown, part.position());
+            }
+        }
+        return IntervalOperator.PART.of(name, operand);
+    }
+
+    /** A call of a function that the language has a grammar of its own for. */
+    Scalar call(String name, List<Expression> arguments) {
+        return call((LibraryFunction) FunctionLibrary.get(name).operator(), arguments);
+    }
+
+    /** Binds a call whose arguments are bound already. */
+    Scalar call(String name, List<Expression> arguments, List<Scalar> bound) {
+        return call((LibraryFunction) FunctionLibrary.get(name).operator(), arguments, bound);
+    }
+
+    private Scalar call(LibraryFunction function, List<Expression> arguments) {
+        List<Scalar> bound = new ArrayList<>(arguments.size());
+        for (int i = 0; i < arguments.size(); i++) {
+            bound.add(
+                    function.signature().parameter(i).isUnit()
+                            ? TimeBinder.unit(arguments.get(i))
+                            : expressions.bind(arguments.get(i)));
+        }
+        return call(function, arguments, bound);
+    }
+
+    private Scalar call(LibraryFunction function, List<Expression> arguments, List<Scalar> bound) {
+        List<Scalar> operands = new ArrayList<>(arguments.size());
+        for (int i = 0; i < arguments.size(); i++) {
+            operands.add(argument(function.signature(), i, arguments.get(i), bound.get(i)));
+        }
+        if (operands.isEmpty() && isOfNow(function.signature())) {
+            operands.add(new Scalar.Now(SqlType.TIMESTAMP));
+        }
+        return expressions.common().call(function, operands);
+    }
+
+    /** Whether it is of the current time if no other is given. */
+    private static boolean isOfNow(Signature signature) {
+        return signature.parameters().size() == 1
+                && signature.required() == 0
+                && signature.parameter(0).expected() == SqlType.TIMESTAMP;
+    }
+
+    /** Converts an argument to the type of its parameter, or refuses it. */
+    Scalar argument(Signature signature, int place, Expression argument, Scalar bound) {
+        Parameter parameter = signature.parameter(place);
+        Scalar operand = switch (parameter.type()) {
+            case "NUMBER" -> expressions.number(argument, bound);
+            case "BOOLEAN" -> expressions.coercion().truth(argument, bound);
+            default -> expressions.coercion().named(argument, bound);
+        };
+        binding.parameters().expect(argument, parameter.expected(), null);
+        SqlType type = ScalarTypes.certain(operand);
+        if (!parameter.mayBe(type)) {
+            throw new QueryException(
+                    QueryErrorCode.TYPE_MISMATCH,
+                    LibraryFunction.mismatch(signature, parameter, type),
+                    argument.position());
+        }
+        return operand;
+    }
+
+    /** TRIM([side] [characters] FROM text). */
+    Scalar trim(Expression.Trim trim) {
+        List<Expression> arguments = new ArrayList<>();
+        arguments.add(trim.operand());
+        trim.characters().ifPresent(arguments::add);
+        return call(
+                switch (trim.side()) {
+                    case BOTH -> "TRIM";
+                    case LEADING -> "LTRIM";
+                    case TRAILING -> "RTRIM";
+                },
+                arguments);
+    }
+}

@@ -1,0 +1,90 @@
+package io.partita.planner.bind.expression;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Expression.ListLiteral;
+import io.partita.parser.syntax.Expression.MapEntry;
+import io.partita.parser.syntax.Expression.MapLiteral;
+import io.partita.parser.syntax.Expression.SetLiteral;
+import io.partita.parser.syntax.Position;
+import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.expression.StoredTimeText;
+import io.partita.planner.model.type.SqlType;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Literals, and the maps, lists and sets that are made of them. */
+final class LiteralBinder {
+
+    private final ExpressionBinder expressions;
+
+    LiteralBinder(ExpressionBinder expressions) {
+
+        this.expressions = expressions;
+    }
+
+    /** The value of a plain literal, or null if the expression is none. */
+    @Nullable
+    AttributeValue plain(Expression expression) {
+        try {
+            return PlainLiterals.value(expression);
+        } catch (QueryException refused) {
+            throw BindingRefusals.at(refused, expression.position());
+        }
+    }
+
+    /** {@code DATE '2024-05-01'}: the text as it is stored. */
+    Scalar temporal(Expression.TemporalLiteral literal) {
+        SqlType type = SqlType.valueOf(literal.kind().name());
+        try {
+            return new Scalar.Constant(AttributeValue.of(StoredTimeText.convert(literal.text(), type)), type);
+        } catch (QueryException refused) {
+            throw BindingRefusals.at(refused, literal.position());
+        }
+    }
+
+    Scalar map(MapLiteral literal) {
+        List<Scalar> operands = new ArrayList<>(literal.entries().size() * 2);
+        for (MapEntry entry : literal.entries()) {
+            operands.add(new Scalar.Constant(AttributeValue.of(entry.name())));
+            operands.add(element(entry.value()));
+        }
+        return folded(new Scalar.Call(ScalarFunctions.MAP, operands), literal.position());
+    }
+
+    Scalar list(ListLiteral literal) {
+        List<Scalar> operands = new ArrayList<>(literal.elements().size());
+        for (Expression element : literal.elements()) {
+            operands.add(element(element));
+        }
+        return folded(new Scalar.Call(ScalarFunctions.LIST, operands), literal.position());
+    }
+
+    /** Sets are checked for duplicates, so their literals stay in the plan, where that is done once. */
+    Scalar set(SetLiteral literal) {
+        if (literal.elements().isEmpty()) {
+            throw BindingRefusals.invalid("Empty bags are not supported", literal.position());
+        }
+        List<Scalar> operands = new ArrayList<>(literal.elements().size());
+        for (Expression element : literal.elements()) {
+            operands.add(expressions.bind(element));
+        }
+        return folded(new Scalar.Call(ScalarFunctions.SET, operands), literal.position());
+    }
+
+    private Scalar element(Expression element) {
+        return expressions.bindValue(element);
+    }
+
+    private static Scalar folded(Scalar.Call call, Position position) {
+        try {
+            return PlainLiterals.folded(call);
+        } catch (QueryException refused) {
+            throw BindingRefusals.at(refused, position);
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package io.partita.planner.bind.expression;
+
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Expression.FunctionCall;
+import io.partita.parser.syntax.Expression.PathExpression;
+import io.partita.planner.model.expression.Coercion;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.SourceName;
+import io.partita.planner.model.type.SqlType;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Prepares the operands of operators, functions and aggregates. An operand that is known to be text is converted where a
+ * number or a truth value is needed. Other operands keep their values, and the function warns of those it cannot use.
+ */
+public final class OperandCoercion {
+    private final ExpressionBinder expressions;
+    private final ScalarTypes types;
+    private final boolean isOfWrite;
+    private int conditionDepth;
+
+    OperandCoercion(ExpressionBinder expressions, @Nullable Scope scope) {
+        this.expressions = expressions;
+        this.types = new ScalarTypes(scope);
+        this.isOfWrite = scope != null && scope.isOfWrite();
+    }
+
+    /** Binds a predicate, in which a write converts operands as a query does. */
+    Scalar withinCondition(Supplier<Scalar> predicate) {
+        conditionDepth++;
+        try {
+            return predicate.get();
+        } finally {
+            conditionDepth--;
+        }
+    }
+
+    /** Tests whether a value of SET is being bound. There, an operand of the wrong type is an error. */
+    boolean isInAssignment() {
+        return isOfWrite && conditionDepth == 0;
+    }
+
+    /** Prepares an operand that has to be a number. A literal that is none is left for the caller to refuse. */
+    Scalar number(Expression written, Scalar operand) {
+        boolean mayBeText = operand instanceof Scalar.Argument
+                || (!(operand instanceof Scalar.Constant) && types.of(operand) == SqlType.STRING);
+        Scalar named = named(written, operand);
+        return mayBeText && !isInAssignment() ? Coercion.NUMBER.of(named) : named;
+    }
+
+    /** Prepares an operand that has to be a truth value. */
+    public Scalar truth(Expression written, Scalar operand) {
+        if (mayHoldFlag(written, operand)) {
+            return Coercion.FLAG.of(operand);
+        }
+        return types.of(operand) == SqlType.STRING && !(operand instanceof Scalar.Constant)
+                ? Coercion.BOOLEAN.of(named(written, operand))
+                : operand;
+    }
+
+    /** Tests whether a BOOLEAN comes from an item, which may hold 0 or 1 for it. */
+    boolean mayHoldFlag(Expression written, Scalar operand) {
+        boolean isPredicate = operand instanceof Scalar.Call
+                ? ScalarTypes.certain(operand) == SqlType.BOOLEAN
+                : !(written instanceof PathExpression
+                        || written instanceof Expression.ScalarSubquery
+                        || written instanceof FunctionCall);
+        return !isPredicate && types.of(operand) == SqlType.BOOLEAN;
+    }
+
+    /** Gives an operand the name that a warning needs, unless it has one. */
+    public Scalar named(Expression written, Scalar operand) {
+        return readsUnnamedColumn(operand) ? name(written, operand).around(operand) : operand;
+    }
+
+    SourceName name(Expression written, Scalar operand) {
+        String attribute = types.attribute(operand);
+        return new SourceName(attribute == null ? expressions.text(written) : attribute);
+    }
+
+    private static boolean readsUnnamedColumn(Scalar scalar) {
+        return scalar instanceof Scalar.Column
+                || (scalar instanceof Scalar.Call call
+                        && !(call.function() instanceof SourceName)
+                        && call.operands().stream().anyMatch(OperandCoercion::readsUnnamedColumn));
+    }
+}

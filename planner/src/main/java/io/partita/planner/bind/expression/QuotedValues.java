@@ -1,0 +1,29 @@
+package io.partita.planner.bind.expression;
+
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue.BooleanValue;
+import io.partita.engine.api.item.AttributeValue.NumberValue;
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Expression.BooleanLiteral;
+import io.partita.parser.syntax.Expression.NumberLiteral;
+import io.partita.parser.syntax.Expression.StringLiteral;
+import io.partita.planner.model.expression.TextReadings;
+import io.partita.planner.model.type.SqlType;
+
+/** A literal in quotes beside a number or a boolean is one, as in PostgreSQL: {@code n = '5'}. */
+final class QuotedValues {
+    private QuotedValues() {}
+
+    /** The literal as one of the type that it stands beside, if its text is one; anything else as it is. */
+    static Expression read(Expression written, SqlType beside) {
+        if (!(written instanceof StringLiteral literal)) {
+            return written;
+        } else if (beside.stored() == AttributeType.N
+                && TextReadings.number(literal.value()) instanceof NumberValue number) {
+            return new NumberLiteral(number.value(), literal.position());
+        } else if (beside == SqlType.BOOLEAN && TextReadings.bool(literal.value()) instanceof BooleanValue bool) {
+            return new BooleanLiteral(bool.value(), literal.position());
+        }
+        return literal;
+    }
+}

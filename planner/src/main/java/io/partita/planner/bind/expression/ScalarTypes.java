@@ -1,0 +1,121 @@
+package io.partita.planner.bind.expression;
+
+import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.parser.syntax.Expression.PathExpression;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.expression.SourceName;
+import io.partita.planner.model.function.LibraryFunction;
+import io.partita.planner.model.function.Signature;
+import io.partita.planner.model.function.TimeUnit;
+import io.partita.planner.model.predicate.PredicateKinds;
+import io.partita.planner.model.type.SqlType;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The types of scalars, as far as the statement and the declared columns say them. */
+public final class ScalarTypes {
+    private final @Nullable Scope scope;
+
+    public ScalarTypes(@Nullable Scope scope) {
+        this.scope = scope;
+    }
+
+    public SqlType of(Scalar scalar) {
+        if (scalar instanceof Scalar.Constant constant) {
+            return constant.type() == null ? SqlType.of(constant.value().type()) : constant.type();
+        } else if (scalar instanceof Scalar.Now now) {
+            return now.type();
+        }
+        return scalar instanceof Scalar.Call call ? of(call) : scope == null ? SqlType.ANY : scope.type(scalar);
+    }
+
+    /**
+     * The type that a value has if it is neither NULL nor MISSING, whatever the items hold; ANY if that depends on
+     * them. A declared column may hold anything.
+     */
+    static SqlType certain(Scalar scalar) {
+        if (scalar instanceof Scalar.Call call && call.function() instanceof ScalarFunctions function) {
+            return switch (function) {
+                case CASE, COALESCE, NULLIF -> SqlType.ANY;
+                default -> new ScalarTypes(null).of(scalar);
+            };
+        }
+        return new ScalarTypes(null).of(scalar);
+    }
+
+    private SqlType of(Scalar.Call call) {
+        if (PredicateKinds.isPredicate(call)) {
+            return SqlType.BOOLEAN;
+        }
+        SqlType fixed = call.function().resultType();
+        if (fixed != null) {
+            return fixed;
+        } else if (call.function() instanceof SourceName) {
+            return of(call.operands().get(0));
+        } else if (call.function() instanceof LibraryFunction library) {
+            return library.signature().result().equals("T") ? commonOf(call) : of(library.signature(), call.operands());
+        }
+        if (!(call.function() instanceof ScalarFunctions function)) {
+            return SqlType.ANY;
+        }
+        return switch (function) {
+            case PLUS, MINUS, TIMES, DIVIDE, REMAINDER, NEGATE -> SqlType.NUMBER;
+            case SIZE -> SqlType.BIGINT;
+            case CONCATENATE -> SqlType.STRING;
+            case MAP -> SqlType.MAP;
+            case LIST -> SqlType.LIST;
+            case CAST, TRY_CAST, TIME_FORM -> castTarget(call);
+            case COALESCE, CASE -> commonOf(call);
+            case NULLIF -> of(call.operands().get(0));
+            case STEP -> scope == null ? SqlType.ANY : scope.type(call);
+            default -> SqlType.ANY;
+        };
+    }
+
+    private SqlType of(Signature signature, List<Scalar> operands) {
+        SqlType result = SqlType.valueOf(signature.result());
+        return result == SqlType.TIMESTAMP && signature.parameter(0).isUnit()
+                ? shifted(operands.get(0), of(operands.get(operands.size() - 1)))
+                : result;
+    }
+
+    /** What is counted in days or more leaves a date a date. */
+    private static SqlType shifted(Scalar unit, SqlType moment) {
+        boolean ofDates = unit instanceof Scalar.Constant constant
+                && constant.value() instanceof StringValue name
+                && TimeUnit.valueOf(name.value()).isOfDates();
+        return moment == SqlType.TIME || (moment == SqlType.DATE && ofDates) ? moment : SqlType.TIMESTAMP;
+    }
+
+    static SqlType castTarget(Scalar.Call cast) {
+        return cast.operands().get(1) instanceof Scalar.Constant constant
+                        && constant.value() instanceof StringValue name
+                ? SqlType.valueOf(name.value())
+                : SqlType.ANY;
+    }
+
+    private SqlType commonOf(Scalar.Call call) {
+        return CommonType.of(
+                CommonType.resultPlaces(call.function(), call.operands().size()).stream()
+                        .map(call.operands()::get)
+                        .toList(),
+                this);
+    }
+
+    /** Returns the top-level attribute that a scalar reads unchanged, or null. */
+    @Nullable
+    String attribute(Scalar scalar) {
+        return scope == null ? null : scope.attribute(scalar);
+    }
+
+    /** Gives a column the name that it was written with, for warnings. Returns other scalars unchanged. */
+    Scalar named(Scalar scalar) {
+        return scalar instanceof Scalar.Column column
+                        && scope != null
+                        && scope.written(column) instanceof PathExpression path
+                ? new SourceName(Objects.requireNonNullElse(attribute(column), ColumnLabels.of(path))).around(column)
+                : scalar;
+    }
+}

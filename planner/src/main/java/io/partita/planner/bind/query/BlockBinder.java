@@ -1,0 +1,222 @@
+package io.partita.planner.bind.query;
+
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Expression.NumberLiteral;
+import io.partita.parser.syntax.Expression.PathExpression;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Query;
+import io.partita.parser.syntax.Query.AllColumns;
+import io.partita.parser.syntax.Query.Output;
+import io.partita.parser.syntax.Query.Select;
+import io.partita.parser.syntax.Query.SelectItem;
+import io.partita.planner.bind.bound.BoundRelation;
+import io.partita.planner.bind.bound.OpenStar;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.expression.ColumnLabels;
+import io.partita.planner.bind.expression.ExpressionBinder;
+import io.partita.planner.bind.expression.ScalarTypes;
+import io.partita.planner.bind.expression.TimeComparison;
+import io.partita.planner.bind.query.GroupBinder.Allowed;
+import io.partita.planner.bind.query.SelectListBinder.Item;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.names.OtherAttributes;
+import io.partita.planner.model.plan.RowNode.SortTerm;
+import io.partita.planner.model.type.ColumnDescription;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** One SELECT over any number of tables, with the ORDER BY and LIMIT behind it. */
+final class BlockBinder {
+    private final Binding binding;
+    private final Select select;
+    private final RelationScope scope;
+    private final ExpressionBinder expressions;
+    private final ExpressionBinder conditions;
+    private final GroupBinder groups;
+    private final FromBinder from;
+    private final RelationBinder relations;
+    private final ScalarTypes types;
+    private final Set<FromSource> starred = new LinkedHashSet<>();
+
+    BlockBinder(Binding binding, RelationBinder relations, Select select, @Nullable RelationScope outer) {
+        this.binding = binding;
+        this.select = select;
+        this.scope = new RelationScope(binding.names(), outer);
+        this.expressions = new ExpressionBinder(binding.fixed(), scope);
+        this.conditions = new ExpressionBinder(binding, scope);
+        this.groups = new GroupBinder(scope, expressions, select.windows());
+        this.from = new FromBinder(binding, relations, scope, outer, conditions, relations.hintsOf(select));
+        this.types = new ScalarTypes(scope);
+        this.relations = relations;
+        scope.use(groups, new SubqueryBinder(relations, scope, expressions));
+    }
+
+    /** @param isOpen whether a star keeps the attributes that it has no columns for */
+    BoundRelation.Query bind(Query query, boolean isOpen) {
+        groups.allow(Allowed.NOTHING, "ON");
+        Supplier<BoundRelation> relation =
+                select.from().map(from::bind).orElse(() -> new BoundRelation.Constants(List.of(List.of()), 0));
+        groups.allow(Allowed.NOTHING, "WHERE");
+        Scalar where = select.where().map(conditions::condition).orElse(null);
+        groups.allow(Allowed.NOTHING, "GROUP BY");
+        new GroupingSetsBinder(groups, this::key).bind(select.groupBy());
+        groups.allow(Allowed.AGGREGATES_AND_WINDOWS, "SELECT");
+        List<Item> items = items();
+        groups.allow(Allowed.AGGREGATES, "HAVING");
+        Scalar having = select.having().map(expressions::condition).orElse(null);
+        groups.allow(Allowed.AGGREGATES_AND_WINDOWS, "ORDER BY");
+        List<ColumnDescription> columns = items.stream().map(Item::column).toList();
+        List<SortTerm> order =
+                new OrderBinder(binding.fixed(), scope, scope::knows, items, columns).bind(query.orderBy());
+        relations.note(scope.correlation());
+        List<Scalar> outputs = new ArrayList<>(items.stream().map(Item::scalar).toList());
+        starred.removeIf(source -> !isOpen
+                || source.star() == null
+                || (groups.isGrouped() && !groups.isDetermined(otherAttributes(source))));
+        OpenStar star = OpenStar.of(starred.stream().map(FromSource::star));
+        if (star != null) {
+            outputs.add(otherAttributes());
+        }
+        return new BoundRelation.Query(block(query, relation, where, outputs, having, order), columns, star);
+    }
+
+    private Scalar.Column otherAttributes(FromSource source) {
+        return scope.field(source, source.otherAttributes(), new Expression.NullLiteral(select.position()));
+    }
+
+    private Scalar otherAttributes() {
+        List<Scalar> maps = starred.stream().<Scalar>map(this::otherAttributes).toList();
+        return maps.size() == 1 ? maps.get(0) : new Scalar.Call(new OtherAttributes(Set.of()), maps);
+    }
+
+    private BoundRelation.Block block(
+            Query query,
+            Supplier<BoundRelation> relation,
+            @Nullable Scalar where,
+            List<Scalar> items,
+            @Nullable Scalar having,
+            List<SortTerm> order) {
+
+        List<BoundRelation.WindowGroup> windows = groups.windows();
+        List<Scalar> selected = groups.ofGroup(items);
+        TimeComparison times = expressions.comparison();
+        List<Scalar> outputs = select.distinct() ? times.formed(selected) : selected;
+        List<SortTerm> terms = times.terms(groups.termsOfGroup(order), select.distinct());
+        if (select.distinct()) {
+            OrderBinder.checkOfDistinct(terms, outputs, query);
+        }
+        // Last, because the other clauses may add keys.
+        BoundRelation.Grouping grouping = groups.grouping(having == null ? null : groups.ofGroup(having));
+        BoundRelation.Bounds bounds = new RowCountBinder(binding).bounds(query);
+        BoundRelation input = relation.get();
+        return new BoundRelation.Block(
+                input, scope.meanings(), where, grouping, windows, outputs, select.distinct(), terms, bounds);
+    }
+
+    // ---- items ----
+
+    private List<Item> items() {
+        if (select.value().isPresent()) {
+            Expression value = select.value().get();
+            return List.of(item(new Output(value, Optional.empty(), value.position())));
+        }
+        List<Item> items = new ArrayList<>();
+        for (SelectItem item : select.items()) {
+            if (item instanceof AllColumns star) {
+                items.addAll(star(star));
+            } else {
+                items.add(item((Output) item));
+            }
+        }
+        return items;
+    }
+
+    private List<Item> star(AllColumns star) {
+        List<FromSource> sources =
+                star.qualifier().map(name -> List.of(scope.source(name))).orElse(scope.sources());
+        if (sources.isEmpty()) {
+            throw BindingRefusals.invalid("* needs a table: add FROM", star.position());
+        }
+        List<Item> items = new ArrayList<>();
+        List<String> merged = new ArrayList<>();
+        starred.addAll(sources);
+        for (FromSource source : sources) {
+            for (int column : source.all()) {
+                ColumnDescription description = source.describe(column);
+                Scalar shared = star.qualifier().isEmpty() ? scope.merged(description.label()) : null;
+                if (shared != null && merged.contains(description.label())) {
+                    continue;
+                }
+                merged.add(description.label());
+                Expression written = new PathExpression(
+                        new Identifier(description.label(), true, star.position()), List.of(), star.position());
+                Scalar field = shared == null ? scope.field(source, column, written) : shared;
+                items.add(new Item(field, description, Optional.empty()));
+            }
+        }
+        return items;
+    }
+
+    private Item item(Output output) {
+        Scalar scalar = expressions.bind(output.expression());
+        String label = output.alias().map(Identifier::text).orElseGet(() -> label(output.expression(), scalar));
+        return new Item(
+                scalar,
+                scalar instanceof Scalar.Column column
+                        ? scope.describe(column).as(label)
+                        : new ColumnDescription(label, types.of(scalar), null, null),
+                output.alias());
+    }
+
+    private String label(Expression expression, Scalar scalar) {
+        if (expression instanceof PathExpression && scalar instanceof Scalar.Column column) {
+            String known = scope.describe(column).label();
+            if (!known.isEmpty()) {
+                return known;
+            }
+        }
+        return expression instanceof PathExpression path ? ColumnLabels.of(path) : expressions.text(expression);
+    }
+
+    // ---- GROUP BY ----
+
+    /** A number, the alias of an item, or an expression; a column goes before an alias. */
+    private Scalar key(Expression key) {
+        if (key instanceof NumberLiteral number) {
+            return expressions.bind(
+                    output(OrderBinder.ordinal(number, select.items().size(), "GROUP BY"), key));
+        }
+        if (key instanceof PathExpression path && path.steps().isEmpty()) {
+            boolean isColumn = scope.sources().stream()
+                    .anyMatch(source -> source.known(path.root()).isPresent());
+            Optional<Output> aliased = isColumn ? Optional.empty() : aliased(path.root());
+            if (aliased.isPresent()) {
+                return expressions.bind(aliased.get().expression());
+            }
+        }
+        return expressions.bind(key);
+    }
+
+    private Expression output(int index, Expression at) {
+        if (select.items().get(index) instanceof Output output) {
+            return output.expression();
+        }
+        throw BindingRefusals.invalid("GROUP BY a number needs named columns in place of *", at.position());
+    }
+
+    private Optional<Output> aliased(Identifier name) {
+        return select.items().stream()
+                .filter(Output.class::isInstance)
+                .map(Output.class::cast)
+                .filter(output -> output.alias()
+                        .filter(alias -> FromSource.matches(alias, name))
+                        .isPresent())
+                .findFirst();
+    }
+}

@@ -1,0 +1,83 @@
+package io.partita.planner.bind.query;
+
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.planner.bind.expression.CommonType;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Conversions;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.SqlType;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One column of several branches of a set operation, or of several rows of VALUES. NULL and quoted literals take the type
+ * of the others, as in PostgreSQL.
+ */
+final class CommonColumn {
+
+    /** @param literal the NULL or quoted literal that the branch has here, or null for any other expression. A parameter counts as NULL */
+    record Branch(ColumnDescription column, @Nullable AttributeValue literal) {
+        static Branch of(ColumnDescription column, @Nullable Scalar value) {
+            AttributeValue plain =
+                    value instanceof Scalar.Constant constant && constant.type() == null ? constant.value() : null;
+            if (value instanceof Scalar.Argument) {
+                return new Branch(column, AttributeValue.nullValue());
+            }
+            boolean isOpen = plain != null && (plain.type() == AttributeType.NULL || plain.type() == AttributeType.S);
+            return new Branch(column, isOpen ? plain : null);
+        }
+    }
+
+    private CommonColumn() {}
+
+    static ColumnDescription of(List<Branch> branches) {
+        List<ColumnDescription> typed = branches.stream()
+                .filter(branch -> branch.literal() == null)
+                .map(Branch::column)
+                .toList();
+        List<AttributeValue> texts = branches.stream()
+                .map(Branch::literal)
+                .filter(StringValue.class::isInstance)
+                .toList();
+        SqlType type = typed.stream()
+                .map(ColumnDescription::type)
+                .reduce(CommonType::of)
+                .orElse(texts.isEmpty() ? SqlType.ANY : SqlType.STRING);
+        ColumnDescription first = branches.get(0).column();
+        if (branches.stream()
+                .allMatch(branch -> branch.column().as(first.label()).equals(first))) {
+            return first;
+        }
+        return new ColumnDescription(
+                first.label(),
+                texts.stream().allMatch(text -> fits(text, type)) ? type : SqlType.ANY,
+                null,
+                null,
+                typed.stream().anyMatch(ColumnDescription::isSampled));
+    }
+
+    private static boolean fits(AttributeValue text, SqlType type) {
+        try {
+            Conversions.convert(text, type, new Arguments(List.of(), Instant.EPOCH, ZoneOffset.UTC));
+            return true;
+        } catch (QueryException unfit) {
+            return false;
+        }
+    }
+
+    /** The value of a branch in the type of the column. A number is not rounded. */
+    static Scalar converted(Scalar value, Branch branch, SqlType type) {
+        if (!(branch.literal() instanceof StringValue) || type == SqlType.ANY || type == SqlType.STRING) {
+            return value;
+        }
+        SqlType target = type.stored() == AttributeType.N ? SqlType.NUMBER : type;
+        return ScalarFunctions.CAST.of(value, new Scalar.Constant(AttributeValue.of(target.name())));
+    }
+}

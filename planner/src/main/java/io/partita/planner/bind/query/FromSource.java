@@ -1,0 +1,289 @@
+package io.partita.planner.bind.query;
+
+import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.IndexProjection;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Position;
+import io.partita.planner.bind.bound.BoundHints;
+import io.partita.planner.bind.bound.BoundRelation;
+import io.partita.planner.bind.bound.OpenStar;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.expression.ColumnLabels;
+import io.partita.planner.bind.expression.KeyType;
+import io.partita.planner.bind.table.TableScope;
+import io.partita.planner.bind.table.ViewOutputs;
+import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.names.OtherAttributes;
+import io.partita.planner.model.names.StatementNames;
+import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.SqlType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What stands in FROM under one name. Its columns are numbered in the order in which the statement needs them. */
+abstract sealed class FromSource {
+    private final Identifier name;
+
+    FromSource(Identifier name) {
+        this.name = name;
+    }
+
+    Identifier name() {
+        return name;
+    }
+
+    boolean isNamed(Identifier other) {
+        return matches(name, other);
+    }
+
+    static boolean matches(Identifier name, Identifier other) {
+        return name.text().equals(other.text())
+                || (!name.quoted() && !other.quoted() && name.text().equalsIgnoreCase(other.text()));
+    }
+
+    /** How many columns there are by now. */
+    abstract int width();
+
+    /** The column of this name, if it is known that there is one. */
+    abstract OptionalInt known(Identifier column);
+
+    /** The same, also by a sample of the items. */
+    OptionalInt sampled(Identifier column) {
+        return known(column);
+    }
+
+    /** Null if {@link #all} are all the attributes that a row can have. */
+    @Nullable
+    OpenStar star() {
+        return null;
+    }
+
+    /** The hidden column of a source that has a {@link #star}. */
+    int otherAttributes() {
+        return width() - 1;
+    }
+
+    /** What is to be said of a column. */
+    abstract ColumnDescription describe(int column);
+
+    /** The type of the table's own key that a column is, or null. */
+    @Nullable
+    KeyType keyType(int column) {
+        return null;
+    }
+
+    /** All columns that are known, for a star. */
+    abstract List<Integer> all();
+
+    /** A table: any name may be an attribute of it. */
+    static final class OfTable extends FromSource {
+        private final Binding binding;
+        private final SqlTable table;
+        private final @Nullable IndexDefinition index;
+        private final Position position;
+        private final List<Scalar> outputs = new ArrayList<>();
+        private final TableScope scope;
+
+        OfTable(Identifier name, Binding binding, SqlTable table, @Nullable IndexDefinition index, Position position) {
+            super(name);
+            this.binding = binding;
+            this.table = table;
+            this.index = index;
+            this.position = position;
+            this.scope = new TableScope(binding, table, name);
+        }
+
+        TableScope scope() {
+            return scope;
+        }
+
+        BoundRelation.Items bound(BoundHints hints) {
+            return new BoundRelation.Items(
+                    table, index == null ? null : index.name(), List.of(), outputs, hints, position);
+        }
+
+        @Override
+        int width() {
+            return outputs.size();
+        }
+
+        @Override
+        OptionalInt known(Identifier column) {
+            return StatementNames.declared(table, column).isPresent() ? sampled(column) : OptionalInt.empty();
+        }
+
+        @Override
+        OptionalInt sampled(Identifier column) {
+            return binding.names().find(table, column).isPresent()
+                    ? OptionalInt.of(column(new Scalar.Attribute(Path.of(scope.attribute(column)))))
+                    : OptionalInt.empty();
+        }
+
+        @Override
+        @Nullable
+        OpenStar star() {
+            // The whole item of a named index is its entry, while the columns are those of the table.
+            if (index != null && index.projection().kind() != IndexProjection.Kind.ALL) {
+                return null;
+            }
+            return new OpenStar(
+                    List.of(table),
+                    expanded().filter(name -> table.column(name).isEmpty()).collect(Collectors.toSet()));
+        }
+
+        @Override
+        int otherAttributes() {
+            return column(new Scalar.Call(
+                    new OtherAttributes(expanded().collect(Collectors.toSet())), List.of(new Scalar.WholeItem())));
+        }
+
+        private Stream<String> expanded() {
+            return binding.names().expand(table).columns().stream().map(Column::name);
+        }
+
+        /** The column that a scalar over an item is. */
+        int column(Scalar output) {
+            int column = outputs.indexOf(output);
+            if (column < 0) {
+                column = outputs.size();
+                outputs.add(output);
+            }
+            return column;
+        }
+
+        @Override
+        ColumnDescription describe(int column) {
+            Scalar output = outputs.get(column);
+
+            String label = output instanceof Scalar.Attribute path ? ColumnLabels.of(path.path()) : name().text();
+            return scope.describe(label, output);
+        }
+
+        @Override
+        @Nullable
+        KeyType keyType(int column) {
+            return scope.keyType(outputs.get(column));
+        }
+
+        @Override
+        List<Integer> all() {
+            List<Integer> columns = new ArrayList<>();
+            for (Column column : binding.names().expand(table).columns()) {
+                columns.add(column(new Scalar.Attribute(Path.of(column.name()))));
+            }
+            return columns;
+        }
+    }
+
+    /** A view of the items of one table: those of its columns that are named. */
+    static final class OfView extends FromSource {
+        private final ViewOutputs view;
+        private final TableScope scope;
+        private final List<Integer> used = new ArrayList<>();
+
+        OfView(Identifier name, ViewOutputs view, TableScope scope) {
+            super(name);
+            this.view = view;
+            this.scope = scope;
+        }
+
+        /** What is needed of an item. */
+        List<Scalar> outputs() {
+            return used.stream().map(view.scalars()::get).toList();
+        }
+
+        @Override
+        int width() {
+            return used.size();
+        }
+
+        @Override
+        OptionalInt known(Identifier column) {
+            OptionalInt found = view.find(column);
+            return found.isEmpty() ? found : OptionalInt.of(use(found.getAsInt()));
+        }
+
+        private int use(int column) {
+            if (!used.contains(column)) {
+                used.add(column);
+            }
+            return used.indexOf(column);
+        }
+
+        @Override
+        ColumnDescription describe(int column) {
+            return view.columns().get(used.get(column));
+        }
+
+        @Override
+        @Nullable
+        KeyType keyType(int column) {
+            return scope.keyType(view.scalars().get(used.get(column)));
+        }
+
+        @Override
+        List<Integer> all() {
+            List<Integer> columns = new ArrayList<>();
+            for (int i = 0; i < view.columns().size(); i++) {
+                columns.add(use(i));
+            }
+            return columns;
+        }
+    }
+
+    /** A query, or the elements of a collection: its columns are known. */
+    static final class OfColumns extends FromSource {
+        private final List<ColumnDescription> columns;
+        private final List<Integer> shown;
+        private final @Nullable OpenStar star;
+
+        /**
+         * @param shown which of the columns a star stands for
+         */
+        OfColumns(Identifier name, List<ColumnDescription> columns, List<Integer> shown, @Nullable OpenStar star) {
+            super(name);
+            this.star = star;
+            this.columns = List.copyOf(columns);
+            this.shown = List.copyOf(shown);
+        }
+
+        @Override
+        int width() {
+            return columns.size() + (star == null ? 0 : 1);
+        }
+
+        @Override
+        @Nullable
+        OpenStar star() {
+            return star;
+        }
+
+        @Override
+        OptionalInt known(Identifier column) {
+            return ViewOutputs.find(columns, column);
+        }
+
+        @Override
+        ColumnDescription describe(int column) {
+            return column < columns.size() ? columns.get(column) : OpenStar.COLUMN;
+        }
+
+        @Override
+        List<Integer> all() {
+            return shown;
+        }
+
+        /** The only column, if there is but one: what the source's own name stands for. */
+        Optional<SqlType> only() {
+            return shown.size() == 1 ? Optional.of(columns.get(shown.get(0)).type()) : Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package io.partita.planner.bind.query;
+
+import io.partita.parser.syntax.Expression.PathExpression;
+import io.partita.parser.syntax.SortItem;
+import io.partita.planner.bind.bound.BoundField;
+import io.partita.planner.bind.bound.BoundRelation;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.expression.KeyType;
+import io.partita.planner.bind.expression.PathSteps;
+import io.partita.planner.bind.expression.ScalarTypes;
+import io.partita.planner.bind.expression.Scope;
+import io.partita.planner.bind.expression.TimeComparison;
+import io.partita.planner.bind.table.ViewOutputs;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.plan.RowNode.SortTerm;
+import io.partita.planner.model.type.SqlType;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The columns of a bound query as the input of another step: a projection or a sort. */
+final class QueryColumns implements Scope {
+    private final BoundRelation.Query query;
+
+    QueryColumns(BoundRelation.Query query) {
+        this.query = query;
+    }
+
+    /** Each column of the relation, the hidden one included. */
+    List<Scalar> all() {
+        return IntStream.range(0, query.relation().width())
+                .<Scalar>mapToObj(Scalar.Column::new)
+                .toList();
+    }
+
+    BoundRelation projected(List<Scalar> outputs) {
+        return outputs.equals(all()) ? query.relation() : block(outputs, List.of(), BoundRelation.Bounds.NONE);
+    }
+
+    /** The query with an ORDER BY of its columns, or of expressions of them, and with bounds. */
+    BoundRelation.Query ordered(Binding binding, List<SortItem> items, BoundRelation.Bounds bounds) {
+        List<SelectListBinder.Item> outputs = IntStream.range(0, query.columns().size())
+                .mapToObj(i -> new SelectListBinder.Item(
+                        new Scalar.Column(i), query.columns().get(i), Optional.empty()))
+                .toList();
+        List<SortTerm> order = new TimeComparison(new ScalarTypes(this))
+                .terms(
+                        new OrderBinder(binding.fixed(), this, name -> true, outputs, query.columns()).bind(items),
+                        false);
+        boolean isOfColumns = order.stream().allMatch(term -> term.value() instanceof Scalar.Column);
+        return new BoundRelation.Query(
+                isOfColumns ? new BoundRelation.Ordered(query.relation(), order, bounds) : block(all(), order, bounds),
+                query.columns(),
+                query.star());
+    }
+
+    private BoundRelation block(List<Scalar> outputs, List<SortTerm> order, BoundRelation.Bounds bounds) {
+        List<BoundField> fields = IntStream.range(0, query.relation().width())
+                .<BoundField>mapToObj(BoundField.Input::new)
+                .toList();
+        return new BoundRelation.Block(query.relation(), fields, null, null, List.of(), outputs, false, order, bounds);
+    }
+
+    @Override
+    public Scalar resolve(PathExpression path) {
+        Scalar column = new Scalar.Column(ViewOutputs.find(query.columns(), path.root())
+                .orElseThrow(() -> new QueryException(
+                        QueryErrorCode.UNKNOWN_COLUMN,
+                        "there is no column " + path.root().text() + " in the result",
+                        path.position())));
+        return path.steps().isEmpty() ? column : PathSteps.stepInto(column, path.steps());
+    }
+
+    @Override
+    public SqlType type(Scalar leaf) {
+        return leaf instanceof Scalar.Column column
+                ? query.columns().get(column.index()).certainType()
+                : SqlType.ANY;
+    }
+
+    @Override
+    public @Nullable KeyType keyType(Scalar scalar) {
+        return null;
+    }
+
+    @Override
+    public @Nullable String table(Scalar scalar) {
+        return null;
+    }
+
+    @Override
+    public @Nullable String attribute(Scalar scalar) {
+        return null;
+    }
+}

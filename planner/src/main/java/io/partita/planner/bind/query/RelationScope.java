@@ -1,0 +1,469 @@
+package io.partita.planner.bind.query;
+
+import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.parser.StatementFormatter;
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Expression.FunctionCall;
+import io.partita.parser.syntax.Expression.NameStep;
+import io.partita.parser.syntax.Expression.PathExpression;
+import io.partita.parser.syntax.Expression.PathStep;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Operands;
+import io.partita.planner.bind.bound.BoundField;
+import io.partita.planner.bind.bound.OpenStar;
+import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.expression.KeyType;
+import io.partita.planner.bind.expression.PathSteps;
+import io.partita.planner.bind.expression.Scope;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.names.StatementNames;
+import io.partita.planner.model.names.UnsampledName.Use;
+import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.SqlType;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The names of one SELECT over any number of sources, and its fields.
+ *
+ * <p>A name is looked for among the columns that are known here, then in the queries around, and is otherwise an
+ * attribute of the only table there is.
+ */
+final class RelationScope implements Scope {
+    private final StatementNames names;
+    private final @Nullable RelationScope outer;
+    private @Nullable PathExpression correlation;
+    private final List<FromSource> sources = new ArrayList<>();
+    private final List<Field> fields = new ArrayList<>();
+    private final Map<String, Scalar> merged = new HashMap<>();
+    private @Nullable GroupBinder groups;
+    private @Nullable SubqueryBinder subqueries;
+
+    /**
+     * @param meaning asked for once all sources are complete
+     * @param written what the statement calls it
+     */
+    private record Field(Object identity, Supplier<BoundField> meaning, ColumnDescription column, Expression written) {}
+
+    /** A column of a source. */
+    private record SourceColumn(FromSource source, int column) {}
+
+    /**
+     * @param outer the scope of the query around this one, or null
+     */
+    RelationScope(StatementNames names, @Nullable RelationScope outer) {
+        this.names = names;
+        this.outer = outer;
+    }
+
+    void use(GroupBinder groupBinder, SubqueryBinder subqueryBinder) {
+        this.groups = groupBinder;
+        this.subqueries = subqueryBinder;
+    }
+
+    // ---- sources ----
+
+    /**
+     * Adds a source behind the others.
+     *
+     * @throws QueryException if the name is taken
+     */
+    void add(FromSource source) {
+        for (FromSource other : sources) {
+            if (other.isNamed(source.name()) && !source.name().text().isEmpty()) {
+                throw BindingRefusals.invalid(
+                        "there are two tables called " + source.name().text() + " here; give one of them an alias: "
+                                + source.name().text() + " AS other",
+                        source.name().position());
+            }
+        }
+        sources.add(source);
+    }
+
+    List<FromSource> sources() {
+        return sources;
+    }
+
+    /** The source of this name. */
+    FromSource source(Identifier name) {
+        for (FromSource source : sources) {
+            if (source.isNamed(name)) {
+                return source;
+            }
+        }
+        throw BindingRefusals.starOfUnknownTable(name);
+    }
+
+    /** Lets the bare name of a column that a join has in common stand for one value. */
+    void merge(String name, Scalar value) {
+        merged.put(name, value);
+    }
+
+    /** The value of a column that a join has in common, or null. */
+    @Nullable
+    Scalar merged(String name) {
+        return merged.get(name);
+    }
+
+    // ---- fields ----
+
+    /** The field that a column of a source is. */
+    Scalar.Column field(FromSource source, int column, Expression written) {
+        return field(
+                new SourceColumn(source, column),
+                () -> new BoundField.Input(offset(source) + column),
+                source.describe(column),
+                written);
+    }
+
+    /** A field that is no column of a source. */
+    Scalar.Column field(BoundField meaning, SqlType type, Expression written) {
+        return field(meaning, () -> meaning, type, written);
+    }
+
+    /** A field whose meaning is known only when the statement is. */
+    Scalar.Column field(Object identity, Supplier<BoundField> meaning, SqlType type, Expression written) {
+        return field(identity, meaning, new ColumnDescription("", type, null, null), written);
+    }
+
+    private Scalar.Column field(
+            Object identity, Supplier<BoundField> meaning, ColumnDescription column, Expression written) {
+        for (int i = 0; i < fields.size(); i++) {
+            if (fields.get(i).identity().equals(identity)) {
+                return new Scalar.Column(i);
+            }
+        }
+        fields.add(new Field(identity, meaning, column, written));
+        return new Scalar.Column(fields.size() - 1);
+    }
+
+    private int offset(FromSource source) {
+        int offset = 0;
+        for (FromSource each : sources) {
+            if (each == source) {
+                return offset;
+            }
+            offset += each.width();
+        }
+        throw new IllegalStateException("no source of this scope");
+    }
+
+    /** What all fields mean, now that the sources are complete. */
+    List<BoundField> meanings() {
+        return fields.stream().map(field -> field.meaning().get()).toList();
+    }
+
+    ColumnDescription describe(Scalar.Column field) {
+        return fields.get(field.index()).column();
+    }
+
+    /** Whether a field is read of a row, so that it has no meaning for a group of rows. */
+    boolean isOfRow(Scalar.Column field) {
+        return fields.get(field.index()).identity() instanceof SourceColumn;
+    }
+
+    /** The fields of the primary key of the table that a field is read of; empty if its source is no table. */
+    List<Scalar> primaryKey(Scalar.Column field) {
+        if (!(fields.get(field.index()).identity() instanceof SourceColumn of)
+                || !(of.source() instanceof FromSource.OfTable table)) {
+            return List.of();
+        }
+        return table.scope().table().description().definition().key().attributes().stream()
+                .<Scalar>map(
+                        key -> field(table, table.column(new Scalar.Attribute(Path.of(key.name()))), written(field)))
+                .toList();
+    }
+
+    /** What a field stands for that is a subquery, or null. */
+    @Nullable
+    BoundField subquery(Scalar.Column field) {
+        Object identity = fields.get(field.index()).identity();
+        return identity instanceof BoundField.In || identity instanceof BoundField.Quantified
+                ? (BoundField) identity
+                : null;
+    }
+
+    @Override
+    public Expression written(Scalar.Column field) {
+        return fields.get(field.index()).written();
+    }
+
+    // ---- names ----
+
+    @Override
+    public Scalar resolve(PathExpression path) {
+        Scalar found = find(path);
+        if (found == null) {
+            found = assume(path);
+        }
+        if (found == null) {
+            throw unknown(path);
+        }
+        return found;
+    }
+
+    /** What is known under this name, here or around. */
+    private @Nullable Scalar find(PathExpression path) {
+        Scalar found = qualified(path);
+        if (found == null) {
+            found = unqualified(path);
+        }
+        if (found == null) {
+            found = row(path);
+        }
+        return found == null && outer != null ? ofOuter(outer.find(path), path) : found;
+    }
+
+    private @Nullable Scalar qualified(PathExpression path) {
+        for (FromSource source : sources) {
+            if (source.isNamed(path.root())) {
+                Scalar found = within(source, path);
+                if (found != null) {
+                    return found;
+                }
+            }
+        }
+        return null;
+    }
+
+    /** {@code source.column.step}, or the source itself. */
+    private @Nullable Scalar within(FromSource source, PathExpression path) {
+        if (source instanceof FromSource.OfTable table) {
+            Scalar output = table.scope().resolve(path);
+            return field(source, table.column(output), path);
+        }
+        if (path.steps().isEmpty()) {
+            return null;
+        }
+        if (!(path.steps().get(0) instanceof NameStep first)) {
+            return null;
+        }
+        OptionalInt column = source.known(first.name());
+        return column.isEmpty() ? rare(source, first.name(), path, 1) : column(source, column.getAsInt(), path, 1);
+    }
+
+    /** An attribute that the star of a derived table has no column for, or null if it can have none of this name. */
+    private @Nullable Scalar rare(FromSource source, Identifier name, PathExpression path, int from) {
+        OpenStar star = source.star();
+        if (star == null
+                || star.tables().stream()
+                        .anyMatch(table -> names.find(table, name).isPresent())) {
+            return null;
+        }
+        Scalar value = OpenStar.attribute(
+                field(source, source.otherAttributes(), path), names.use(star.tables(), name, Use.READ));
+        return from == path.steps().size()
+                ? value
+                : PathSteps.stepInto(
+                        value, path.steps().subList(from, path.steps().size()));
+    }
+
+    /** Whether a name is that of a source, of a column or of a sampled attribute, here or around. */
+    boolean knows(Identifier name) {
+        return sources.stream()
+                        .anyMatch(source ->
+                                source.isNamed(name) || source.sampled(name).isPresent())
+                || (outer != null && outer.knows(name));
+    }
+
+    private @Nullable Scalar unqualified(PathExpression path) {
+        Scalar shared = merged.get(path.root().text());
+        if (shared != null) {
+            return path.steps().isEmpty() ? shared : PathSteps.stepInto(shared, path.steps());
+        }
+        List<FromSource> owners = sources.stream()
+                .filter(source -> source.known(path.root()).isPresent())
+                .toList();
+        if (owners.isEmpty() && !isQualifierAround(path)) {
+            owners = sources.stream()
+                    .filter(source -> source.sampled(path.root()).isPresent())
+                    .toList();
+        }
+        if (owners.size() > 1) {
+            throw ambiguous(path, owners);
+        }
+        return owners.isEmpty()
+                ? null
+                : column(owners.get(0), owners.get(0).sampled(path.root()).getAsInt(), path, 0);
+    }
+
+    /** Whether a path begins with the name of a table of an outer query, which no undeclared attribute hides. */
+    private boolean isQualifierAround(PathExpression path) {
+        return outer != null
+                && !path.steps().isEmpty()
+                && (outer.sources.stream().anyMatch(source -> source.isNamed(path.root()))
+                        || outer.isQualifierAround(path));
+    }
+
+    /** All columns of a source of this name as a map. */
+    private @Nullable Scalar row(PathExpression path) {
+        for (FromSource source : sources) {
+            if (path.steps().isEmpty() && source.isNamed(path.root()) && !(source instanceof FromSource.OfTable)) {
+                List<Scalar> namesAndValues = new ArrayList<>();
+                for (int column : source.all()) {
+                    namesAndValues.add(new Scalar.Constant(
+                            AttributeValue.of(source.describe(column).label())));
+                    namesAndValues.add(field(source, column, path));
+                }
+                return new Scalar.Call(ScalarFunctions.MAP, namesAndValues);
+            }
+        }
+        return null;
+    }
+
+    /** A column with the steps behind it. */
+    private Scalar column(FromSource source, int column, PathExpression path, int from) {
+        List<PathStep> steps = path.steps().subList(from, path.steps().size());
+        if (source instanceof FromSource.OfTable table && !steps.isEmpty()) {
+            ColumnDescription description = table.describe(column);
+            List<Path.Step> further = PathSteps.steps(steps);
+            Path longer =
+                    new Path(description.attribute() == null ? description.label() : description.attribute(), further);
+            return field(source, table.column(new Scalar.Attribute(longer)), path);
+        }
+        Scalar.Column field = field(source, column, path);
+        return steps.isEmpty() ? field : PathSteps.stepInto(field, steps);
+    }
+
+    /** An attribute that nobody has declared, of the only table that could have it. */
+    private @Nullable Scalar assume(PathExpression path) {
+        List<FromSource.OfTable> tables = sources.stream()
+                .filter(FromSource.OfTable.class::isInstance)
+                .map(FromSource.OfTable.class::cast)
+                .toList();
+        if (tables.size() == 1) {
+            FromSource.OfTable table = tables.get(0);
+            return field(table, table.column(table.scope().resolve(path)), path);
+        }
+        if (!tables.isEmpty()) {
+            return null;
+        }
+        List<FromSource> open =
+                sources.stream().filter(source -> source.star() != null).toList();
+        boolean isQualified = sources.stream().anyMatch(source -> source.isNamed(path.root()));
+        if (open.size() == 1 && !isQualified) {
+            return rare(open.get(0), path.root(), path, 0);
+        }
+        return outer == null ? null : ofOuter(outer.assume(path), path);
+    }
+
+    /** The first name that means something of the query around, or null. */
+    @Nullable
+    PathExpression correlation() {
+        return correlation;
+    }
+
+    /** A scalar over fields of the query around as one over fields of this one. */
+    private @Nullable Scalar ofOuter(@Nullable Scalar scalar, PathExpression path) {
+        if (scalar instanceof Scalar.Column column && outer != null) {
+            correlation = correlation == null ? path : correlation;
+            return ofOuter(outer, column, path);
+        } else if (scalar instanceof Scalar.Call call) {
+            List<Scalar> operands = new ArrayList<>();
+            for (Scalar operand : call.operands()) {
+                Scalar here = ofOuter(operand, path);
+                operands.add(here == null ? operand : here);
+            }
+            return new Scalar.Call(call.function(), operands);
+        }
+        return scalar;
+    }
+
+    private Scalar.Column ofOuter(RelationScope around, Scalar.Column column, Expression written) {
+        return field(
+                around.fields.get(column.index()).meaning().get() instanceof BoundField.Outer further
+                        ? new BoundField.Outer(further.levels() + 1, further.field(), further.name())
+                        : new BoundField.Outer(1, column.index(), StatementFormatter.format(written)),
+                around.type(column),
+                written);
+    }
+
+    /** An aggregate of the query around, because nothing that it reads is of this one; or null. */
+    @Nullable
+    Scalar aggregateOfOuter(FunctionCall call) {
+        boolean isOfOuter = call.arguments().stream().anyMatch(argument -> Operands.anyMatch(argument, this::isAround))
+                && call.arguments().stream().noneMatch(argument -> Operands.anyMatch(argument, this::isHere));
+        return outer != null && isOfOuter && outer.aggregate(call) instanceof Scalar.Column column
+                ? ofOuter(outer, column, call)
+                : null;
+    }
+
+    private boolean isHere(Expression expression) {
+        return expression instanceof PathExpression path
+                && (qualified(path) != null || unqualified(path) != null || row(path) != null);
+    }
+
+    private boolean isAround(Expression expression) {
+        return expression instanceof PathExpression path && outer != null && outer.find(path) != null;
+    }
+
+    private QueryException ambiguous(PathExpression path, List<FromSource> owners) {
+        return new QueryException(
+                QueryErrorCode.AMBIGUOUS_NAME,
+                path.root().text() + " can mean "
+                        + owners.stream()
+                                .map(owner ->
+                                        owner.name().text() + "." + path.root().text())
+                                .collect(Collectors.joining(" or "))
+                        + "; write the one that is meant",
+                path.position());
+    }
+
+    private QueryException unknown(PathExpression path) {
+        boolean isQualified = sources.stream().anyMatch(source -> source.isNamed(path.root()));
+        String name =
+                isQualified ? StatementFormatter.format(path) : path.root().text();
+        long tables =
+                sources.stream().filter(FromSource.OfTable.class::isInstance).count();
+        String where = tables > 1 && !isQualified
+                ? "; say whose attribute it is: " + sources.get(0).name().text() + "." + name
+                : sources.isEmpty() ? ", because no table is read" : "";
+        return new QueryException(
+                QueryErrorCode.UNKNOWN_COLUMN, "there is no column " + name + " here" + where, path.position());
+    }
+
+    // ---- what a scope tells of its scalars ----
+
+    @Override
+    public SqlType type(Scalar leaf) {
+        return leaf instanceof Scalar.Column column ? describe(column).certainType() : SqlType.ANY;
+    }
+
+    @Override
+    public @Nullable KeyType keyType(Scalar scalar) {
+        return scalar instanceof Scalar.Column column
+                        && fields.get(column.index()).identity() instanceof SourceColumn of
+                ? of.source().keyType(of.column())
+                : null;
+    }
+
+    @Override
+    public @Nullable String table(Scalar scalar) {
+        return scalar instanceof Scalar.Column column ? describe(column).table() : null;
+    }
+
+    @Override
+    public @Nullable String attribute(Scalar scalar) {
+        return scalar instanceof Scalar.Column column ? describe(column).attribute() : null;
+    }
+
+    @Override
+    public Scalar aggregate(FunctionCall call) {
+        return groups == null ? Scope.super.aggregate(call) : groups.bind(call);
+    }
+
+    @Override
+    public Scalar subquery(Expression expression) {
+        return subqueries == null ? Scope.super.subquery(expression) : subqueries.bind(expression);
+    }
+}

@@ -1,0 +1,144 @@
+package io.partita.planner.bind.query;
+
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Query.AllColumns;
+import io.partita.parser.syntax.Query.Output;
+import io.partita.parser.syntax.Query.SelectItem;
+import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.expression.ColumnLabels;
+import io.partita.planner.bind.expression.ExpressionBinder;
+import io.partita.planner.bind.expression.ScalarTypes;
+import io.partita.planner.bind.table.TableScope;
+import io.partita.planner.bind.table.ViewOutputs;
+import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.type.ColumnDescription;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** What a SELECT or RETURNING puts out, and how its columns are named. */
+public final class SelectListBinder {
+
+    private final @Nullable TableScope scope;
+    private final ExpressionBinder expressions;
+    private final ScalarTypes types;
+
+    public SelectListBinder(@Nullable TableScope scope, ExpressionBinder expressions) {
+
+        this.scope = scope;
+        this.expressions = expressions;
+        this.types = new ScalarTypes(scope);
+    }
+
+    /** One bound item. */
+    public record Item(Scalar scalar, ColumnDescription column, Optional<Identifier> alias) {}
+
+    /** Whether the items are a star alone; a star beside others is refused. */
+    public boolean isStar(List<SelectItem> items) {
+        Optional<AllColumns> star = items.stream()
+                .filter(AllColumns.class::isInstance)
+                .map(AllColumns.class::cast)
+                .findFirst();
+        if (star.isEmpty()) {
+            return false;
+        }
+        star.get().qualifier().ifPresent(this::requireTable);
+        if (items.size() > 1) {
+            throw BindingRefusals.notYet("* beside other columns is", star.get().position());
+        }
+        if (scope == null) {
+            throw BindingRefusals.invalid(
+                    "* needs a table: add FROM", star.get().position());
+        }
+        return true;
+    }
+
+    private void requireTable(Identifier qualifier) {
+        if (scope != null && !scope.isTable(qualifier)) {
+            throw BindingRefusals.starOfUnknownTable(qualifier);
+        }
+    }
+
+    /** All columns of a view. */
+    static List<Item> all(ViewOutputs view) {
+        List<Item> items = new ArrayList<>();
+        for (int i = 0; i < view.columns().size(); i++) {
+            items.add(new Item(view.scalars().get(i), view.columns().get(i), Optional.empty()));
+        }
+        return items;
+    }
+
+    public List<Item> bind(List<SelectItem> items) {
+        List<Item> bound = new ArrayList<>(items.size());
+        for (SelectItem item : items) {
+            bound.add(bind((Output) item));
+        }
+        return distinctlyNamed(bound);
+    }
+
+    private Item bind(Output output) {
+        Scalar scalar = expressions.bind(output.expression());
+        String label = output.alias().map(Identifier::text).orElseGet(() -> label(output.expression(), scalar));
+        return new Item(scalar, describe(label, scalar), output.alias());
+    }
+
+    ColumnDescription describe(String label, Scalar scalar) {
+        return scope == null
+                ? new ColumnDescription(label, types.of(scalar), null, null)
+                : scope.describe(label, scalar);
+    }
+
+    private String label(Expression expression, Scalar scalar) {
+        if (scope != null && scope.view() != null && expression instanceof Expression.PathExpression path) {
+            return scope.label(path);
+        }
+        if (scalar instanceof Scalar.Attribute attribute) {
+            return ColumnLabels.of(attribute.path());
+        }
+        return expressions.text(expression);
+    }
+
+    /** Two paths that end alike are called by all of their parts. */
+    private List<Item> distinctlyNamed(List<Item> items) {
+        Map<String, Integer> counts = new HashMap<>();
+        items.forEach(item -> counts.merge(item.column().label(), 1, Integer::sum));
+        List<Item> named = new ArrayList<>(items.size());
+        for (Item item : items) {
+            String label = item.column().label();
+            boolean twice = counts.getOrDefault(label, 0) > 1;
+            boolean renamed = twice
+                    && (scope == null || scope.view() == null)
+                    && item.alias().isEmpty()
+                    && item.scalar() instanceof Scalar.Attribute;
+            named.add(
+                    renamed
+                            ? called(
+                                    item,
+                                    ((Scalar.Attribute) item.scalar()).path().toString())
+                            : item);
+        }
+        return named;
+    }
+
+    private static Item called(Item item, String label) {
+        return new Item(item.scalar(), item.column().as(label), item.alias());
+    }
+
+    /** The known columns of a table. */
+    public static List<ColumnDescription> known(SqlTable table) {
+        return table.columns().stream()
+                .map(column -> new ColumnDescription(
+                        column.name(),
+                        column.type(),
+                        table.name(),
+                        column.name(),
+                        column.origin() == Column.Origin.SAMPLED))
+                .toList();
+    }
+}

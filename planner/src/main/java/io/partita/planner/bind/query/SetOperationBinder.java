@@ -1,0 +1,139 @@
+package io.partita.planner.bind.query;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.parser.syntax.Query;
+import io.partita.planner.bind.bound.BoundRelation;
+import io.partita.planner.bind.bound.OpenStar;
+import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.expression.TimeComparison;
+import io.partita.planner.bind.query.CommonColumn.Branch;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.names.OtherAttributes;
+import io.partita.planner.model.plan.RowNode.SetKind;
+import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.SqlType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** UNION, INTERSECT and EXCEPT: matches the columns of both sides, and gives each pair one type. */
+final class SetOperationBinder {
+    private static final Scalar NULL = new Scalar.Constant(AttributeValue.nullValue());
+
+    private SetOperationBinder() {}
+
+    static BoundRelation.Query bind(
+            Query.SetOperation operation, BoundRelation.Query leftQuery, BoundRelation.Query rightQuery) {
+        Set<String> byName = matchedByName(leftQuery, rightQuery);
+        Side left = new Side(leftQuery, byName);
+        Side right = new Side(rightQuery, byName);
+        if (left.branches.size() != right.branches.size()) {
+            throw BindingRefusals.invalid(
+                    "the left side of this " + operation.operator() + " has "
+                            + leftQuery.columns().size() + " columns, and the right side "
+                            + rightQuery.columns().size(),
+                    operation.position());
+        }
+        List<ColumnDescription> columns = new ArrayList<>();
+        for (int i = 0; i < left.branches.size(); i++) {
+            columns.add(CommonColumn.of(List.of(left.branches.get(i), right.branches.get(i))));
+        }
+        OpenStar star = OpenStar.of(Stream.of(leftQuery.star(), rightQuery.star()));
+        BoundRelation combined = new BoundRelation.Combined(
+                SetKind.valueOf(operation.operator().name()),
+                operation.all(),
+                left.relation(columns, star != null),
+                right.relation(columns, star != null));
+        List<SqlType> types = Stream.concat(columns.stream(), Stream.of(OpenStar.COLUMN))
+                .limit(combined.width())
+                .map(ColumnDescription::certainType)
+                .toList();
+        boolean compares = !operation.all() || operation.operator() != Query.SetOperator.UNION;
+        return new BoundRelation.Query(compares ? TimeComparison.formed(combined, types) : combined, columns, star);
+    }
+
+    /** The sampled attributes of two stars if their samples differ, so that positions would pair unrelated attributes. */
+    private static Set<String> matchedByName(BoundRelation.Query left, BoundRelation.Query right) {
+        Set<String> names = new TreeSet<>();
+        if (left.star() != null
+                && right.star() != null
+                && !labels(left).equals(labels(right))
+                && !left.star().sampled().equals(right.star().sampled())) {
+            names.addAll(left.star().sampled());
+            names.addAll(right.star().sampled());
+        }
+        return Stream.of(left, right)
+                                .map(side -> labels(side).stream()
+                                        .filter(label -> !names.contains(label))
+                                        .count())
+                                .distinct()
+                                .count()
+                        == 1
+                ? names
+                : Set.of();
+    }
+
+    private static List<String> labels(BoundRelation.Query query) {
+        return query.columns().stream().map(ColumnDescription::label).toList();
+    }
+
+    /** The expression of a column, if all rows have the same one. */
+    private static @Nullable Scalar expression(BoundRelation relation, int column) {
+        if (relation instanceof BoundRelation.Combined combined) {
+            Scalar left = expression(combined.left(), column);
+            return Objects.equals(left, expression(combined.right(), column)) ? left : null;
+        } else if (relation instanceof BoundRelation.Constants constants
+                && constants.rows().size() == 1) {
+            return constants.rows().get(0).get(column);
+        }
+        return relation instanceof BoundRelation.Block block ? block.outputs().get(column) : null;
+    }
+
+    /** One operand, with the columns that match by position and then those that match by name. */
+    private static final class Side {
+        private final BoundRelation.Query query;
+        private final Scalar hidden;
+        private final List<Scalar> values = new ArrayList<>();
+        private final List<Branch> branches = new ArrayList<>();
+
+        Side(BoundRelation.Query query, Set<String> byName) {
+            this.query = query;
+            List<String> labels = labels(query);
+            Scalar others = query.star() == null ? NULL : new Scalar.Column(labels.size());
+            this.hidden = byName.isEmpty() ? others : new Scalar.Call(new OtherAttributes(byName), List.of(others));
+            IntStream.range(0, labels.size())
+                    .filter(i -> !byName.contains(labels.get(i)))
+                    .forEach(this::add);
+            for (String name : byName) {
+                if (labels.contains(name)) {
+                    add(labels.indexOf(name));
+                } else {
+                    values.add(OpenStar.attribute(others, name));
+                    branches.add(Branch.of(OpenStar.COLUMN.as(name), NULL));
+                }
+            }
+        }
+
+        private void add(int column) {
+            values.add(new Scalar.Column(column));
+            branches.add(Branch.of(query.columns().get(column), expression(query.relation(), column)));
+        }
+
+        BoundRelation relation(List<ColumnDescription> columns, boolean isOpen) {
+            List<Scalar> outputs = new ArrayList<>();
+            for (int i = 0; i < values.size(); i++) {
+                outputs.add(CommonColumn.converted(
+                        values.get(i), branches.get(i), columns.get(i).type()));
+            }
+            if (isOpen) {
+                outputs.add(hidden);
+            }
+            return new QueryColumns(query).projected(outputs);
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package io.partita.planner.bind.query;
+
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Position;
+import io.partita.parser.syntax.Query;
+import io.partita.planner.bind.bound.BoundField;
+import io.partita.planner.bind.bound.BoundRelation;
+import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.expression.ExpressionBinder;
+import io.partita.planner.bind.expression.RowPredicates;
+import io.partita.planner.bind.expression.TimeComparison;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.type.SqlType;
+import java.util.List;
+
+/** Subqueries within expressions: each becomes a field of the SELECT that it stands in. */
+final class SubqueryBinder {
+    private final RelationBinder relations;
+    private final RelationScope scope;
+    private final ExpressionBinder expressions;
+
+    SubqueryBinder(RelationBinder relations, RelationScope scope, ExpressionBinder expressions) {
+        this.relations = relations;
+        this.scope = scope;
+        this.expressions = expressions;
+    }
+
+    Scalar bind(Expression expression) {
+        if (expression instanceof Expression.ScalarSubquery subquery) {
+            BoundRelation.Query bound = query(subquery.query(), 1, subquery.position());
+            SqlType type = bound.columns().get(0).certainType();
+            return scope.field(new BoundField.Value(bound.relation()), type, expression);
+        } else if (expression instanceof Expression.Exists exists) {
+            BoundRelation.Query bound = relations.bind(exists.query(), scope);
+            return scope.field(new BoundField.Exists(bound.relation()), SqlType.BOOLEAN, expression);
+        } else if (expression instanceof Expression.InQuery in) {
+            return in(in);
+        } else if (expression instanceof Expression.Quantified quantified) {
+            return quantified(quantified);
+        }
+        throw new IllegalArgumentException("no subquery: " + expression);
+    }
+
+    private Scalar in(Expression.InQuery in) {
+        Expression.RowValue row = RowPredicates.row(in.operand());
+        List<Expression> operands = row == null ? List.of(in.operand()) : row.elements();
+        List<Scalar> bound = expressions.bindAll(operands);
+        BoundRelation.Query query = query(in.query(), operands.size(), in.position());
+        TimeComparison.WithQuery compared = expressions.comparison().withQuery(bound, query);
+        Scalar field = scope.field(new BoundField.In(compared.operands(), compared.relation()), SqlType.BOOLEAN, in);
+        return in.negated() ? new Scalar.Call(ScalarFunctions.NOT, List.of(field)) : field;
+    }
+
+    private Scalar quantified(Expression.Quantified quantified) {
+        Scalar operand = expressions.bind(quantified.left());
+        BoundRelation.Query query = query(quantified.query(), 1, quantified.position());
+        TimeComparison.WithQuery compared = expressions.comparison().withQuery(List.of(operand), query);
+        return scope.field(
+                new BoundField.Quantified(
+                        compared.operands().get(0),
+                        quantified.operator(),
+                        quantified.quantifier(),
+                        compared.relation()),
+                SqlType.BOOLEAN,
+                quantified);
+    }
+
+    private BoundRelation.Query query(Query query, int width, Position position) {
+        BoundRelation.Query bound = relations.bind(query, scope);
+        if (bound.columns().size() != width) {
+            throw BindingRefusals.invalid(
+                    "this subquery has " + bound.columns().size() + " columns where " + width
+                            + (width == 1 ? " is" : " are") + " needed",
+                    position);
+        }
+        return bound;
+    }
+}

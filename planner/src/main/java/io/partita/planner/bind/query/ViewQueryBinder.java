@@ -1,0 +1,71 @@
+package io.partita.planner.bind.query;
+
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Query;
+import io.partita.parser.syntax.Query.Select;
+import io.partita.planner.bind.bound.BoundQuery;
+import io.partita.planner.bind.bound.BoundRelation;
+import io.partita.planner.bind.bound.BoundStatement;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.view.BoundView;
+import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.type.ColumnDescription;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Binds the query that defines a view: as items of one table where it can, and else as a derived table. */
+public final class ViewQueryBinder {
+    private ViewQueryBinder() {}
+
+    /**
+     * Binds a definition.
+     *
+     * @param names of the columns, or empty
+     * @param inner the binding of the definition's own text
+     */
+    public static BoundView bind(String view, Query query, List<Identifier> names, Binding inner) {
+        if (isOfOneTable(query)) {
+            BoundStatement bound = new QueryBinder(inner).bind(query);
+            if (bound instanceof BoundStatement.Queried queried && isPlain(queried.query())) {
+                return new BoundView.OfItems(view, named(queried.query(), names, inner));
+            }
+        }
+        return new BoundView.OfRows(new RelationBinder(inner).open(query, null).renamed(names));
+    }
+
+    private static boolean isOfOneTable(Query query) {
+        return query.orderBy().isEmpty()
+                && query.limit().isEmpty()
+                && query.offset().isEmpty()
+                && SingleTableQuery.is(query)
+                && query.body() instanceof Select select
+                && select.value().isEmpty()
+                && select.from().isPresent();
+    }
+
+    private static boolean isPlain(BoundQuery query) {
+        return query.output() instanceof BoundQuery.AllAttributes
+                || (query.output() instanceof BoundQuery.Columns columns && !columns.distinct());
+    }
+
+    private static BoundQuery named(BoundQuery query, List<Identifier> names, Binding binding) {
+        if (names.isEmpty()) {
+            return query;
+        }
+        BoundQuery closed = query.output() instanceof BoundQuery.AllAttributes ? closed(query, binding) : query;
+        return closed.with(closed.output(), BoundRelation.renamed(closed.columns(), names));
+    }
+
+    /** The same with the columns that are known of the table by now. */
+    private static BoundQuery closed(BoundQuery query, Binding binding) {
+        SqlTable table = binding.catalog().withSample(query.table());
+        List<Scalar> scalars = new ArrayList<>();
+        for (Column column : binding.starColumns(table)) {
+            scalars.add(new Scalar.Attribute(io.partita.engine.api.expression.Path.of(column.name())));
+        }
+        List<ColumnDescription> columns = SelectListBinder.known(table);
+        return query.with(new BoundQuery.Columns(scalars, false), columns);
+    }
+}

@@ -1,0 +1,203 @@
+package io.partita.planner.bind.table;
+
+import io.partita.engine.api.expression.Path;
+import io.partita.parser.syntax.Expression.NameStep;
+import io.partita.parser.syntax.Expression.PathExpression;
+import io.partita.parser.syntax.Expression.PathStep;
+import io.partita.parser.syntax.Identifier;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.expression.ColumnLabels;
+import io.partita.planner.bind.expression.KeyType;
+import io.partita.planner.bind.expression.PathSteps;
+import io.partita.planner.bind.expression.ScalarTypes;
+import io.partita.planner.bind.expression.Scope;
+import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.names.StatementNames;
+import io.partita.planner.model.names.UnsampledName.Use;
+import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.SqlType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The names of one table in a statement.
+ *
+ * <p>A name is the alias of the table or, without one, its name, if something stands behind it; otherwise it is an
+ * attribute. {@link StatementNames} says which.
+ *
+ * <p>Of a view of the table the names are those of its columns, and stand for what the view makes them of.
+ */
+public final class TableScope implements Scope {
+    private final StatementNames names;
+    private final SqlTable table;
+    private final @Nullable Identifier alias;
+
+    private final @Nullable ViewOutputs view;
+
+    public TableScope(Binding binding, SqlTable table, @Nullable Identifier alias) {
+        this(binding, table, alias, null);
+    }
+
+    /**
+     * The names of a view.
+     *
+     * @param view of the items of the table, or null for the table itself
+     */
+    public TableScope(Binding binding, SqlTable table, @Nullable Identifier alias, @Nullable ViewOutputs view) {
+        this.names = binding.names();
+        this.table = table;
+        this.alias = alias;
+
+        this.view = view;
+    }
+
+    /** The columns of the view that stands for the table, or null. */
+    public @Nullable ViewOutputs view() {
+        return view;
+    }
+
+    public SqlTable table() {
+        return table;
+    }
+
+    /** Whether the name stands for the table: its alias or, without one, its own name. */
+    public boolean isTable(Identifier name) {
+        String own = alias != null ? alias.text() : view != null ? view.view() : table.name();
+        return name.text().equals(own)
+                || (!name.quoted()
+                        && (alias == null || !alias.quoted())
+                        && name.text().equalsIgnoreCase(own));
+    }
+
+    /** The attribute, the path, or the whole item that a path expression means. */
+    @Override
+    public Scalar resolve(PathExpression expression) {
+        return resolve(expression, Use.READ);
+    }
+
+    public Scalar resolve(PathExpression expression, Use use) {
+        if (view != null) {
+            return resolve(expression, view);
+        }
+        List<PathStep> steps = expression.steps();
+        if (isTable(expression.root())) {
+            if (!steps.isEmpty() && steps.get(0) instanceof NameStep first) {
+                return new Scalar.Attribute(
+                        new Path(attribute(first.name(), use), PathSteps.steps(steps.subList(1, steps.size()))));
+            }
+            if (steps.isEmpty() && alias != null && !hidesTable(expression.root())) {
+                return new Scalar.WholeItem();
+            }
+        }
+        return new Scalar.Attribute(new Path(attribute(expression.root(), use), PathSteps.steps(steps)));
+    }
+
+    /** Whether a bare name of the table means an attribute. Only a declared column hides an alias. */
+    private boolean hidesTable(Identifier name) {
+        return (name.text().equalsIgnoreCase(table.name()) ? names.find(table, name) : column(name.text())).isPresent();
+    }
+
+    /** A column of the view, what lies in one, or all of them as a map. */
+    private Scalar resolve(PathExpression expression, ViewOutputs columns) {
+        List<PathStep> steps = expression.steps();
+        if (isTable(expression.root())) {
+            if (!steps.isEmpty() && steps.get(0) instanceof NameStep first) {
+                return within(columns.scalars().get(columns.get(first.name())), steps.subList(1, steps.size()));
+            } else if (steps.isEmpty()
+                    && alias != null
+                    && columns.find(expression.root()).isEmpty()) {
+                return columns.row();
+            }
+        }
+        return within(columns.scalars().get(columns.get(expression.root())), steps);
+    }
+
+    /** What a column of the view, or what lies in it, is called. */
+    public String label(PathExpression expression) {
+        List<PathStep> steps = expression.steps();
+        boolean isQualified = isTable(expression.root()) && !steps.isEmpty();
+        Identifier column = isQualified && steps.get(0) instanceof NameStep first ? first.name() : expression.root();
+        boolean isColumn = steps.size() == (isQualified ? 1 : 0);
+        return isColumn && view != null && view.find(column).isPresent()
+                ? view.columns().get(view.get(column)).label()
+                : ColumnLabels.of(expression);
+    }
+
+    private static Scalar within(Scalar column, List<PathStep> steps) {
+        if (steps.isEmpty()) {
+            return column;
+        } else if (column instanceof Scalar.Attribute attribute) {
+            List<Path.Step> path = new ArrayList<>(attribute.path().steps());
+            path.addAll(PathSteps.steps(steps));
+            return new Scalar.Attribute(new Path(attribute.path().attribute(), path));
+        }
+        return PathSteps.stepInto(column, steps);
+    }
+
+    /** The attribute that the statement reads by this name. */
+    public String attribute(Identifier name) {
+        return attribute(name, Use.READ);
+    }
+
+    public String attribute(Identifier name, Use use) {
+        return names.use(table, name, use);
+    }
+
+    /** The declared column of exactly this name. */
+    public Optional<Column> column(String attribute) {
+        return table.column(attribute);
+    }
+
+    /** Whether a name is that of the table, of a column or of a sampled attribute. */
+    public boolean knows(Identifier name) {
+        return isTable(name)
+                || (view == null
+                        ? names.find(table, name).isPresent()
+                        : view.find(name).isPresent());
+    }
+
+    @Override
+    public SqlType type(Scalar leaf) {
+        if (leaf instanceof Scalar.Attribute attribute && attribute.path().isTopLevel()) {
+            return column(attribute.path().attribute()).map(Column::type).orElse(SqlType.ANY);
+        }
+        return leaf instanceof Scalar.WholeItem ? SqlType.MAP : SqlType.ANY;
+    }
+
+    @Override
+    public @Nullable KeyType keyType(Scalar scalar) {
+        return scalar instanceof Scalar.Attribute attribute && attribute.path().isTopLevel()
+                ? KeyType.of(table, attribute.path().attribute())
+                : null;
+    }
+
+    @Override
+    public @Nullable String table(Scalar scalar) {
+        return table.name();
+    }
+
+    @Override
+    public @Nullable String attribute(Scalar scalar) {
+        return scalar instanceof Scalar.Attribute attribute && attribute.path().isTopLevel()
+                ? attribute.path().attribute()
+                : null;
+    }
+
+    /** The column that a scalar over an item is, with the type that metadata shows. */
+    public ColumnDescription describe(String label, Scalar scalar) {
+        String attribute = attribute(scalar);
+        if (attribute == null) {
+            return new ColumnDescription(label, new ScalarTypes(this).of(scalar), null, null);
+        }
+        return new ColumnDescription(
+                label,
+                names.type(table, attribute),
+                table.name(),
+                attribute,
+                column(attribute).isEmpty());
+    }
+}

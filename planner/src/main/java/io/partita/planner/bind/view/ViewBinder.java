@@ -1,0 +1,92 @@
+package io.partita.planner.bind.view;
+
+import io.partita.parser.StatementParser;
+import io.partita.parser.SyntaxException;
+import io.partita.parser.syntax.Hint;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Position;
+import io.partita.parser.syntax.Query;
+import io.partita.parser.syntax.Relation.TableReference;
+import io.partita.parser.syntax.Statement;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.table.SegmentHint;
+import io.partita.planner.model.catalog.Named;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import java.util.List;
+
+/** Views: what a name in FROM stands for, and the definition behind it. */
+public final class ViewBinder {
+    private final Binding binding;
+    private final Queries queries;
+
+    /** Binds the query of a view, which may name further views. */
+    public interface Queries {
+        BoundView bind(String view, Query query, List<Identifier> names, Binding inner);
+    }
+
+    public ViewBinder(Binding binding, Queries queries) {
+        this.queries = queries;
+        this.binding = binding;
+    }
+
+    /**
+     * The table or view that a reference means.
+     *
+     * @throws QueryException UNKNOWN_TABLE, AMBIGUOUS_NAME, WRONG_OBJECT for an index of a view, or INVALID_DEFINITION
+     *     where a view would read itself
+     */
+    public Named find(TableReference reference) {
+        Identifier name = reference.table();
+        if (binding.views().names().contains(name.text())) {
+            binding.views().with(name.text());
+        }
+        Named named = binding.catalog().named(name);
+        if (named instanceof View view && reference.index().isPresent()) {
+            throw view.isNoTable(reference.position());
+        } else if (named instanceof SqlTable table) {
+            binding.views().tables().add(table.name());
+        }
+        return named;
+    }
+
+    /**
+     * Binds the definition of a view.
+     *
+     * @param position where the view is named
+     * @param hints of the SELECT that names it
+     * @throws QueryException if it cannot be read any more
+     */
+    public BoundView bind(View view, Position position, List<Hint> hints) {
+        SegmentHint.refuse(hints);
+        try {
+            return queries.bind(view.name(), parse(view), names(view), binding.within(view, hints));
+        } catch (QueryException refused) {
+            boolean isOfViews = refused.code() == QueryErrorCode.INVALID_DEFINITION;
+            String message = String.valueOf(refused.getMessage());
+            throw new QueryException(
+                    refused.code(),
+                    isOfViews ? message : "view \"" + view.name() + "\" cannot be read: " + message,
+                    isOfViews && !binding.views().isEmpty() ? Position.NONE : position);
+        }
+    }
+
+    private static Query parse(View view) {
+        try {
+            if (StatementParser.parse(view.query()) instanceof Statement.QueryStatement query) {
+                return query.query();
+            }
+        } catch (SyntaxException malformed) {
+            throw QueryException.of(QueryErrorCode.SYNTAX, malformed.getMessage(), malformed);
+        }
+        throw new QueryException(QueryErrorCode.SYNTAX, "its definition is no query");
+    }
+
+    private static List<Identifier> names(View view) {
+        return view.columns().stream()
+                .map(name -> new Identifier(name, true, Position.NONE))
+                .toList();
+    }
+}

@@ -1,0 +1,108 @@
+package io.partita.planner.bind.write;
+
+import io.partita.engine.api.expression.Path;
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Expression.Arithmetic;
+import io.partita.parser.syntax.Expression.FunctionCall;
+import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.expression.ExpressionBinder;
+import io.partita.planner.model.column.ColumnRule;
+import io.partita.planner.model.column.StoredForm;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.plan.WritePlan;
+import io.partita.planner.model.plan.WritePlan.UpdateValue;
+import io.partita.planner.model.predicate.AttributePaths;
+import io.partita.planner.model.type.SqlType;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The right sides of SET in SQL: any expression, and where it has one, a form in which the store makes its value. */
+final class AssignedValueBinder {
+    private final ExpressionBinder expressions;
+    private final Path target;
+    private final ColumnRule column;
+
+    /**
+     * A binder for one SET.
+     *
+     * @param target what is assigned to
+     * @param column what it takes
+     */
+    AssignedValueBinder(ExpressionBinder expressions, Path target, ColumnRule column) {
+        this.expressions = expressions;
+        this.target = target;
+        this.column = column;
+    }
+
+    /** How firmly an expression of a type means text, if it yields text. */
+    static StoredForm.Origin origin(Expression written, SqlType type) {
+        if (type == SqlType.DATE || type == SqlType.TIMESTAMP) {
+            return StoredForm.Origin.TIME;
+        } else if (written instanceof Expression.Cast) {
+            return StoredForm.Origin.CAST;
+        }
+        return isUntyped(written) || (type == SqlType.ANY && !(written instanceof Expression.PathExpression))
+                ? StoredForm.Origin.UNTYPED
+                : StoredForm.Origin.TEXT;
+    }
+
+    private static boolean isUntyped(Expression written) {
+        return written instanceof Expression.StringLiteral
+                || written instanceof Expression.Parameter
+                || (written instanceof Expression.PathExpression path && ConflictScope.isExcluded(path));
+    }
+
+    UpdateValue bind(Expression expression, Scalar bound) {
+        Scalar value = lifted(expression, bound);
+        expressions.expect(expression, new Scalar.Attribute(target));
+        if (value instanceof Scalar.Missing) {
+            throw BindingRefusals.invalid("MISSING cannot be assigned: REMOVE the attribute", expression.position());
+        } else if (value.isConstant()) {
+            return new WritePlan.Given(value);
+        }
+        AttributePaths paths = AttributePaths.of(List.of(value));
+        if (paths.isWhole()) {
+            throw BindingRefusals.invalid(
+                    "an item cannot be assigned to an attribute of itself", expression.position());
+        }
+        UpdateValue form = StoreForms.of(value, target, column);
+        return form == null
+                ? new WritePlan.Computed(value)
+                : new WritePlan.MadeByStore(
+                        form,
+                        value,
+                        paths.attributes().stream()
+                                .filter(attribute -> !WriteScope.isSubquery(attribute))
+                                .toList());
+    }
+
+    /** The same with arguments for the literals that the plan does not depend on. */
+    private Scalar lifted(Expression expression, Scalar bound) {
+        if (bound instanceof Scalar.Constant constant && isPlain(expression)) {
+            return expressions.binding().literals().liftable(constant.value(), expression.position());
+        } else if (bound instanceof Scalar.Call call
+                && expression instanceof Arithmetic sum
+                && (call.function() == ScalarFunctions.PLUS || call.function() == ScalarFunctions.MINUS)) {
+            return lifted(call, List.of(sum.left(), sum.right()));
+        } else if (bound instanceof Scalar.Call call
+                && expression instanceof FunctionCall function
+                && call.function() == ScalarFunctions.COALESCE
+                && function.arguments().size() == call.operands().size()) {
+            return lifted(call, function.arguments());
+        }
+        return bound;
+    }
+
+    private Scalar lifted(Scalar.Call call, List<Expression> operands) {
+        List<Scalar> lifted = new ArrayList<>(operands.size());
+        for (int i = 0; i < operands.size(); i++) {
+            lifted.add(lifted(operands.get(i), call.operands().get(i)));
+        }
+        return new Scalar.Call(call.function(), lifted);
+    }
+
+    private static boolean isPlain(Expression expression) {
+        return expression instanceof Expression.NumberLiteral || expression instanceof Expression.StringLiteral;
+    }
+}

@@ -1,0 +1,132 @@
+package io.partita.planner.bind.write;
+
+import io.partita.engine.api.error.RefusalTexts;
+import io.partita.engine.api.expression.Path;
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Expression.FunctionCall;
+import io.partita.parser.syntax.Position;
+import io.partita.parser.syntax.Statement.RemoveClause;
+import io.partita.parser.syntax.Statement.SetClause;
+import io.partita.parser.syntax.Statement.UpdateClause;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.expression.ExpressionBinder;
+import io.partita.planner.bind.expression.Scope;
+import io.partita.planner.bind.table.TableScope;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.column.ColumnRule;
+import io.partita.planner.model.column.ColumnRules;
+import io.partita.planner.model.column.IdentityColumn;
+import io.partita.planner.model.column.StoredForm;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.names.UnsampledName.Use;
+import io.partita.planner.model.plan.WritePlan;
+import io.partita.planner.model.plan.WritePlan.Assignment;
+import io.partita.planner.model.type.SqlType;
+import java.util.ArrayList;
+import java.util.List;
+
+/** SET and REMOVE: paths that do not overlap and are no part of the key, and what they become. */
+final class AssignmentBinder {
+    private final Binding binding;
+    private final SqlTable table;
+    private final TableScope targets;
+    private final ExpressionBinder expressions;
+    private final Scope scope;
+    private final ColumnRules columns;
+
+    AssignmentBinder(Binding binding, TableScope targets, Scope scope) {
+        this.targets = targets;
+        this.binding = binding;
+        this.table = targets.table();
+        this.expressions = new ExpressionBinder(binding, scope);
+        this.scope = scope;
+        this.columns = ColumnRules.of(table.description().definition());
+    }
+
+    List<Assignment> bind(List<? extends UpdateClause> clauses) {
+        List<Assignment> assignments = new ArrayList<>(clauses.size());
+        for (UpdateClause clause : clauses) {
+            Assignment assignment = clause instanceof SetClause set ? set(set) : remove((RemoveClause) clause);
+            checkDisjoint(assignments, assignment.path(), clause.position());
+            assignments.add(assignment);
+        }
+        return assignments;
+    }
+
+    private Path path(Expression.PathExpression expression, Use use) {
+        if ((scope instanceof ConflictScope && ConflictScope.isExcluded(expression))
+                || !(targets.resolve(expression, use) instanceof Scalar.Attribute attribute)) {
+            throw BindingRefusals.invalid("SET and REMOVE name attributes, not the whole item", expression.position());
+        }
+        Path path = attribute.path();
+        if (table.description().definition().key().contains(path.attribute())) {
+            throw BindingRefusals.invalid(RefusalTexts.keyUpdated(path.attribute()), expression.position());
+        }
+
+        return path;
+    }
+
+    private void checkDisjoint(List<Assignment> assignments, Path path, Position position) {
+        for (Assignment other : assignments) {
+            if (overlap(other.path(), path)) {
+                throw BindingRefusals.invalid(
+                        "Two document paths overlap with each other; path one: " + other.path() + ", path two: " + path,
+                        position);
+            }
+        }
+    }
+
+    private static boolean overlap(Path one, Path two) {
+        int common = Math.min(one.steps().size(), two.steps().size());
+        return one.attribute().equals(two.attribute())
+                && one.steps().subList(0, common).equals(two.steps().subList(0, common));
+    }
+
+    private Assignment remove(RemoveClause clause) {
+        Path path = path(clause.path(), Use.REMOVED);
+        if (path.steps().isEmpty() && columns.of(path.attribute()).isRequired()) {
+            throw BindingRefusals.at(columns.of(path.attribute()).missing(), clause.position());
+        }
+        return new WritePlan.Remove(path);
+    }
+
+    private Assignment set(SetClause clause) {
+        Path path = path(clause.path(), Use.ASSIGNED);
+        if (path.steps().isEmpty()) {
+            IdentityColumn identity = IdentityColumn.of(table.description().definition());
+            if (identity != null
+                    && identity.identity().always()
+                    && identity.name().equals(path.attribute())) {
+                throw BindingRefusals.at(identity.takesNoValue(), clause.position());
+            }
+        }
+        if (DefaultBinder.isKeyword(clause.value())) {
+            Expression byDefault = path.isTopLevel() ? DefaultBinder.expression(table, path.attribute()) : null;
+            return set(
+                    path,
+                    byDefault == null ? new Expression.NullLiteral(clause.position()) : byDefault,
+                    new ExpressionBinder(binding.fixed(), null));
+        }
+        UpdateValueBinder values = new UpdateValueBinder(binding, expressions, new Scalar.Attribute(path));
+        if (clause.value() instanceof FunctionCall call && UpdateValueBinder.isSetFunction(call)) {
+            return values.setFunction(call, path);
+        }
+        if (UpdateValueBinder.hasStoreFunctions(clause.value())) {
+            return new WritePlan.SetTo(path, values.bind(clause.value()));
+        }
+        return set(path, clause.value(), expressions);
+    }
+
+    private Assignment set(Path path, Expression written, ExpressionBinder binder) {
+        ColumnRule column = path.isTopLevel() ? columns.of(path.attribute()) : ColumnRule.ANY;
+        Scalar value = binder.bindValue(written);
+        SqlType shown = path.isTopLevel() ? binding.names().type(table, path.attribute()) : SqlType.ANY;
+        StoredForm form = new StoredForm(
+                path.toString(),
+                shown,
+                AssignedValueBinder.origin(written, expressions.types().of(value)));
+        return new WritePlan.SetTo(
+                path, new AssignedValueBinder(binder, path, column).bind(written, value), column, form);
+    }
+}

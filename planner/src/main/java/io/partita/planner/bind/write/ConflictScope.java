@@ -1,0 +1,92 @@
+package io.partita.planner.bind.write;
+
+import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.parser.syntax.Expression.IndexStep;
+import io.partita.parser.syntax.Expression.NameStep;
+import io.partita.parser.syntax.Expression.PathExpression;
+import io.partita.parser.syntax.Expression.PathStep;
+import io.partita.planner.bind.expression.KeyType;
+import io.partita.planner.bind.expression.Scope;
+import io.partita.planner.bind.table.TableScope;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.names.UnsampledName.Use;
+import io.partita.planner.model.plan.WritePlan.ConflictUpdate;
+import io.partita.planner.model.type.SqlType;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The names in ON CONFLICT DO UPDATE: the item that is there, and {@code EXCLUDED}, the row that was to be inserted. */
+final class ConflictScope implements Scope {
+    private static final Scalar ROW = new Scalar.Argument(ConflictUpdate.EXCLUDED, false);
+
+    private final TableScope table;
+    private final Use inserted;
+
+    /** @param inserted how the names of EXCLUDED are used; TESTED where only the execution knows the attributes of the row */
+    ConflictScope(TableScope table, Use inserted) {
+        this.inserted = inserted;
+        this.table = table;
+    }
+
+    @Override
+    public Scalar resolve(PathExpression expression) {
+        if (!isExcluded(expression)) {
+            return table.resolve(expression);
+        }
+        if (expression.steps().isEmpty()) {
+            return ROW;
+        }
+        List<Scalar> operands = new ArrayList<>();
+        operands.add(ROW);
+        for (PathStep step : expression.steps()) {
+            operands.add(new Scalar.Constant(
+                    step instanceof IndexStep index
+                            ? AttributeValue.of(index.index())
+                            : AttributeValue.of(name((NameStep) step, operands.size() == 1))));
+        }
+        return new Scalar.Call(ScalarFunctions.STEP, operands);
+    }
+
+    static boolean isExcluded(PathExpression path) {
+        return !path.root().quoted() && path.root().text().equalsIgnoreCase("EXCLUDED");
+    }
+
+    private String name(NameStep step, boolean first) {
+        return first ? table.attribute(step.name(), inserted) : step.name().text();
+    }
+
+    @Override
+    public SqlType type(Scalar leaf) {
+        if (leaf instanceof Scalar.Call step
+                && step.operands().size() == 2
+                && step.operands().get(0).equals(ROW)
+                && step.operands().get(1) instanceof Scalar.Constant constant
+                && constant.value() instanceof AttributeValue.StringValue name) {
+            return table.type(new Scalar.Attribute(Path.of(name.value())));
+        }
+        return table.type(leaf);
+    }
+
+    @Override
+    public @Nullable KeyType keyType(Scalar scalar) {
+        return table.keyType(scalar);
+    }
+
+    @Override
+    public @Nullable String table(Scalar scalar) {
+        return table.table(scalar);
+    }
+
+    @Override
+    public @Nullable String attribute(Scalar scalar) {
+        return table.attribute(scalar);
+    }
+
+    @Override
+    public boolean isOfWrite() {
+        return true;
+    }
+}

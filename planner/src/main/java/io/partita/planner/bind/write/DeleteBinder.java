@@ -1,0 +1,55 @@
+package io.partita.planner.bind.write;
+
+import io.partita.parser.syntax.Statement.Delete;
+import io.partita.planner.bind.bound.BoundHints;
+import io.partita.planner.bind.bound.BoundStatement;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.expression.ExpressionBinder;
+import io.partita.planner.bind.table.HintBinder;
+import io.partita.planner.bind.table.TableScope;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.plan.WritePlan;
+import io.partita.planner.model.plan.WritePlan.Returned;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** DELETE of one item by its key, or of those that a search finds. */
+public final class DeleteBinder {
+    private final Binding binding;
+
+    public DeleteBinder(Binding binding) {
+        this.binding = binding;
+    }
+
+    public BoundStatement bind(Delete delete) {
+        SqlTable table = binding.catalog().table(delete.table());
+        TableScope scope = new TableScope(binding, table, delete.alias().orElse(null));
+        WriteScope names =
+                new WriteScope(binding, scope, new WrittenTable(delete.table(), delete.alias(), delete.hints()));
+        ExpressionBinder expressions = new ExpressionBinder(binding, names);
+        BoundHints hints = new HintBinder(binding, scope).bind(delete.hints());
+        WriteConditions conditions = WriteConditions.of(binding, table, names, expressions, delete.where());
+        WritePredicate predicate = conditions.predicate();
+        Returned returned =
+                new ReturningBinder(binding, scope).bind(delete.returning(), ReturningBinder.WriteKind.DELETE);
+        if (conditions.needQuery()) {
+            return conditions.found(null, returned);
+        }
+        return plan(delete, table, predicate, hints, returned);
+    }
+
+    private BoundStatement plan(
+            Delete delete,
+            SqlTable table,
+            WritePredicate predicate,
+            BoundHints hints,
+            WritePlan.@Nullable Returned returned) {
+        Optional<WritePredicate.Keyed> keyed = predicate.keyed();
+        if (keyed.isPresent()) {
+            return BoundStatement.of(
+                    new WritePlan.Delete(table, keyed.get().key(), keyed.get().condition(), false, returned));
+        }
+        return predicate.search(hints, List.of(), returned, delete.table().position());
+    }
+}

@@ -1,0 +1,249 @@
+package io.partita.planner.bind.write;
+
+import io.partita.engine.api.error.RefusalTexts;
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Expression.MapLiteral;
+import io.partita.parser.syntax.Expression.RowValue;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Position;
+import io.partita.parser.syntax.Statement;
+import io.partita.parser.syntax.Statement.Insert;
+import io.partita.parser.syntax.Statement.InsertQuery;
+import io.partita.parser.syntax.Statement.InsertRows;
+import io.partita.parser.syntax.Statement.InsertValue;
+import io.partita.planner.bind.bound.BoundStatement;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.expression.ExpressionBinder;
+import io.partita.planner.bind.expression.KeyType;
+import io.partita.planner.bind.table.HintBinder;
+import io.partita.planner.bind.table.TableScope;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.column.ColumnRules;
+import io.partita.planner.model.column.RowDefaults;
+import io.partita.planner.model.column.StoredForm;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.names.UnsampledName.Use;
+import io.partita.planner.model.plan.WritePlan;
+import io.partita.planner.model.plan.WritePlan.Assignment;
+import io.partita.planner.model.plan.WritePlan.Conflict;
+import io.partita.planner.model.plan.WritePlan.ConflictUpdate;
+import io.partita.planner.model.type.SqlType;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** INSERT, UPSERT and REPLACE, and the rows that the statement says. */
+public final class InsertBinder {
+    private final Binding binding;
+    private final Insert insert;
+    private final SqlTable table;
+    private final TableScope scope;
+    private final ExpressionBinder values;
+    private final RowDefaults defaults;
+
+    public InsertBinder(Binding binding, Insert insert) {
+        this.binding = binding;
+        this.insert = insert;
+        this.table = binding.catalog().table(insert.table());
+        this.scope = new TableScope(binding, table, null);
+        this.values = new ExpressionBinder(binding, null);
+        this.defaults = DefaultBinder.of(table, binding);
+    }
+
+    public BoundStatement bind() {
+        new HintBinder(binding, scope).bind(insert.hints());
+        ReturningBinder returning = new ReturningBinder(binding, scope);
+        List<Scalar> items = insert.source() instanceof InsertQuery ? List.of() : items();
+        Conflict conflict = conflict();
+        WritePlan.Put put = new WritePlan.Put(
+                table,
+                items,
+                ColumnRules.of(table.description().definition()),
+                defaults,
+                conflict,
+                conflict == Conflict.UPDATE ? conflictUpdate() : null,
+                returning.bind(insert.returning(), ReturningBinder.WriteKind.INSERT));
+        return insert.source() instanceof InsertQuery query
+                ? new InsertQueryBinder(binding.under(insert.hints()), query, scope, put).bind()
+                : BoundStatement.of(put);
+    }
+
+    private Conflict conflict() {
+        if (insert.kind() != Statement.InsertKind.INSERT) {
+            insert.onConflict().ifPresent(clause -> {
+                throw BindingRefusals.invalid(
+                        insert.kind() + " replaces the item anyway; ON CONFLICT goes with INSERT", clause.position());
+            });
+            return Conflict.REPLACE;
+        }
+        if (insert.onConflict().isEmpty()) {
+            return Conflict.FAIL;
+        }
+        Statement.OnConflict clause =
+                ConflictColumns.checked(insert.onConflict().get(), table);
+        if (clause instanceof Statement.DoUpdate) {
+            return Conflict.UPDATE;
+        }
+        return clause instanceof Statement.DoNothing ? Conflict.IGNORE : Conflict.REPLACE;
+    }
+
+    private ConflictUpdate conflictUpdate() {
+        Statement.DoUpdate clause =
+                (Statement.DoUpdate) ConflictColumns.checked(insert.onConflict().orElseThrow(), table);
+        boolean isOpaque = insert.source() instanceof InsertValue value && !(value.value() instanceof MapLiteral);
+        ConflictScope names = new ConflictScope(scope, isOpaque ? Use.TESTED : Use.READ);
+        ExpressionBinder expressions = new ExpressionBinder(binding, names);
+        List<Assignment> assignments = new AssignmentBinder(binding, scope, names).bind(clause.assignments());
+        WritePredicate predicate = WritePredicate.of(table, clause.where().map(expressions::condition));
+        return new ConflictUpdate(assignments, predicate.guard(assignments));
+    }
+
+    private List<Scalar> items() {
+        if (insert.source() instanceof InsertValue value) {
+            return List.of(item(value.value()));
+        }
+        return rows((InsertRows) insert.source());
+    }
+
+    // ---- VALUE {..} ----
+
+    private Scalar item(Expression value) {
+        if (value instanceof Expression.Parameter parameter) {
+            Scalar argument = values.bind(parameter);
+            binding.parameters().expect(parameter, SqlType.MAP, null);
+            return argument;
+        }
+        if (!(value instanceof MapLiteral map)) {
+            throw BindingRefusals.invalid(
+                    "INSERT takes an item: VALUE {'name': value, ..} or VALUE ?", value.position());
+        }
+        List<InsertedColumn> columns = new ArrayList<>();
+        List<Expression> row = new ArrayList<>();
+        map.entries().forEach(entry -> {
+            columns.add(new InsertedColumn(
+                    scope.attribute(new Identifier(entry.name(), true, entry.position()), Use.ASSIGNED),
+                    entry.position()));
+            row.add(entry.value());
+        });
+        return item(columns, row, map.position());
+    }
+
+    /** An attribute to write, and where it is named. */
+    private record InsertedColumn(String name, Position position) {}
+
+    private Scalar item(List<InsertedColumn> columns, List<Expression> row, Position position) {
+        checkOnce(columns);
+        List<Scalar> operands = new ArrayList<>(columns.size() * 2);
+        for (int i = 0; i < columns.size(); i++) {
+            String name = columns.get(i).name();
+            if (DefaultBinder.isKeyword(row.get(i))) {
+                continue;
+            }
+            Scalar value = values.bindValue(row.get(i));
+            expect(row.get(i), name);
+            checkKey(name, row.get(i), value);
+            operands.add(new Scalar.Constant(AttributeValue.of(name)));
+            operands.add(asShown(name, row.get(i), value));
+        }
+        checkComplete(columns, position);
+        return new Scalar.Call(ScalarFunctions.MAP, operands);
+    }
+
+    /** Lets text for an undeclared attribute take the type that the sample shows. The literals of an item stay as written. */
+    private Scalar asShown(String attribute, Expression written, Scalar value) {
+        boolean isExact = insert.source() instanceof InsertValue && !(written instanceof Expression.Parameter);
+        if (isExact || scope.column(attribute).isPresent()) {
+            return value;
+        }
+        AttributeType literal = binding.literals().type(value);
+        StoredForm form = new StoredForm(
+                attribute,
+                binding.names().type(table, attribute),
+                AssignedValueBinder.origin(written, values.types().of(value)));
+        return form.showsOtherThanText() && (literal == null || literal == AttributeType.S)
+                ? new Scalar.Call(form, List.of(value))
+                : value;
+    }
+
+    private static void checkOnce(List<InsertedColumn> columns) {
+        Set<String> names = new HashSet<>();
+        for (InsertedColumn column : columns) {
+            if (!names.add(column.name())) {
+                throw BindingRefusals.invalid("attribute " + column.name() + " is named twice", column.position());
+            }
+        }
+    }
+
+    private void checkComplete(List<InsertedColumn> columns, Position position) {
+        for (KeyAttribute key : table.description().definition().key().attributes()) {
+            if (!defaults.fills(key.name())
+                    && columns.stream().noneMatch(column -> column.name().equals(key.name()))) {
+                QueryException refusal =
+                        new QueryException(QueryErrorCode.NULL_KEY, RefusalTexts.keyMissing(key.name()));
+                throw BindingRefusals.at(refusal, position);
+            }
+        }
+    }
+
+    private void checkKey(String name, Expression expression, Scalar value) {
+        KeyType key = KeyType.of(table, name);
+        if (key == null || defaults.isIdentity(name)) {
+            return;
+        }
+        AttributeType actual = binding.literals().type(value);
+        if (actual == AttributeType.NULL || value instanceof Scalar.Missing) {
+            throw new QueryException(
+                    QueryErrorCode.NULL_KEY, "key attribute " + name + " must have a value", expression.position());
+        }
+    }
+
+    private void expect(Expression expression, String attribute) {
+        SqlType type = scope.column(attribute).map(column -> column.type()).orElse(SqlType.ANY);
+        binding.parameters().expect(expression, type, attribute);
+    }
+
+    // ---- (columns) VALUES (..), (..) ----
+
+    private List<Scalar> rows(InsertRows rows) {
+        List<InsertedColumn> columns = rows.columns().isEmpty() ? declared(rows) : named(rows.columns());
+        String advice = rows.columns().isEmpty() ? " that the table declares; name the columns before VALUES" : "";
+        List<Scalar> items = new ArrayList<>(rows.rows().size());
+        for (RowValue row : rows.rows()) {
+            if (row.elements().size() != columns.size()) {
+                throw BindingRefusals.invalid(
+                        "this row has " + row.elements().size() + " values for " + columns.size() + " columns" + advice,
+                        row.position());
+            }
+            items.add(item(columns, row.elements(), row.position()));
+        }
+        return items;
+    }
+
+    private List<InsertedColumn> named(List<Identifier> names) {
+        List<InsertedColumn> columns = new ArrayList<>(names.size());
+        names.forEach(name -> columns.add(new InsertedColumn(scope.attribute(name, Use.ASSIGNED), name.position())));
+        return columns;
+    }
+
+    private List<InsertedColumn> declared(InsertRows rows) {
+        List<ColumnDefinition> declared = table.description().definition().columns();
+        if (declared.isEmpty()) {
+            throw BindingRefusals.invalid(
+                    "table " + table.name() + " declares no columns: name them, INSERT INTO " + table.name()
+                            + " (a, b) VALUES ..",
+                    rows.position());
+        }
+        return declared.stream()
+                .map(column -> new InsertedColumn(column.name(), rows.position()))
+                .toList();
+    }
+}

@@ -1,0 +1,169 @@
+package io.partita.planner.bind.write;
+
+import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Query;
+import io.partita.parser.syntax.Statement.InsertQuery;
+import io.partita.planner.bind.bound.BoundQuery;
+import io.partita.planner.bind.bound.BoundStatement;
+import io.partita.planner.bind.bound.OpenStar;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.query.QueryBinder;
+import io.partita.planner.bind.query.RelationBinder;
+import io.partita.planner.bind.query.SelectListBinder;
+import io.partita.planner.bind.table.TableScope;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.names.UnsampledName.Use;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.plan.RowNode;
+import io.partita.planner.model.plan.WritePlan;
+import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.SqlType;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * INSERT of the rows of a query. The columns go into the listed attributes by position; without a list,
+ * {@link InsertTargets} decides, and {@code *} and {@code SELECT VALUE} copy whole items.
+ */
+final class InsertQueryBinder {
+    private final Binding binding;
+    private final InsertQuery source;
+    private final TableScope scope;
+    private final WritePlan.Put put;
+
+    /**
+     * A binder for one statement.
+     *
+     * @param put what becomes of each row
+     */
+    InsertQueryBinder(Binding binding, InsertQuery source, TableScope scope, WritePlan.Put put) {
+        this.binding = binding;
+        this.source = source;
+        this.scope = scope;
+        this.put = put;
+    }
+
+    BoundStatement bind() {
+        BoundStatement query = new QueryBinder(binding).bind(source.query());
+        if (source.query().body() instanceof Query.Select select
+                && select.value().isPresent()) {
+            if (!source.columns().isEmpty()) {
+                throw BindingRefusals.invalid(
+                        "whole items are inserted as they are: name the columns of the SELECT too, or leave out the list",
+                        source.columns().get(0).position());
+            }
+            return write(query, this::ofItems);
+        } else if (query instanceof BoundStatement.Queried single
+                && single.query().output() instanceof BoundQuery.AllAttributes) {
+            if (source.columns().isEmpty() && keepsNames(single.query().table())) {
+                return write(query, this::ofItems);
+            }
+            query = new RelationBinder(binding).statement(source.query());
+        }
+        OpenStar star = query instanceof BoundStatement.Related related
+                ? related.query().star()
+                : null;
+        return write(query, rows -> ofColumns(rows, star));
+    }
+
+    private static BoundStatement write(BoundStatement query, Function<Plan.Reading, WritePlan> write) {
+        return new BoundStatement.Inserting(query, rows -> new Plan.Writing(write.apply((Plan.Reading) rows)));
+    }
+
+    /** Whether each attribute of a table is copied under its own name. */
+    private boolean keepsNames(SqlTable copied) {
+        List<ColumnDescription> columns = SelectListBinder.known(binding.names().expand(copied));
+        Set<String> sampled = columns.stream()
+                .filter(ColumnDescription::isSampled)
+                .map(ColumnDescription::label)
+                .collect(Collectors.toSet());
+        return targets(columns, new OpenStar(List.of(copied), sampled))
+                .equals(columns.stream().map(ColumnDescription::label).toList());
+    }
+
+    private List<String> targets(List<ColumnDescription> columns, @Nullable OpenStar star) {
+        return new InsertTargets(binding.names(), put, source.query()).of(columns, star);
+    }
+
+    private WritePlan ofItems(Plan.Reading query) {
+        return new WritePlan.PutEach(put, wholeItems(query), List.of(), namesTable());
+    }
+
+    /** A column that its own INSERT left out is NULL in SQL and MISSING in the item. Its copy must not become a default. */
+    private WritePlan ofColumns(Plan.Reading query, @Nullable OpenStar star) {
+        List<String> attributes = attributes(query.columns(), star);
+        WritePlan.Put each = new WritePlan.Put(
+                put.table(),
+                put.items(),
+                put.columns(),
+                put.defaults().without(attributes),
+                put.conflict(),
+                put.update(),
+                put.returned());
+        return new WritePlan.PutEach(
+                each, source.columns().isEmpty() ? query.revealed() : query, attributes, namesTable());
+    }
+
+    private static Plan.Reading wholeItems(Plan.Reading query) {
+        return query.root() instanceof RowNode.AllAttributes all
+                ? new Plan.Reading(
+                        new RowNode.Project(all.input(), List.of(new Scalar.WholeItem())),
+                        List.of(new ColumnDescription("item", SqlType.MAP, null, null)))
+                : query;
+    }
+
+    private List<String> attributes(List<ColumnDescription> columns, @Nullable OpenStar star) {
+        List<String> attributes = source.columns().isEmpty()
+                ? targets(columns, star)
+                : source.columns().stream()
+                        .map(name -> scope.attribute(name, Use.ASSIGNED))
+                        .toList();
+        // An unknown name that the query reads is no backfill, although it also labels the target.
+        attributes.stream()
+                .filter(name -> !binding.names().isUnsampled(name))
+                .forEach(name -> scope.attribute(new Identifier(name, true, source.position()), Use.ASSIGNED));
+        if (attributes.size() != columns.size()) {
+            throw BindingRefusals.invalid(
+                    "the query has " + columns.size() + " columns for " + attributes.size() + " attributes",
+                    source.query().position());
+        }
+        checkOnce(attributes);
+        checkComplete(attributes);
+        return attributes;
+    }
+
+    private void checkOnce(List<String> attributes) {
+        Set<String> names = new HashSet<>();
+        for (String attribute : attributes) {
+            if (!names.add(attribute)) {
+                throw BindingRefusals.invalid("attribute " + attribute + " is named twice", source.position());
+            }
+        }
+    }
+
+    private void checkComplete(List<String> attributes) {
+        for (KeyAttribute key : scope.table().description().definition().key().attributes()) {
+            if (!attributes.contains(key.name()) && !put.defaults().fills(key.name())) {
+                throw new QueryException(
+                        QueryErrorCode.NULL_KEY,
+                        "the query has no column for the key attribute " + key.name()
+                                + ": name one so, with AS, or list the attributes behind the table",
+                        source.position());
+            }
+        }
+    }
+
+    /** Whether the query reads the table that is written, through views too, and could meet again what was inserted. */
+    private boolean namesTable() {
+        return binding.views().tables().contains(scope.table().name());
+    }
+}

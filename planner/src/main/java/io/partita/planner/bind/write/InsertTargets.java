@@ -1,0 +1,106 @@
+package io.partita.planner.bind.write;
+
+import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Query;
+import io.partita.planner.bind.bound.OpenStar;
+import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.DefinitionText;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.names.StatementNames;
+import io.partita.planner.model.plan.WritePlan;
+import io.partita.planner.model.type.ColumnDescription;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides where the columns of INSERT … SELECT go if the statement lists none: into the attributes of their names, or into
+ * the declared columns by position. The sampled attributes of a star always keep their names.
+ */
+final class InsertTargets {
+    private static final Pattern NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_$]*");
+
+    private final StatementNames names;
+    private final WritePlan.Put put;
+    private final SqlTable table;
+    private final List<String> declared;
+    private final Query query;
+
+    InsertTargets(StatementNames names, WritePlan.Put put, Query query) {
+        this.names = names;
+        this.put = put;
+        this.table = put.table();
+        this.declared = table.description().definition().columns().stream()
+                .map(ColumnDefinition::name)
+                .toList();
+        this.query = query;
+    }
+
+    /** One attribute for each column. */
+    List<String> of(List<ColumnDescription> columns, @Nullable OpenStar star) {
+        Set<String> sampled = star == null ? Set.of() : star.sampled();
+        List<ColumnDescription> fixed = columns.stream()
+                .filter(column -> !sampled.contains(column.label()))
+                .toList();
+        List<String> byName = columns.stream()
+                .map(column -> find(column).map(Column::name).orElse(column.label()))
+                .toList();
+        if (goesByName(fixed, byName, star != null)) {
+            return byName;
+        } else if (fixed.size() > declared.size()) {
+            throw BindingRefusals.invalid(
+                    "the query has " + fixed.size() + " columns, and table \"" + table.name() + "\" declares "
+                            + declared.size() + "; list the attributes: INSERT INTO "
+                            + DefinitionText.name(table.name()) + " (a, b) SELECT …",
+                    query.position());
+        }
+        List<String> attributes = new ArrayList<>();
+        Iterator<String> next = declared.iterator();
+        for (int i = 0; i < columns.size(); i++) {
+            attributes.add(sampled.contains(columns.get(i).label()) ? byName.get(i) : next.next());
+        }
+        return attributes;
+    }
+
+    private boolean goesByName(List<ColumnDescription> fixed, List<String> byName, boolean isStar) {
+        boolean hasKey = table.description().definition().key().attributes().stream()
+                .allMatch(key -> byName.contains(key.name()) || put.defaults().fills(key.name()));
+        boolean fitsByPosition = fixed.size() <= declared.size();
+        if (!hasKey || Set.copyOf(byName).size() < byName.size()) {
+            // If neither way fits, the error about the names is the more helpful one.
+            return fixed.size() != declared.size() && !(table.isSqlTable() && fitsByPosition);
+        } else if (fixed.stream().allMatch(column -> find(column).isPresent())) {
+            return true;
+        } else if (table.isSqlTable()) {
+            return !fitsByPosition && (isStar || (areNames(fixed) && byName.containsAll(declared)));
+        }
+        return isStar || (fixed.size() != declared.size() && areNames(fixed));
+    }
+
+    /** Whether no label is merely the text of an expression. */
+    private boolean areNames(List<ColumnDescription> columns) {
+        Set<String> aliases = new HashSet<>();
+        if (query.body() instanceof Query.Select select) {
+            for (Query.SelectItem item : select.items()) {
+                if (item instanceof Query.Output output) {
+                    output.alias().ifPresent(alias -> aliases.add(alias.text()));
+                }
+            }
+        }
+        return columns.stream()
+                .allMatch(column -> column.attribute() != null
+                        || aliases.contains(column.label())
+                        || NAME.matcher(column.label()).matches());
+    }
+
+    private Optional<Column> find(ColumnDescription column) {
+        return names.find(table, new Identifier(column.label(), false, query.position()));
+    }
+}

@@ -1,0 +1,67 @@
+package io.partita.planner.bind.write;
+
+import io.partita.parser.syntax.Statement.Update;
+import io.partita.planner.bind.bound.BoundHints;
+import io.partita.planner.bind.bound.BoundStatement;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.expression.ExpressionBinder;
+import io.partita.planner.bind.table.HintBinder;
+import io.partita.planner.bind.table.TableScope;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.plan.WritePlan;
+import io.partita.planner.model.plan.WritePlan.Assignment;
+import io.partita.planner.model.plan.WritePlan.Returned;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** UPDATE of one item by its key, or of those that a search finds. */
+public final class UpdateBinder {
+    private final Binding binding;
+    private final Update update;
+    private final SqlTable table;
+    private final TableScope scope;
+    private final WriteScope names;
+    private final ExpressionBinder expressions;
+
+    public UpdateBinder(Binding binding, Update update) {
+        this.binding = binding;
+        this.update = update;
+        this.table = binding.catalog().table(update.table());
+        this.scope = new TableScope(binding, table, update.alias().orElse(null));
+        this.names = new WriteScope(binding, scope, new WrittenTable(update.table(), update.alias(), update.hints()));
+        this.expressions = new ExpressionBinder(binding, names);
+    }
+
+    public BoundStatement bind() {
+        BoundHints hints = new HintBinder(binding, scope).bind(update.hints());
+        List<Assignment> assignments = new AssignmentBinder(binding, scope, names).bind(update.clauses());
+        WriteConditions conditions = WriteConditions.of(binding, table, names, expressions, update.where());
+        WritePredicate predicate = conditions.predicate();
+        Returned returned =
+                new ReturningBinder(binding, scope).bind(update.returning(), ReturningBinder.WriteKind.UPDATE);
+        if (conditions.needQuery()) {
+            return conditions.found(assignments, returned);
+        }
+        return plan(predicate, assignments, hints, returned);
+    }
+
+    private BoundStatement plan(
+            WritePredicate predicate,
+            List<Assignment> assignments,
+            BoundHints hints,
+            WritePlan.@Nullable Returned returned) {
+        Optional<WritePredicate.Keyed> keyed = predicate.keyed();
+        if (keyed.isPresent() && !ComputedValues.isIn(assignments)) {
+            return BoundStatement.of(new WritePlan.Update(
+                    table,
+                    keyed.get().key(),
+                    assignments,
+                    keyed.get().condition(),
+                    keyed.get().guard(),
+                    false,
+                    returned));
+        }
+        return predicate.search(hints, assignments, returned, update.table().position());
+    }
+}

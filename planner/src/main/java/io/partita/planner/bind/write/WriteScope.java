@@ -1,0 +1,115 @@
+package io.partita.planner.bind.write;
+
+import io.partita.engine.api.expression.Path;
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Expression.PathExpression;
+import io.partita.parser.syntax.Query.Output;
+import io.partita.parser.syntax.Query.SelectItem;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.expression.KeyType;
+import io.partita.planner.bind.expression.Scope;
+import io.partita.planner.bind.query.RelationBinder;
+import io.partita.planner.bind.table.TableScope;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.type.SqlType;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The names of the table that an UPDATE or DELETE writes. A subquery stands for an attribute of its own, which the query
+ * that finds the items makes beside what it reads of them.
+ */
+final class WriteScope implements Scope {
+    private static final String PREFIX = "(subquery ";
+
+    private final TableScope table;
+    private final Binding binding;
+    private final WrittenTable written;
+    private final IdentityHashMap<Expression, SqlType> types = new IdentityHashMap<>();
+    private final List<Expression> subqueries = new ArrayList<>();
+
+    WriteScope(Binding binding, TableScope table, WrittenTable written) {
+        this.table = table;
+        this.binding = binding;
+        this.written = written;
+    }
+
+    WrittenTable written() {
+        return written;
+    }
+
+    /** Whether an attribute is none, but stands for a subquery. */
+    static boolean isSubquery(String attribute) {
+        return attribute.startsWith(PREFIX);
+    }
+
+    /** The attribute that stands for a subquery by its number. */
+    static String name(int number) {
+        return PREFIX + (number + 1) + ")";
+    }
+
+    /** The subqueries that have been met, in the order of their numbers. */
+    List<Expression> subqueries() {
+        return List.copyOf(subqueries);
+    }
+
+    /** Forgets all that came behind the first ones. */
+    void keep(int count) {
+        subqueries.subList(count, subqueries.size()).clear();
+    }
+
+    @Override
+    public Scalar subquery(Expression expression) {
+        subqueries.add(expression);
+        return new Scalar.Attribute(Path.of(name(subqueries.size() - 1)));
+    }
+
+    @Override
+    public Scalar resolve(PathExpression expression) {
+        return table.resolve(expression);
+    }
+
+    @Override
+    public SqlType type(Scalar leaf) {
+        String attribute = table.attribute(leaf);
+        for (int i = 0; i < subqueries.size(); i++) {
+            if (name(i).equals(attribute)) {
+                return types.computeIfAbsent(subqueries.get(i), this::typeOf);
+            }
+        }
+        return table.type(leaf);
+    }
+
+    private SqlType typeOf(Expression subquery) {
+        SelectItem item = new Output(subquery, Optional.empty(), subquery.position());
+        return new RelationBinder(binding)
+                .statement(written.query(List.of(item), Optional.empty()))
+                .query()
+                .columns()
+                .get(0)
+                .type();
+    }
+
+    @Override
+    public @Nullable KeyType keyType(Scalar scalar) {
+        return table.keyType(scalar);
+    }
+
+    @Override
+    public @Nullable String table(Scalar scalar) {
+        return table.table(scalar);
+    }
+
+    @Override
+    public @Nullable String attribute(Scalar scalar) {
+        return table.attribute(scalar);
+    }
+
+    @Override
+    public boolean isOfWrite() {
+        return true;
+    }
+}

@@ -1,0 +1,210 @@
+package io.partita.planner.execute;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.planner.execute.read.BatchBackoff;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.catalog.ViewTable;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.plan.Plan;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Executes definitions, and lets the catalog know. */
+final class DefinitionExecutor {
+    private final ItemStore store;
+    private final SqlCatalog catalog;
+    private final InstantSource clock;
+    private final BatchBackoff backoff;
+    private final Function<View, List<String>> tablesOfView;
+
+    /**
+     * An executor.
+     *
+     * @param clock tells when a view is made
+     */
+    DefinitionExecutor(
+            ItemStore store,
+            SqlCatalog catalog,
+            InstantSource clock,
+            BatchBackoff backoff,
+            Function<View, List<String>> tablesOfView) {
+        this.tablesOfView = tablesOfView;
+        this.store = store;
+        this.catalog = catalog;
+        this.clock = clock;
+        this.backoff = backoff;
+    }
+
+    void execute(Plan.Defining plan) {
+        if (plan instanceof Plan.CreatingTable creating) {
+            new TableLifecycle(store, catalog).create(creating);
+        } else if (plan instanceof Plan.DroppingTable dropping) {
+            new TableLifecycle(store, catalog).drop(dropping, tablesOfView);
+        } else if (plan instanceof Plan.Unchanged) {
+            // Ends the life of the cached plan: the next execution may have something to do.
+            catalog.invalidateAll();
+        } else if (plan instanceof Plan.CreatingSequence creating) {
+            create(creating);
+        } else if (plan instanceof Plan.RestartingSequence restarting) {
+            catalog.sequences().restart(restarting.sequence(), restarting.start());
+        } else if (plan instanceof Plan.DroppingSequence dropping) {
+            drop(dropping);
+        } else if (plan instanceof Plan.AlteringTable altering) {
+            alter(altering);
+        } else if (plan instanceof Plan.TruncatingTable truncating) {
+            truncate(truncating.table());
+        } else if (plan instanceof Plan.RedefiningTable redefining) {
+            redefine(redefining);
+        } else if (plan instanceof Plan.CreatingView creating) {
+            create(creating);
+        } else if (plan instanceof Plan.DroppingView dropping) {
+            drop(dropping);
+        }
+    }
+
+    private void update(TableUpdate update) {
+        try {
+            store.updateTable(update);
+        } catch (StoreException failure) {
+            if (failure.code() == ErrorCode.RESOURCE_IN_USE && update instanceof TableUpdate.Redefine redefine) {
+                throw QueryException.of(
+                        QueryErrorCode.DUPLICATE_TABLE,
+                        "there is a table \"" + redefine.name() + "\" already",
+                        failure);
+            }
+            throw QueryException.of(failure);
+        } finally {
+            catalog.invalidate(update.table());
+        }
+    }
+
+    private void truncate(String table) {
+        if (store.capabilities().tableChanges()) {
+            update(new TableUpdate.Truncate(table));
+            return;
+        }
+        try {
+            new Truncation(store, backoff).truncate(table);
+        } finally {
+            catalog.invalidate(table);
+        }
+    }
+
+    /** Of the definition as it is now, so that changes that were made since the statement was planned stay. */
+    private void redefine(Plan.RedefiningTable plan) {
+        TableDefinition now;
+        try {
+            now = store.describeTable(plan.table()).definition();
+        } catch (StoreException failure) {
+            catalog.invalidate(plan.table());
+            throw QueryException.of(failure);
+        }
+        List<ColumnDefinition> columns = new ArrayList<>(now.columns());
+        columns.removeIf(column -> plan.dropped().contains(column.name()));
+        for (ColumnDefinition added : plan.added()) {
+            columns.replaceAll(column -> column.name().equals(added.name()) ? added : column);
+            if (!columns.contains(added)) {
+                columns.add(added);
+            }
+        }
+        Map<String, String> tags = new HashMap<>(now.tags());
+        tags.putAll(plan.tags());
+        String name = plan.name() == null ? now.name() : plan.name();
+        try {
+            update(new TableUpdate.Redefine(now.name(), name, columns, tags));
+        } finally {
+            catalog.invalidate(name);
+        }
+    }
+
+    private void create(Plan.CreatingSequence plan) {
+        if (!catalog.sequences().create(plan.sequence()) && !plan.ifNotExists()) {
+            throw new QueryException(
+                    QueryErrorCode.DUPLICATE_TABLE,
+                    "there is a sequence \"" + plan.sequence().name() + "\" already");
+        }
+    }
+
+    private void drop(Plan.DroppingSequence plan) {
+        if (!catalog.sequences().drop(plan.sequence()) && !plan.ifExists()) {
+            throw new QueryException(QueryErrorCode.UNKNOWN_TABLE, "there is no sequence \"" + plan.sequence() + "\"");
+        }
+    }
+
+    private void create(Plan.CreatingView plan) {
+        String name = plan.view().name();
+        try {
+            boolean isNew = ViewTable.put(store, plan.view().madeAt(clock.instant()), plan.replaces());
+            if (!isNew && !plan.ifNotExists()) {
+                throw new QueryException(
+                        QueryErrorCode.DUPLICATE_TABLE,
+                        "there is a view \"" + name + "\" already; CREATE OR REPLACE VIEW puts another in its place");
+            }
+        } catch (StoreException failure) {
+            throw QueryException.of(failure);
+        } finally {
+            catalog.invalidate(name);
+        }
+    }
+
+    private void drop(Plan.DroppingView plan) {
+        try {
+            if (!ViewTable.delete(store, plan.view()) && !plan.ifExists()) {
+                throw new QueryException(QueryErrorCode.UNKNOWN_TABLE, "there is no view \"" + plan.view() + "\"");
+            }
+        } catch (StoreException failure) {
+            throw QueryException.of(failure);
+        } finally {
+            catalog.invalidate(plan.view());
+        }
+    }
+
+    private void alter(Plan.AlteringTable plan) {
+        TableUpdate update = plan.update();
+        try {
+            boolean isThere = store.describeKeys(update.table())
+                    .definition()
+                    .index(indexName(update))
+                    .isPresent();
+            if (isThere != update instanceof TableUpdate.DropIndex) {
+                if (!plan.tolerant()) {
+                    throw refusal(update);
+                }
+                return;
+            }
+            store.updateTable(update);
+        } catch (StoreException failure) {
+            throw QueryException.of(failure);
+        } finally {
+            catalog.invalidate(update.table());
+        }
+    }
+
+    private static String indexName(TableUpdate update) {
+        if (update instanceof TableUpdate.AddIndex add) {
+            return add.index().name();
+        } else if (update instanceof TableUpdate.DropIndex drop) {
+            return drop.index();
+        }
+        throw new IllegalArgumentException("no change of an index: " + update);
+    }
+
+    private static QueryException refusal(TableUpdate update) {
+        String index = "index \"" + indexName(update) + "\"";
+        String table = "table \"" + update.table() + "\"";
+        return update instanceof TableUpdate.AddIndex
+                ? new QueryException(QueryErrorCode.DUPLICATE_TABLE, table + " has an " + index + " already")
+                : new QueryException(QueryErrorCode.UNKNOWN_INDEX, table + " has no " + index);
+    }
+}

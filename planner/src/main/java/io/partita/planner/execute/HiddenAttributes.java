@@ -1,0 +1,37 @@
+package io.partita.planner.execute;
+
+import io.partita.engine.api.item.Item;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Execution.Warning;
+import io.partita.planner.model.type.ColumnDescription;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Warns of the first attribute that the columns of {@code *} leave out. */
+final class HiddenAttributes {
+    private final Set<String> shown = new HashSet<>();
+    private final Execution execution;
+    private boolean hasWarned;
+
+    HiddenAttributes(List<ColumnDescription> columns, Execution execution) {
+        columns.forEach(column -> shown.add(column.label()));
+        this.execution = execution;
+    }
+
+    void check(Item item) {
+        if (hasWarned) {
+            return;
+        }
+        for (String name : item.attributes().keySet()) {
+            if (!shown.contains(name)) {
+                hasWarned = true;
+                execution.warn(new Warning(
+                        Warning.HIDDEN_ATTRIBUTE,
+                        "an item has the attribute \"" + name + "\", which the columns of * do not show; name it in the"
+                                + " statement, or declare it as a column"));
+                return;
+            }
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package io.partita.planner.execute;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.execute.explain.StepRows;
+import io.partita.planner.execute.operator.grouping.Grouping;
+import io.partita.planner.execute.operator.joins.HashJoin;
+import io.partita.planner.execute.operator.joins.LookupJoin;
+import io.partita.planner.execute.operator.sets.DistinctTuples;
+import io.partita.planner.execute.operator.sets.MergedTuples;
+import io.partita.planner.execute.operator.sets.SetOperations;
+import io.partita.planner.execute.operator.subqueries.HeldTables;
+import io.partita.planner.execute.operator.tuples.Columns;
+import io.partita.planner.execute.operator.tuples.ComputedTuples;
+import io.partita.planner.execute.operator.tuples.ListedTuples;
+import io.partita.planner.execute.operator.tuples.UnnestedTuples;
+import io.partita.planner.execute.operator.windows.WindowedTuples;
+import io.partita.planner.execute.read.Demand;
+import io.partita.planner.execute.read.ItemCursor;
+import io.partita.planner.execute.read.QualifiedItems;
+import io.partita.planner.execute.read.ReadContext;
+import io.partita.planner.execute.read.TableReader;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.Tuple;
+import io.partita.planner.model.plan.JoinKind;
+import io.partita.planner.model.plan.RowNode;
+import io.partita.planner.model.plan.RowNode.SetKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens the nodes below the columns of a result, whose rows are items or tuples. Whatever is opened is closed by what is
+ * opened over it, also if that fails.
+ */
+final class ItemOpener {
+    private final ReadContext context;
+    private final @Nullable StepRows steps;
+    private final @Nullable HeldTables tables;
+
+    /**
+     * Opens nodes.
+     *
+     * @param steps counts what each node yields, or null if nobody asks
+     * @param tables that are held for a subquery; null for the nodes of another query
+     */
+    ItemOpener(ReadContext context, @Nullable StepRows steps, @Nullable HeldTables tables) {
+        this.context = context;
+        this.steps = steps;
+        this.tables = tables;
+    }
+
+    ItemCursor open(RowNode node, Demand demand) {
+        ItemCursor items = items(node, demand);
+        return steps == null ? items : new CountedItems(items, steps.of(node));
+    }
+
+    private ItemCursor items(RowNode node, Demand demand) {
+        if (node instanceof RowNode.Access access) {
+            return TableReader.open(access.access(), context, demand);
+        } else if (node instanceof RowNode.Compute compute) {
+            return new ComputedTuples(open(compute.input(), demand), columns(compute.outputs()));
+        } else if (node instanceof RowNode.Project project) {
+            return new ComputedTuples(open(project.input(), demand), columns(project.outputs()));
+        } else if (node instanceof RowNode.Qualify qualify) {
+            return new QualifiedItems(
+                    open(qualify.input(), demand.ofUnknownItems()),
+                    row -> qualify.predicate().isTrue(row, context.arguments()));
+        } else if (node instanceof RowNode.Sort sort) {
+            return sorted(sort, demand);
+        } else if (node instanceof RowNode.Limit limit) {
+            Bounds bounds = Bounds.of(limit, context.arguments());
+            return new LimitedItems(open(limit.input(), bounds.below(demand)), bounds.skipped(), bounds.kept());
+        } else if (node instanceof RowNode.Constants constants) {
+            return ListedTuples.of(constants.rows(), context.arguments());
+        } else if (node instanceof RowNode.Count count) {
+            long items = TableReader.count(count.access(), context, demand);
+            return new ListedTuples(List.of(new Tuple(AttributeValue.of(items))));
+        }
+        return combined(node, demand);
+    }
+
+    private ItemCursor combined(RowNode node, Demand demand) {
+        if (node instanceof RowNode.HashJoin join) {
+            Demand left = ofLeft(join.kind(), demand);
+            return HashJoin.open(
+                    join, () -> open(join.left(), left), () -> open(join.right(), demand.ofAllItems()), context);
+        } else if (node instanceof RowNode.LookupJoin join) {
+            Demand left = ofLeft(join.kind(), demand);
+            return new LookupJoin(join, open(join.left(), left), batch -> found(join, batch), context, demand).opened();
+        } else if (node instanceof RowNode.Unnest unnest) {
+            Demand rows = unnest.outer() ? demand : demand.ofUnknownItems();
+            return new UnnestedTuples(open(unnest.input(), rows), unnest, context.arguments());
+        } else if (node instanceof RowNode.Aggregate aggregate) {
+            Demand all = demand.ofAllItems();
+            return Grouping.open(aggregate, () -> open(aggregate.input(), all), context, all);
+        } else if (node instanceof RowNode.Window window) {
+            return WindowedTuples.open(window, open(window.input(), demand.ofAllItems()), context);
+        } else if (node instanceof RowNode.SetOperation operation) {
+            return SetOperations.open(operation, inputs(operation, demand), context.execution());
+        } else if (node instanceof RowNode.Merge merge) {
+            List<Supplier<ItemCursor>> inputs = new ArrayList<>();
+            merge.inputs().forEach(input -> inputs.add(() -> open(input, demand)));
+            return MergedTuples.open(merge, inputs, context.arguments());
+        } else if (node instanceof RowNode.OnlyIf onlyIf) {
+            return ParameterConditions.of(onlyIf, context.arguments())
+                    ? open(onlyIf.input(), demand)
+                    : ItemCursor.EMPTY;
+        } else if (node instanceof RowNode.Held held) {
+            return Objects.requireNonNull(tables).open(held, () -> open(held.input(), Demand.ALL), context);
+        } else if (node instanceof RowNode.Distinct distinct) {
+            return new DistinctTuples(open(distinct.input(), demand.ofUnknownItems()), context.execution());
+        }
+        throw new IllegalArgumentException("no items come of " + node);
+    }
+
+    /** What a lookup join finds by the keys of a batch. */
+    private ItemCursor found(RowNode.LookupJoin join, ReadContext batch) {
+        return new ItemOpener(batch, steps, tables).open(join.right(), Demand.ALL);
+    }
+
+    private List<Supplier<ItemCursor>> inputs(RowNode.SetOperation operation, Demand demand) {
+        boolean isChain = operation.kind() == SetKind.UNION;
+        List<Supplier<ItemCursor>> inputs = new ArrayList<>();
+        for (RowNode input : operation.inputs()) {
+            boolean streams = isChain || inputs.isEmpty();
+            Demand rows = isChain && operation.all() ? demand : streams ? demand.ofUnknownItems() : demand.ofAllItems();
+            inputs.add(() -> open(input, rows));
+        }
+        return inputs;
+    }
+
+    /** A join that keeps its left rows makes a row of each at least. */
+    private static Demand ofLeft(JoinKind kind, Demand demand) {
+        return kind == JoinKind.LEFT || kind == JoinKind.FULL ? demand : demand.ofUnknownItems();
+    }
+
+    private Columns columns(List<Scalar> scalars) {
+        return new Columns(scalars, context.arguments());
+    }
+
+    private ItemCursor sorted(RowNode.Sort sort, Demand demand) {
+        long kept = Bounds.value(sort.limit(), "LIMIT", Long.MAX_VALUE, context.arguments());
+        Demand bounded = sort.limit() == null ? demand : demand.atMost(kept);
+        try (ItemCursor input = open(sort.input(), bounded.ofAllItems())) {
+            return ItemSorter.sort(input, sort.terms(), kept, context);
+        }
+    }
+}

@@ -1,0 +1,25 @@
+package io.partita.planner.execute;
+
+import io.partita.engine.api.item.Item;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.plan.RowNode;
+
+/** Whether rows that depend on conditions on parameters alone can be there. */
+final class ParameterConditions {
+    private ParameterConditions() {}
+
+    static boolean of(RowNode.OnlyIf node, Arguments arguments) {
+        return node.conditions().stream().allMatch(condition -> isPossible(condition, arguments));
+    }
+
+    private static boolean isPossible(Scalar condition, Arguments arguments) {
+        try {
+            return condition.isTrue(Item.EMPTY, arguments);
+        } catch (QueryException refused) {
+            // The input will refuse it too, if it comes to that.
+            return true;
+        }
+    }
+}

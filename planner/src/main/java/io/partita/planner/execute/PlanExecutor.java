@@ -1,0 +1,258 @@
+package io.partita.planner.execute;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.parser.syntax.Statement.ExplainFormat;
+import io.partita.planner.execute.explain.Actual;
+import io.partita.planner.execute.explain.PlanExplanation;
+import io.partita.planner.execute.explain.StepRows;
+import io.partita.planner.execute.read.BatchBackoff;
+import io.partita.planner.execute.read.ReadContext;
+import io.partita.planner.execute.read.StatementScans;
+import io.partita.planner.execute.read.Workers;
+import io.partita.planner.execute.write.Backfill;
+import io.partita.planner.execute.write.WriteExecutor;
+import io.partita.planner.execute.write.WriteResult;
+import io.partita.planner.execute.write.Written;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.plan.WritePlan;
+import io.partita.planner.model.plan.WritePlan.Returned;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.SqlType;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/** Executes plans on a store. Safe to share between threads. */
+public final class PlanExecutor {
+    private final ItemStore store;
+    private final SqlCatalog catalog;
+    private final Workers workers;
+    private final InstantSource clock;
+    private final Function<View, List<String>> tablesOfView;
+
+    /**
+     * An executor.
+     *
+     * @param clock tells EXPLAIN ANALYZE how long a statement took, and when a view is made
+     * @param tablesOfView the tables that a view reads now, for DROP TABLE … CASCADE and RESTRICT
+     */
+    public PlanExecutor(
+            ItemStore store,
+            SqlCatalog catalog,
+            Workers workers,
+            InstantSource clock,
+            Function<View, List<String>> tablesOfView) {
+        this.tablesOfView = tablesOfView;
+        this.store = store;
+        this.catalog = catalog;
+        this.workers = workers;
+        this.clock = clock;
+    }
+
+    public ItemStore store() {
+        return store;
+    }
+
+    /** The same on a store that is laid over this one's. */
+    public PlanExecutor on(ItemStore other) {
+        return new PlanExecutor(other, catalog, workers, clock, tablesOfView);
+    }
+
+    /**
+     * Executes a plan. A plan that reads has sent its first request when this returns.
+     *
+     * @throws io.partita.planner.model.error.QueryException if it is refused or fails
+     */
+    public Outcome execute(Plan plan, Arguments arguments, Execution execution) {
+        if (plan instanceof Plan.Reading reading) {
+            return new Outcome.Rows(RowOpener.open(reading, catalog, context(arguments, execution)));
+        } else if (plan instanceof Plan.Writing writing) {
+            return write(writing, arguments, execution);
+        }
+        if (plan instanceof Plan.Defining defining) {
+            execution.checkRunning();
+            new DefinitionExecutor(store, catalog, clock, new BatchBackoff(workers.pause(), execution), tablesOfView)
+                    .execute(defining);
+            if (defining instanceof Plan.RedefiningTable redefining) {
+                Backfill.run(redefining, catalog, context(arguments, execution, true));
+            }
+            discardSample(defining);
+            ShortNames.warn(defining, execution);
+            return new Outcome.Done();
+        } else if (plan instanceof Plan.TakingNumber taking) {
+            long number = catalog.sequences()
+                    .take(taking.sequence(), 1, cost -> execution.addRequest(cost, 0, 0))
+                    .next();
+            return new Outcome.Rows(new ListedRows(
+                    List.of(new ColumnDescription(taking.label(), SqlType.BIGINT, null, null)),
+                    List.of(List.of(AttributeValue.of(number)))));
+        } else if (plan instanceof Plan.Showing showing) {
+            return new Outcome.Rows(ShownRows.of(showing, catalog));
+        } else if (plan instanceof Plan.Describing describing) {
+            return new Outcome.Rows(ShownRows.of(describing, catalog));
+        } else if (plan instanceof Plan.Explaining explaining) {
+            return new Outcome.Rows(explain(explaining, arguments, execution));
+        }
+        throw new IllegalArgumentException("no plan that is executed here: " + plan);
+    }
+
+    /**
+     * Executes a plan that has no rows once for each list of arguments, as if one after another, and goes on behind one
+     * that fails. Writes of single items are sent many at a time.
+     *
+     * @return the count of each, or why it failed
+     */
+    public List<BatchResult> executeEach(Plan plan, List<Arguments> arguments, Execution execution) {
+        if (plan instanceof Plan.Writing writing && isSentTogether(writing.write())) {
+            List<BatchResult> results = WriteExecutor.executeEach(
+                            writing.write(), context(Arguments.NONE, execution), arguments, catalog.sequences())
+                    .stream()
+                    .map(result -> batchResult(writing.write(), result, execution))
+                    .toList();
+            catalog.wrote(writing.write().table().name(), results.size());
+            return results;
+        }
+        List<BatchResult> results = new ArrayList<>(arguments.size());
+        for (Arguments each : arguments) {
+            results.add(executeOne(plan, each, execution));
+        }
+        return results;
+    }
+
+    private BatchResult batchResult(WritePlan write, WriteResult result, Execution execution) {
+        Returned returned = write.returned();
+        return returned != null && result instanceof WriteResult.Success
+                ? new BatchResult.Returned(ReturnedRows.of(
+                        result.written().images(), returned, write.table(), context(Arguments.NONE, execution)))
+                : BatchResult.of(result);
+    }
+
+    private void discardSample(Plan.Defining plan) {
+        if (plan instanceof Plan.DroppingTable dropping) {
+            catalog.samples().discard(dropping.table());
+        } else if (plan instanceof Plan.TruncatingTable truncating) {
+            catalog.samples().discard(truncating.table());
+        }
+    }
+
+    /** Whether the executions of a batch go to the store together. A RETURNING that computes needs the arguments of each. */
+    public static boolean isSentTogether(WritePlan write) {
+        Returned returned = write.returned();
+        return WriteExecutor.isSingle(write)
+                && (returned == null || returned.outputs().stream().allMatch(Scalar.Attribute.class::isInstance));
+    }
+
+    private BatchResult executeOne(Plan plan, Arguments arguments, Execution execution) {
+        try {
+            return BatchResult.of(execute(plan, arguments, execution));
+        } catch (QueryException failure) {
+            return new BatchResult.Failed(failure);
+        }
+    }
+
+    private ReadContext context(Arguments arguments, Execution execution) {
+        return context(arguments, execution, false);
+    }
+
+    private ReadContext context(Arguments arguments, Execution execution, boolean isOfWrite) {
+        return new ReadContext(
+                store,
+                workers,
+                arguments,
+                execution,
+                new StatementScans(execution.options().scanLimitUnits(), catalog::latest),
+                isOfWrite);
+    }
+
+    private Outcome write(Plan.Writing plan, Arguments arguments, Execution execution) {
+        ReadContext context = context(arguments, execution, true);
+        Written written = written(plan.write(), context);
+        catalog.wrote(plan.write().table().name(), written.items());
+        Returned returned = plan.write().returned();
+        return returned == null
+                ? new Outcome.Count(written.items())
+                : new Outcome.Rows(
+                        ReturnedRows.of(written.images(), returned, plan.write().table(), context));
+    }
+
+    private Written written(WritePlan write, ReadContext context) {
+        if (write instanceof WritePlan.EachFound found) {
+            return WriteExecutor.execute(
+                    found,
+                    () -> new QueriedItems(
+                            RowOpener.openAll(
+                                    found.query(), catalog, context(context.arguments(), context.execution(), true)),
+                            found.attributes()),
+                    context);
+        }
+        if (!(write instanceof WritePlan.PutEach put)) {
+            return WriteExecutor.execute(write, context, catalog.sequences());
+        }
+        try (QueriedItems items =
+                new QueriedItems(RowOpener.openAll(put.query(), catalog, context), put.attributes())) {
+            return WriteExecutor.execute(put, items, context, catalog.sequences());
+        }
+    }
+
+    private RowCursor explain(Plan.Explaining plan, Arguments arguments, Execution execution) {
+        Actual actual = plan.analyze() ? analyze(plan.plan(), arguments, execution) : null;
+        PlanExplanation explanation = PlanExplanation.of(plan.plan(), arguments, actual)
+                .with(PlannedScans.verdicts(plan.plan(), context(arguments, execution)));
+        List<String> lines = plan.format() == ExplainFormat.JSON
+                ? List.of(explanation.json())
+                : explanation.text().lines().toList();
+        return new ListedRows(
+                List.of(new ColumnDescription("plan", SqlType.STRING, null, null)),
+                lines.stream().map(line -> List.of(AttributeValue.of(line))).toList());
+    }
+
+    /**
+     * Executes a query or write only for its number of rows. Of a plain INSERT it executes at most the query, so
+     * that no sequence moves.
+     */
+    public long count(Plan plan, Arguments arguments, Execution execution) {
+        if (!(plan instanceof Plan.Writing writing)) {
+            return count(execute(plan, arguments, execution));
+        } else if (writing.write() instanceof WritePlan.Put put && put.update() == null) {
+            return put.items().size();
+        }
+        ReadContext context = context(arguments, execution, true);
+        return writing.write() instanceof WritePlan.PutEach each && each.put().update() == null
+                ? count(new Outcome.Rows(RowOpener.openAll(each.query(), catalog, context)))
+                : written(writing.write(), context).items();
+    }
+
+    private static long count(Outcome outcome) {
+        if (!(outcome instanceof Outcome.Rows found)) {
+            return outcome instanceof Outcome.Count count ? count.items() : 0;
+        }
+        long rows = 0;
+        try (RowCursor cursor = found.cursor()) {
+            while (cursor.next()) {
+                rows++;
+            }
+        }
+        return rows;
+    }
+
+    private Actual analyze(Plan plan, Arguments arguments, Execution execution) {
+        Instant begin = clock.instant();
+        StepRows steps = new StepRows();
+        Outcome outcome = plan instanceof Plan.Reading reading
+                ? new Outcome.Rows(RowOpener.open(reading, catalog, context(arguments, execution), steps))
+                : execute(plan, arguments, execution);
+        long rows = count(outcome);
+        Duration taken = Duration.between(begin, clock.instant());
+        return new Actual(execution.tally(), rows, steps, taken.toNanos() / 1e6);
+    }
+}

@@ -1,0 +1,78 @@
+package io.partita.planner.execute;
+
+import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.item.Item;
+import io.partita.planner.execute.memory.HeapSize;
+import io.partita.planner.execute.memory.PackedRow;
+import io.partita.planner.execute.operator.tuples.Columns;
+import io.partita.planner.execute.read.MemoryBound;
+import io.partita.planner.execute.read.ReadContext;
+import io.partita.planner.execute.read.UnpackedItems;
+import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.InferredTypes;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.plan.WritePlan.Image;
+import io.partita.planner.model.plan.WritePlan.Returned;
+import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.SqlType;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** The rows of RETURNING. */
+final class ReturnedRows {
+    private ReturnedRows() {}
+
+    /** Computes all rows at once, so that a failure of an output is a failure of the statement. */
+    static RowCursor of(List<Item> images, Returned returned, SqlTable table, ReadContext context) {
+        boolean isStar = returned.outputs().isEmpty();
+        List<ColumnDescription> columns = isStar ? columns(images, returned.image(), table) : returned.columns();
+        Columns outputs = new Columns(isStar ? attributes(columns) : returned.outputs(), context.arguments());
+        HiddenAttributes hidden = new HiddenAttributes(columns, context.execution());
+        MemoryBound memory =
+                new MemoryBound(context.execution(), "to return the items that it has written", "return fewer columns");
+        List<Item> rows = new ArrayList<>();
+        try {
+            for (Item held : images) {
+                Item image = PackedRow.unpacked(held);
+                if (isStar) {
+                    hidden.check(image);
+                }
+                Item row = memory.compact(outputs.of(image));
+                memory.grow(HeapSize.of(row));
+                rows.add(row);
+            }
+        } finally {
+            memory.release();
+        }
+        List<Scalar> each = IntStream.range(0, columns.size())
+                .<Scalar>mapToObj(Scalar.Column::new)
+                .toList();
+        return new ProjectedRows(new UnpackedItems(rows.iterator()), each, context.arguments(), columns);
+    }
+
+    private static List<Scalar> attributes(List<ColumnDescription> columns) {
+        return columns.stream()
+                .<Scalar>map(column -> new Scalar.Attribute(Path.of(column.label())))
+                .toList();
+    }
+
+    /** Of a whole item the columns of the table and what else it has; of what was modified, just that. */
+    private static List<ColumnDescription> columns(List<Item> images, Image image, SqlTable table) {
+        Map<String, SqlType> types = new LinkedHashMap<>();
+        Map<String, SqlType> present = InferredTypes.of(images);
+        boolean isWhole = image == Image.ALL_OLD || image == Image.ALL_NEW;
+        for (Column column : table.columns()) {
+            if (isWhole || present.containsKey(column.name())) {
+                types.put(column.name(), column.type());
+            }
+        }
+        present.forEach(types::putIfAbsent);
+        List<ColumnDescription> columns = new ArrayList<>();
+        types.forEach((name, type) -> columns.add(new ColumnDescription(name, type, table.name(), name)));
+        return columns;
+    }
+}

@@ -1,0 +1,121 @@
+package io.partita.planner.execute;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.planner.execute.explain.StepRows;
+import io.partita.planner.execute.operator.subqueries.ExecutedSubqueries;
+import io.partita.planner.execute.read.Demand;
+import io.partita.planner.execute.read.ItemCursor;
+import io.partita.planner.execute.read.ReadContext;
+import io.partita.planner.execute.read.TableReader;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.plan.RowNode;
+import io.partita.planner.model.type.ColumnDescription;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Opens a tree of row nodes: how much is asked of each goes down, and rows come up. */
+final class RowOpener {
+    private final SqlCatalog catalog;
+    private final ReadContext context;
+    private final List<ColumnDescription> columns;
+    private final ItemOpener items;
+    private final @Nullable StepRows steps;
+
+    private RowOpener(
+            SqlCatalog catalog, ReadContext context, List<ColumnDescription> columns, @Nullable StepRows steps) {
+        this.catalog = catalog;
+        this.context = context;
+        this.columns = columns;
+        this.steps = steps;
+        this.items = new ItemOpener(context, steps, null);
+    }
+
+    /** The rows of a plan, no more of them than the execution allows. */
+    static RowCursor open(Plan.Reading plan, SqlCatalog catalog, ReadContext context) {
+        return open(plan, catalog, context, null);
+    }
+
+    /** The same, counting what each step yields. */
+    static RowCursor open(Plan.Reading plan, SqlCatalog catalog, ReadContext context, @Nullable StepRows steps) {
+
+        long maxRows = context.execution().maxRows();
+        Demand demand = maxRows > 0 ? Demand.ALL.atMost(maxRows) : Demand.ALL;
+        PlannedScans.check(plan.root(), demand, context);
+        RowCursor rows = rows(plan, catalog, context, steps, demand);
+        return maxRows > 0 ? new LimitedRows(rows, 0, maxRows) : rows;
+    }
+
+    /** All rows of a plan, however many the statement may return. */
+    static RowCursor openAll(Plan.Reading plan, SqlCatalog catalog, ReadContext context) {
+        PlannedScans.check(plan.root(), Demand.ALL, context);
+        return rows(plan, catalog, context, null, Demand.ALL);
+    }
+
+    private static RowCursor rows(
+            Plan.Reading plan, SqlCatalog catalog, ReadContext context, @Nullable StepRows steps, Demand demand) {
+        RowCursor rows = new RowOpener(catalog, context, plan.revealed().columns(), steps).rows(plan.root(), demand);
+        return plan.hasOtherAttributes() ? new StarRows(rows, plan.columns(), context.execution()) : rows;
+    }
+
+    private RowCursor rows(RowNode node, Demand demand) {
+        if (node instanceof RowNode.Project project) {
+            return projected(items.open(project.input(), demand), project.outputs());
+        } else if (node instanceof RowNode.AllAttributes all) {
+            return attributes(all, demand);
+        } else if (node instanceof RowNode.Limit limit) {
+            Bounds bounds = Bounds.of(limit, context.arguments());
+            return new LimitedRows(rows(limit.input(), bounds.below(demand)), bounds.skipped(), bounds.kept());
+        } else if (node instanceof RowNode.Distinct distinct) {
+            return new DistinctRows(rows(distinct.input(), demand.ofUnknownItems()), context.execution());
+        } else if (node instanceof RowNode.Count count) {
+            long found = TableReader.count(count.access(), context, demand);
+            return new ListedRows(columns, List.of(List.of(AttributeValue.of(found))));
+        } else if (node instanceof RowNode.WithSubqueries with) {
+            return withSubqueries(with, demand);
+        } else if (node instanceof RowNode.Constants constants) {
+            return new ListedRows(
+                    columns,
+                    constants.rows().size(),
+                    (row, column) -> constants.rows().get(row).get(column).evaluate(Item.EMPTY, context.arguments()));
+        }
+        return projected(items.open(node, demand), allColumns());
+    }
+
+    private RowCursor withSubqueries(RowNode.WithSubqueries with, Demand demand) {
+        ExecutedSubqueries subqueries = new ExecutedSubqueries(
+                with.subqueries(),
+                context,
+                (query, inside, tables, needed) -> new ItemOpener(inside, steps, tables).open(query, needed));
+        try {
+            RowOpener around = new RowOpener(catalog, subqueries.around(), columns, steps);
+            return new RowsWithSubqueries(subqueries, around.rows(with.input(), demand));
+        } catch (RuntimeException failure) {
+            subqueries.close();
+            throw failure;
+        }
+    }
+
+    private RowCursor projected(ItemCursor input, List<Scalar> outputs) {
+        return new ProjectedRows(input, outputs, context.arguments(), columns);
+    }
+
+    private List<Scalar> allColumns() {
+        return IntStream.range(0, columns.size())
+                .<Scalar>mapToObj(Scalar.Column::new)
+                .toList();
+    }
+
+    private RowCursor attributes(RowNode.AllAttributes node, Demand demand) {
+        ItemCursor input = items.open(node.input(), demand);
+        try {
+            return new AttributeRows(input, catalog.withSample(node.table()), context.execution());
+        } catch (RuntimeException failure) {
+            input.close();
+            throw failure;
+        }
+    }
+}

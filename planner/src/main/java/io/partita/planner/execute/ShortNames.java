@@ -1,0 +1,31 @@
+package io.partita.planner.execute;
+
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Execution.Warning;
+import org.jspecify.annotations.Nullable;
+
+/** Warns of the name of a table that this store has taken, and that Amazon DynamoDB would not. */
+final class ShortNames {
+    private static final int SHORTEST = 3;
+
+    private ShortNames() {}
+
+    static void warn(Plan.Defining plan, Execution execution) {
+        String name = given(plan);
+        if (name != null && name.length() < SHORTEST) {
+            execution.warn(new Warning(
+                    Warning.SHORT_NAME,
+                    "the name " + name + " works here; Amazon DynamoDB, and the protocol of the server, want at least "
+                            + SHORTEST + " characters"));
+        }
+    }
+
+    /** The name that the plan gives to a table, or null. */
+    private static @Nullable String given(Plan.Defining plan) {
+        if (plan instanceof Plan.CreatingTable creating) {
+            return creating.definition().name();
+        }
+        return plan instanceof Plan.RedefiningTable redefining ? redefining.name() : null;
+    }
+}

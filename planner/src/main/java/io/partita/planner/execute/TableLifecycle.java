@@ -1,0 +1,131 @@
+package io.partita.planner.execute;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.parser.syntax.Statement.Dependents;
+import io.partita.planner.model.catalog.Sequence;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.TableTraits;
+import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.catalog.ViewTable;
+import io.partita.planner.model.column.IdentityColumn;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.type.ColumnDefault;
+import io.partita.planner.model.type.DeclaredType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Creates and drops a table together with what depends on it: its sequence and its views. */
+final class TableLifecycle {
+    private final ItemStore store;
+    private final SqlCatalog catalog;
+
+    TableLifecycle(ItemStore store, SqlCatalog catalog) {
+        this.store = store;
+        this.catalog = catalog;
+    }
+
+    /** The sequence comes first, so that no client sees the table without it. */
+    void create(Plan.CreatingTable plan) {
+        String name = plan.definition().name();
+        if (TableTraits.isClosed(plan.definition()) && !store.capabilities().declaredColumns()) {
+            throw new QueryException(
+                    QueryErrorCode.INVALID_STATEMENT,
+                    store.capabilities().endpoint()
+                            + " keeps no tags of tables, and so no declared columns; leave out columns = 'closed'");
+        }
+        String sequence = plan.sequence() == null ? null : createUnderFreeName(plan.sequence());
+        try {
+            store.createTable(sequence == null ? plan.definition() : withSequence(plan.definition(), sequence));
+        } catch (StoreException failure) {
+            boolean exists = failure.code() == ErrorCode.RESOURCE_IN_USE;
+            // After other failures the table may have been created, and then needs its sequence.
+            if (sequence != null
+                    && (exists || failure.code() == ErrorCode.VALIDATION)
+                    && !sequence.equals(sequenceOf(name))) {
+                catalog.sequences().drop(sequence);
+            }
+            if (!exists) {
+                throw QueryException.of(failure);
+            } else if (!plan.ifNotExists()) {
+                throw QueryException.of(
+                        QueryErrorCode.DUPLICATE_TABLE, "there is a table \"" + name + "\" already", failure);
+            }
+        } finally {
+            catalog.invalidate(name);
+        }
+    }
+
+    /** A renamed table keeps its sequence, so the name can be taken although that of the table is free. */
+    private String createUnderFreeName(Sequence wanted) {
+        Sequence sequence = wanted;
+        for (int suffix = 1; !catalog.sequences().create(sequence); suffix++) {
+            sequence = new Sequence(wanted.name() + suffix, wanted.start(), wanted.increment(), 0);
+        }
+        return sequence.name();
+    }
+
+    private static TableDefinition withSequence(TableDefinition table, String sequence) {
+        List<ColumnDefinition> columns = new ArrayList<>(table.columns());
+        columns.replaceAll(column -> {
+            DeclaredType declared = DeclaredType.of(column.sqlType());
+            return declared.byDefault() instanceof ColumnDefault.Identity identity
+                    ? new ColumnDefinition(
+                            column.name(),
+                            column.type(),
+                            declared.with(new ColumnDefault.Identity(identity.always(), sequence))
+                                    .stored())
+                    : column;
+        });
+        return new TableDefinition(table.name(), table.key(), columns, table.indexes(), table.tags());
+    }
+
+    /** The sequence that the table has now, or null. */
+    private @Nullable String sequenceOf(String table) {
+        catalog.invalidate(table);
+        IdentityColumn column = catalog.hasTable(table)
+                ? IdentityColumn.of(catalog.table(table).description().definition())
+                : null;
+        return column == null ? null : column.identity().sequence();
+    }
+
+    void drop(Plan.DroppingTable plan, Function<View, List<String>> tablesOf) {
+        String sequence = sequenceOf(plan.table());
+        List<String> views = plan.dependents() == Dependents.IGNORE || !catalog.hasTable(plan.table())
+                ? List.of()
+                : catalog.views().values().stream()
+                        .filter(view -> tablesOf.apply(view).contains(plan.table()))
+                        .map(View::name)
+                        .toList();
+        if (plan.dependents() == Dependents.RESTRICT && !views.isEmpty()) {
+            throw new QueryException(
+                    QueryErrorCode.INVALID_STATEMENT,
+                    "the view \"" + views.get(0) + "\" reads the table \"" + plan.table()
+                            + "\"; CASCADE drops its views too");
+        }
+        try {
+            store.deleteTable(plan.table());
+            views.forEach(view -> ViewTable.delete(store, view));
+        } catch (StoreException failure) {
+            if (failure.code() != ErrorCode.RESOURCE_NOT_FOUND) {
+                throw QueryException.of(failure);
+            } else if (!plan.ifExists()) {
+                throw QueryException.of(
+                        QueryErrorCode.UNKNOWN_TABLE, "there is no table \"" + plan.table() + "\"", failure);
+            }
+            return;
+        } finally {
+            catalog.invalidate(plan.table());
+        }
+        if (sequence != null) {
+            catalog.sequences().drop(sequence);
+        }
+    }
+}

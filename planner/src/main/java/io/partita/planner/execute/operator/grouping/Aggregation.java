@@ -1,0 +1,213 @@
+package io.partita.planner.execute.operator.grouping;
+
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.AttributeValue.NullValue;
+import io.partita.engine.api.item.AttributeValue.NumberValue;
+import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.engine.api.item.Item;
+import io.partita.planner.execute.operator.tuples.RowOrder;
+import io.partita.planner.execute.operator.tuples.TupleKey;
+import io.partita.planner.execute.read.MemoryBound;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.AggregateFunction;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.plan.AggregateCall;
+import io.partita.planner.model.type.SqlType;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A call of an aggregate function, ready to run. Data of a type that the function does not take is skipped and
+ * counted in a warning; a constant of such a type is a mistake. Immutable.
+ */
+public final class Aggregation {
+    private static final AttributeValue ROW = AttributeValue.of(true);
+
+    private final AggregateCall call;
+    private final Arguments arguments;
+    private final boolean countsNulls;
+    private final List<AttributeType> types;
+    private final @Nullable Scalar operand;
+    private final @Nullable RowOrder order;
+    private final @Nullable Comparator<AttributeValue> extremeOrder;
+
+    /**
+     * A call.
+     *
+     * @throws QueryException TYPE_MISMATCH if a constant operand is not what the function takes
+     */
+    public Aggregation(AggregateCall call, Arguments arguments) {
+        this.call = call;
+        this.arguments = arguments;
+        this.countsNulls = switch (call.function()) {
+            case ARRAY_AGG, ANY_VALUE, SINGLE_VALUE -> true;
+            default -> false;
+        };
+        this.operand = call.operands().isEmpty() ? null : call.operands().get(0);
+        this.order = call.order().isEmpty() ? null : new RowOrder(call.order());
+        this.types = call.function().operandTypes();
+        Comparator<AttributeValue> plain = call.function().extremeOrder();
+        this.extremeOrder = plain == null ? null : warning(plain);
+        requireType();
+    }
+
+    private void requireType() {
+        if (types.isEmpty() || operand == null || !operand.isConstant()) {
+            return;
+        }
+        AttributeValue value = operand.evaluate(Item.EMPTY, arguments);
+        if (value != null && value != NullValue.NULL && !types.contains(value.type())) {
+            throw new QueryException(
+                    QueryErrorCode.TYPE_MISMATCH,
+                    call.function().name() + " does not take a " + value.type().words());
+        }
+    }
+
+    /** About what an accumulator takes on the heap, without the values that it counts itself. */
+    long accumulatorBytes() {
+        long function = switch (call.function()) {
+            case COUNT, MIN, MAX, EVERY, SOME, ANY_VALUE, SINGLE_VALUE -> 24;
+            case SUM, AVG, GROUPING -> 80;
+            case INTERVAL_SUM, INTERVAL_AVG -> 176;
+            default -> 144;
+        };
+        return call.distinct() ? function + 160 : function;
+    }
+
+    /** The accumulator of a group that has keys. */
+    Accumulator start(MemoryBound memory, GroupKeys keys, TupleKey group) {
+        return call.function() == AggregateFunction.GROUPING
+                ? new FixedValue(AttributeValue.of(keys.bits(group, places())))
+                : start(memory);
+    }
+
+    private List<Integer> places() {
+        return call.operands().stream()
+                .map(place -> ((NumberValue) ((Scalar.Constant) place).value())
+                        .value()
+                        .intValueExact())
+                .toList();
+    }
+
+    /** The accumulator of one group, which holds no more than the memory allows. */
+    public Accumulator start(MemoryBound memory) {
+        Accumulator function = function(memory);
+        boolean changesNothing = switch (call.function()) {
+            case MIN, MAX, EVERY, SOME, ANY_VALUE -> true;
+            default -> operand == null;
+        };
+        return call.distinct() && !changesNothing ? new DistinctValues(function, order != null, memory) : function;
+    }
+
+    private Accumulator function(MemoryBound memory) {
+        AggregateFunction function = call.function();
+        return switch (function) {
+            case COUNT -> new Count();
+            case SUM, AVG -> new Sum(function == AggregateFunction.AVG);
+            case INTERVAL_SUM, INTERVAL_AVG -> new IntervalSum(function == AggregateFunction.INTERVAL_AVG);
+            case MIN, MAX, INTERVAL_MIN, INTERVAL_MAX -> new Extreme(Objects.requireNonNull(extremeOrder()), memory);
+            case STDDEV_POP, STDDEV_SAMP, VAR_POP, VAR_SAMP -> new Variance(function);
+            case EVERY, SOME -> new BooleanAggregate(function == AggregateFunction.EVERY);
+            case GROUPING -> new FixedValue(AttributeValue.of(0));
+            case ANY_VALUE, SINGLE_VALUE -> new FirstValue(function == AggregateFunction.SINGLE_VALUE, memory);
+            case ARRAY_AGG -> new CollectedValues(order, arguments, memory, AttributeValue::of);
+            case PERCENTILE_CONT, PERCENTILE_DISC, INTERVAL_PERCENTILE -> {
+                AttributeValue fraction = call.operands().get(1).evaluate(Item.EMPTY, arguments);
+                yield new CollectedValues(order, arguments, memory, Percentile.at(fraction, function));
+            }
+            case MODE -> new CollectedValues(order, arguments, memory, Percentile::mostFrequent);
+            case LISTAGG -> {
+                String separator = separator();
+                yield new CollectedValues(order, arguments, memory, values -> joined(values, separator, memory));
+            }
+        };
+    }
+
+    /** Returns the order of MIN or MAX, which warns when it compares different types; null for other functions. */
+    public @Nullable Comparator<AttributeValue> extremeOrder() {
+        return extremeOrder;
+    }
+
+    private Comparator<AttributeValue> warning(Comparator<AttributeValue> plain) {
+        return (left, right) -> {
+            if (left.type() != right.type()) {
+                arguments.reportMixedTypes(call.operands().get(0));
+            }
+            return plain.compare(left, right);
+        };
+    }
+
+    private String separator() {
+        if (call.operands().size() < 2) {
+            return "";
+        }
+        AttributeValue separator = call.operands().get(1).evaluate(Item.EMPTY, arguments);
+        if (separator instanceof StringValue text) {
+            return text.value();
+        }
+        throw new QueryException(QueryErrorCode.TYPE_MISMATCH, "LISTAGG takes a text as its separator");
+    }
+
+    private static AttributeValue joined(List<AttributeValue> values, String separator, MemoryBound memory) {
+        // The values are counted. The separators must fit too, although the next operator holds the result.
+        long separators = (long) Character.BYTES * separator.length() * values.size();
+        memory.add(separators);
+        memory.remove(separators);
+        return AttributeValue.of(values.stream().map(Aggregation::printed).collect(Collectors.joining(separator)));
+    }
+
+    private static String printed(AttributeValue value) {
+        return value instanceof StringValue text ? text.value() : ((NumberValue) value).text();
+    }
+
+    /** Lets the accumulator see a row. */
+    void add(Accumulator accumulator, Item row) {
+        AttributeValue value = value(row);
+        if (value != null) {
+            accumulator.add(value, row);
+        }
+    }
+
+    /** What the function sees of a row; null if the row does not count. */
+    public @Nullable AttributeValue value(Item row) {
+        Scalar filter = call.filter();
+        if (filter != null && !filter.isTrue(row, arguments)) {
+            return null;
+        }
+        if (operand == null) {
+            return ROW;
+        }
+        if (call.function() == AggregateFunction.COUNT && call.operands().size() > 1) {
+            return together(row);
+        }
+        AttributeValue value = operand.evaluate(row, arguments);
+        if (value == null || value == NullValue.NULL) {
+            return countsNulls ? NullValue.NULL : null;
+        }
+        if (types.isEmpty() || types.contains(value.type())) {
+            return value;
+        }
+        arguments.reportType(row, call, operand, value, SqlType.of(types.get(0)).sqlName());
+        return null;
+    }
+
+    /** The values of several operands, of which none may be absent. */
+    private @Nullable AttributeValue together(Item row) {
+        List<AttributeValue> values = new ArrayList<>();
+        for (Scalar each : call.operands()) {
+            AttributeValue value = each.evaluate(row, arguments);
+            if (value == null || value == NullValue.NULL) {
+                return null;
+            }
+            values.add(value);
+        }
+        return AttributeValue.of(values);
+    }
+}

@@ -1,0 +1,45 @@
+package io.partita.planner.execute.operator.grouping;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.AttributeValue.NullValue;
+import io.partita.engine.api.item.Item;
+import io.partita.planner.execute.read.MemoryBound;
+import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
+
+/** MIN and MAX, by the order that ORDER BY has. */
+final class Extreme implements Accumulator {
+    private final Comparator<AttributeValue> order;
+    private final MemoryBound memory;
+    private @Nullable AttributeValue extreme;
+
+    Extreme(Comparator<AttributeValue> order, MemoryBound memory) {
+        this.memory = memory;
+        this.order = order;
+    }
+
+    @Override
+    public void add(AttributeValue value, Item row) {
+        if (extreme == null || isBeyond(value, extreme)) {
+            memory.replace(extreme, value);
+            extreme = value;
+        }
+    }
+
+    private boolean isBeyond(AttributeValue value, AttributeValue than) {
+        return order.compare(value, than) > 0;
+    }
+
+    @Override
+    public void merge(Accumulator other) {
+        AttributeValue that = ((Extreme) other).extreme;
+        if (that != null) {
+            add(that, Item.EMPTY);
+        }
+    }
+
+    @Override
+    public AttributeValue result() {
+        return extreme == null ? NullValue.NULL : extreme;
+    }
+}

@@ -1,0 +1,191 @@
+package io.partita.planner.execute.read;
+
+import static io.partita.engine.api.validation.KeyValidation.MAX_PARTITION_KEY_BYTES;
+import static io.partita.engine.api.validation.KeyValidation.MAX_SORT_KEY_BYTES;
+
+import io.partita.engine.api.expression.Projection;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.request.BatchGetRequest;
+import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.Spread;
+import io.partita.planner.model.expression.TimeKeys;
+import io.partita.planner.model.path.AccessPath.BatchKeyLookup;
+import io.partita.planner.model.path.AccessPath.KeyGroup;
+import io.partita.planner.model.plan.TableAccess;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** BatchGetItem: distinct keys, 100 a request, several requests at a time, items in the order of the keys. */
+final class BatchKeyReader {
+    /** The most keys of one access. */
+    static final int MAX_KEYS = 100_000;
+
+    private BatchKeyReader() {}
+
+    static ItemCursor open(AccessRead read, BatchKeyLookup path) {
+        KeySchema schema = path.table().description().definition().key();
+        Set<PrimaryKey> keys = new LinkedHashSet<>();
+        for (KeyGroup group : path.groups()) {
+            addKeys(keys, schema, group, read.arguments());
+        }
+        if (keys.isEmpty()) {
+            return ItemCursor.EMPTY;
+        } else if (keys.size() == 1) {
+            return KeyLookupReader.open(read, path.table(), keys.iterator().next());
+        } else if (isOneKey(path)) {
+            PrimaryKey written = keys.iterator().next();
+            Item item = KeyLookupReader.item(read, path.table(), written);
+            if (item != null) {
+                return KeyLookupReader.cursor(read, item);
+            }
+            keys.remove(written);
+        }
+        TableAccess access = read.access();
+        Projection projection = ReadPaths.of(path.table(), access)
+                .and(schema)
+                .and(access.filter())
+                .and(access.remainder())
+                .projection();
+        boolean consistent = read.isConsistent(null);
+        BatchRead batch = new BatchRead(
+                read.store(),
+                read.workers().pause(),
+                schema,
+                chunk -> new BatchGetRequest(path.table().name(), chunk, projection, consistent));
+        int ahead = read.workers().parallelism();
+        ItemCursor items = new BatchedItems(chunks(keys), batch, read.workers(), ahead).opened();
+        boolean allQualify = access.filter() == null && access.remainder() == null;
+        return allQualify ? items : new QualifiedItems(items, read::qualifies);
+    }
+
+    /**
+     * Whether all keys are ways to write one, of which the first is that in which it is written now: where an item has it,
+     * older ones are not looked for.
+     */
+    private static boolean isOneKey(BatchKeyLookup path) {
+        KeyGroup group = path.groups().get(0);
+        return path.groups().size() == 1
+                && group.partitions().size() == 1
+                && group.sorts().size() <= 1
+                && Stream.concat(group.partitions().stream(), group.sorts().stream())
+                        .noneMatch(key -> Spread.isSpread(compared(key)));
+    }
+
+    private static Iterator<List<PrimaryKey>> chunks(Set<PrimaryKey> keys) {
+        List<PrimaryKey> all = new ArrayList<>(keys);
+        List<List<PrimaryKey>> chunks = new ArrayList<>();
+        for (int from = 0; from < all.size(); from += BatchGetRequest.MAX_KEYS) {
+            chunks.add(all.subList(from, Math.min(from + BatchGetRequest.MAX_KEYS, all.size())));
+        }
+        return chunks.iterator();
+    }
+
+    private static void addKeys(Set<PrimaryKey> keys, KeySchema schema, KeyGroup group, Arguments arguments) {
+        KeyAttribute sort = schema.sort();
+        Set<List<AttributeValue>> pairs = sort == null ? null : lookedUp(group, arguments);
+        if (sort != null && pairs != null) {
+            pairs.forEach(pair -> addKeys(keys, schema.partition(), sort, group, pair, arguments));
+            return;
+        }
+        List<AttributeValue> sorts =
+                sort == null ? List.of() : values(sort, MAX_SORT_KEY_BYTES, group.sorts(), arguments);
+        List<AttributeValue> partitions =
+                values(schema.partition(), MAX_PARTITION_KEY_BYTES, group.partitions(), arguments);
+        requireFew(keys.size() + (long) partitions.size() * Math.max(1, sorts.size()));
+        for (AttributeValue partition : partitions) {
+            if (sort == null) {
+                keys.add(PrimaryKey.of(partition));
+            }
+            for (AttributeValue value : sorts) {
+                keys.add(new PrimaryKey(partition, value));
+            }
+        }
+    }
+
+    /**
+     * The pairs of values, where both halves of the key are looked up by one join: the product of the values would be
+     * many more. Null where they are not.
+     */
+    private static @Nullable Set<List<AttributeValue>> lookedUp(KeyGroup group, Arguments arguments) {
+        return group.partitions().size() == 1
+                        && group.sorts().size() == 1
+                        && compared(group.partitions().get(0)) instanceof Scalar.Argument partition
+                        && compared(group.sorts().get(0)) instanceof Scalar.Argument sort
+                        && Spread.isLookedUp(partition)
+                        && Spread.isLookedUp(sort)
+                ? arguments.pairs(partition.slot(), sort.slot())
+                : null;
+    }
+
+    /** The scalar, or what it names keys of. */
+    private static Scalar compared(Scalar scalar) {
+        Scalar time = TimeKeys.time(scalar);
+        return time == null ? scalar : time;
+    }
+
+    private static void addKeys(
+            Set<PrimaryKey> keys,
+            KeyAttribute partition,
+            KeyAttribute sort,
+            KeyGroup group,
+            List<AttributeValue> pair,
+            Arguments arguments) {
+        Scalar ofPartition = group.partitions().get(0);
+        Scalar ofSort = group.sorts().get(0);
+        for (AttributeValue first : named(ofPartition, pair.get(0), arguments)) {
+            AttributeValue partitionValue = KeyValues.candidate(partition, MAX_PARTITION_KEY_BYTES, ofPartition, first);
+            for (AttributeValue second : named(ofSort, pair.get(1), arguments)) {
+                AttributeValue sortValue = KeyValues.candidate(sort, MAX_SORT_KEY_BYTES, ofSort, second);
+                if (partitionValue != null && sortValue != null) {
+                    keys.add(new PrimaryKey(partitionValue, sortValue));
+                }
+            }
+        }
+    }
+
+    /** The keys that a value names: itself, or the ways in which a time is written. */
+    private static List<AttributeValue> named(Scalar scalar, AttributeValue value, Arguments arguments) {
+        return scalar instanceof Scalar.Call call && TimeKeys.time(scalar) != null
+                ? TimeKeys.spellings(value, call.operands(), arguments)
+                : List.of(value);
+    }
+
+    private static List<AttributeValue> values(
+            KeyAttribute attribute, int maxBytes, List<Scalar> scalars, Arguments arguments) {
+        List<AttributeValue> values = new ArrayList<>(scalars.size());
+        for (Scalar scalar : scalars) {
+            AttributeValue bound = scalar.evaluate(Item.EMPTY, arguments);
+            Iterable<AttributeValue> spread = Spread.isSpread(scalar)
+                    ? Spread.elements(bound)
+                    : List.of(bound == null ? AttributeValue.nullValue() : bound);
+            for (AttributeValue each : spread) {
+                AttributeValue value = KeyValues.candidate(attribute, maxBytes, scalar, each);
+                if (value != null) {
+                    values.add(value);
+                }
+            }
+        }
+        return values;
+    }
+
+    private static void requireFew(long keys) {
+        if (keys > MAX_KEYS) {
+            throw new QueryException(
+                    QueryErrorCode.INVALID_STATEMENT,
+                    "the statement asks for " + keys + " keys; " + MAX_KEYS
+                            + " are allowed at once, so ask for them in several statements");
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package io.partita.planner.execute.read;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.plan.AccessHints;
+import io.partita.planner.model.plan.TableAccess;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.SessionOptions;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What reading needs beside the plan: the store, who reads ahead, the arguments, the execution it is part of, and the
+ * scans of the statement.
+ *
+ * @param isOfWrite whether the reads find the rows of a write, and so must see every acknowledged write
+ */
+public record ReadContext(
+        ItemStore store,
+        Workers workers,
+        Arguments arguments,
+        Execution execution,
+        StatementScans scans,
+        boolean isOfWrite) {
+
+    /** The context of a statement whose tables are as its plan has them. */
+    public ReadContext(ItemStore store, Workers workers, Arguments arguments, Execution execution) {
+        this(
+                store,
+                workers,
+                arguments,
+                execution,
+                new StatementScans(execution.options().scanLimitUnits(), UnaryOperator.identity()),
+                false);
+    }
+
+    /** The same with other arguments. */
+    public ReadContext with(Arguments others) {
+        return new ReadContext(store, workers, others, execution, scans, isOfWrite);
+    }
+
+    SessionOptions options() {
+        return execution.options();
+    }
+
+    /** Whether an access reads strongly consistently; global indexes cannot be read so. */
+    boolean isConsistent(TableAccess access, @Nullable IndexDefinition index) {
+        if (index != null && index.isGlobal()) {
+            return false;
+        }
+        return isOfWrite || asksForConsistency(access);
+    }
+
+    /** Whether a hint or the session asks for strongly consistent reads. */
+    boolean asksForConsistency(TableAccess access) {
+        Boolean hinted = access.consistent();
+        return hinted != null ? hinted : options().consistentReads();
+    }
+
+    /** The store, under the budget that the hints or the session set. */
+    MeteredStore metered(AccessHints hints) {
+        double budget =
+                hints.maxReadUnits() > 0 ? hints.maxReadUnits() : options().maxReadUnits();
+        return new MeteredStore(store, execution, budget);
+    }
+}

@@ -1,0 +1,6 @@
+package io.partita.planner.execute.read;
+
+import io.partita.planner.model.path.ScanRefusal;
+
+/** A quota that a scan takes of, and what refuses the scan where nothing is left. */
+record ScanBound(ScanQuota quota, ScanRefusal refusal) {}

@@ -1,0 +1,55 @@
+package io.partita.planner.execute.read;
+
+import io.partita.engine.api.request.Page;
+import io.partita.planner.model.session.Execution;
+import java.time.Duration;
+import java.util.concurrent.atomic.DoubleAdder;
+
+/**
+ * Keeps a scan from consuming more read units in a second than it may, all segments together: before a page is read, as
+ * long is waited as what was read before should have taken. The waiting is done in short steps, so that a statement can
+ * be stopped.
+ */
+final class ScanPace {
+    private static final double NANOSECONDS = 1e9;
+
+    private final double unitsPerSecond;
+    private final Workers.Pause pause;
+    private final Execution execution;
+    private final DoubleAdder owed = new DoubleAdder();
+
+    /**
+     * A pace.
+     *
+     * @param unitsPerSecond 0 for as fast as possible
+     */
+    ScanPace(double unitsPerSecond, Workers.Pause pause, Execution execution) {
+        this.unitsPerSecond = unitsPerSecond;
+        this.pause = pause;
+        this.execution = execution;
+    }
+
+    /** Waits until the next page may be read. Those who wait do so one after another. */
+    void await() {
+        if (unitsPerSecond > 0) {
+            settle();
+        }
+    }
+
+    private synchronized void settle() {
+        pause.inSteps(Duration.ofNanos((long) (owed.sumThenReset() / unitsPerSecond * NANOSECONDS)), execution);
+    }
+
+    /** Takes note of what a page has consumed. */
+    void read(Page page) {
+        owed.add(page.consumed().readUnits());
+    }
+
+    /** The most items of a page, so that one page does not consume more than a second's units; at least 1. */
+    long itemsOfAPage(long averageBytes, boolean consistent) {
+        if (unitsPerSecond <= 0 || averageBytes <= 0) {
+            return Integer.MAX_VALUE;
+        }
+        return (long) Math.max(1, unitsPerSecond * AccessRead.bytesOfAUnit(consistent) / averageBytes);
+    }
+}

@@ -1,0 +1,63 @@
+package io.partita.planner.execute.read;
+
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.path.AccessPath.SegmentedScan;
+import io.partita.planner.model.path.ScanCost;
+import io.partita.planner.model.path.ScanRefusal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+
+/** The scans of one statement that may only run because they cost little. Safe to share between threads. */
+public final class StatementScans {
+    private final UnaryOperator<SqlTable> latest;
+    private final ScanQuota ofStatement;
+    private final Map<String, ScanQuota> ofTables = new ConcurrentHashMap<>();
+    private volatile boolean limited;
+
+    /**
+     * The scans of a statement that begins.
+     *
+     * @param limitUnits what they may cost together
+     * @param latest a table as it was described last
+     */
+    public StatementScans(double limitUnits, UnaryOperator<SqlTable> latest) {
+        this.latest = latest;
+        this.ofStatement = new ScanQuota(limitUnits);
+    }
+
+    /** The same limits, for a statement of which nothing has begun. */
+    public StatementScans afresh() {
+        return new StatementScans(ofStatement.limit(), latest);
+    }
+
+    /** Whether one of them will be stopped if it meets more than is expected, so that nothing is written before it ends. */
+    public boolean mayBeStopped() {
+        return limited;
+    }
+
+    void letPassLimited() {
+        limited = true;
+    }
+
+    ScanCost cost(SegmentedScan scan, boolean consistent) {
+        return ScanCost.of(scan, latest.apply(scan.table()), consistent);
+    }
+
+    /** What bounds a scan: the statement's quota, and that of a table with provisioned capacity; the smaller one first. */
+    List<ScanBound> bounds(SegmentedScan scan, ScanCost cost) {
+        List<ScanBound> bounds = new ArrayList<>();
+        Double minute = cost.minute();
+        if (minute != null) {
+            String name = scan.table().name() + "." + scan.index();
+            ScanQuota ofTable = ofTables.computeIfAbsent(name, scanned -> new ScanQuota(minute));
+            bounds.add(new ScanBound(ofTable, ScanRefusal.byCapacity(scan, minute)));
+        }
+        bounds.add(new ScanBound(ofStatement, ScanRefusal.byLimit(scan, ofStatement.limit())));
+        bounds.sort(Comparator.comparingDouble(bound -> bound.quota().limit()));
+        return bounds;
+    }
+}

@@ -1,0 +1,42 @@
+package io.partita.planner.execute.transaction;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.expression.Projection;
+import io.partita.engine.api.request.GetRequest;
+import io.partita.engine.api.request.GetResponse;
+import io.partita.engine.api.request.TransactGetRequest;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The commit of a transaction that changes nothing: its items are read again, all at one moment, and have to be as they were. Unlike
+ * conditions of a write this needs no permission to write, and notices attributes that were added.
+ */
+record ReadValidation(List<TrackedItem> items) {
+
+    /** @throws StoreException TRANSACTION_CANCELED, with a reason for each item, if one is no longer as it was */
+    void validate(ItemStore store) {
+        List<GetResponse> now = read(store);
+        List<StoreException.Reason> reasons = new ArrayList<>(items.size());
+        boolean isValid = true;
+        for (int i = 0; i < items.size(); i++) {
+            boolean isAsSeen = items.get(i).isAsSeen(now.get(i).item());
+            isValid &= isAsSeen;
+            reasons.add(
+                    isAsSeen
+                            ? StoreException.Reason.NONE
+                            : new StoreException.Reason(StoreException.conditionFailed(null)));
+        }
+        if (!isValid) {
+            throw StoreException.cancelled(reasons);
+        }
+    }
+
+    private List<GetResponse> read(ItemStore store) {
+        List<GetRequest> reads = items.stream()
+                .map(item -> new GetRequest(item.id().table(), item.id().key(), Projection.ALL, true))
+                .toList();
+        return reads.size() == 1 ? List.of(store.get(reads.get(0))) : store.transactGet(new TransactGetRequest(reads));
+    }
+}

@@ -1,0 +1,19 @@
+package io.partita.planner.execute.transaction;
+
+/**
+ * Which statement of a transaction a write comes from, for the messages of a failed commit.
+ *
+ * @param number from 1
+ * @param text of the statement, without the values of its parameters
+ * @param isInsert whether an item that is there already is a duplicate to it
+ */
+record StatementOrigin(int number, String text, boolean isInsert) {
+    private static final int MAX_LENGTH = 80;
+
+    @Override
+    public String toString() {
+        String line = text.strip().replaceAll("\\s+", " ");
+        return "statement " + number + " (" + (line.length() <= MAX_LENGTH ? line : line.substring(0, MAX_LENGTH) + "…")
+                + ")";
+    }
+}

@@ -1,0 +1,66 @@
+package io.partita.planner.execute.transaction;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.expression.Projection;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.request.BatchGetRequest;
+import io.partita.engine.api.request.BatchGetResponse;
+import io.partita.engine.api.request.Consumed;
+import io.partita.engine.api.request.GetRequest;
+import io.partita.engine.api.request.GetResponse;
+import io.partita.engine.api.table.KeySchema;
+import io.partita.planner.execute.read.KeyValues;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Whole items as the store has them, read strongly; those that are asked for together come in few requests. For one thread. */
+public final class StoredItems {
+    private final ItemStore store;
+    private final Map<ItemId, Optional<Item>> fetched = new HashMap<>();
+    private Consumed consumed = Consumed.NOTHING;
+
+    public StoredItems(ItemStore store) {
+        this.store = store;
+    }
+
+    /** The item, or null if there is none. Each is read anew once it was taken. */
+    public @Nullable Item take(ItemId id) {
+        Optional<Item> known = fetched.remove(id);
+        if (known != null) {
+            return known.orElse(null);
+        }
+        GetResponse response = store.get(new GetRequest(id.table(), id.key(), Projection.ALL, true));
+        consumed = consumed.plus(response.consumed());
+        return response.item();
+    }
+
+    /** Reads items of one table that are going to be taken. */
+    public void fetch(String table, KeySchema schema, List<PrimaryKey> keys) {
+        for (int begin = 0; begin < keys.size(); begin += BatchGetRequest.MAX_KEYS) {
+            List<PrimaryKey> some = keys.subList(begin, Math.min(keys.size(), begin + BatchGetRequest.MAX_KEYS));
+            BatchGetResponse response = store.batchGet(new BatchGetRequest(table, some, Projection.ALL, true));
+            consumed = consumed.plus(response.consumed());
+            Set<PrimaryKey> absent = new HashSet<>(some);
+            response.unprocessed().forEach(absent::remove);
+            for (Item item : response.items()) {
+                PrimaryKey key = KeyValues.of(schema, item);
+                absent.remove(key);
+                fetched.put(new ItemId(table, key), Optional.of(item));
+            }
+            absent.forEach(key -> fetched.put(new ItemId(table, key), Optional.empty()));
+        }
+    }
+
+    /** What reading has cost since this was asked last. */
+    public Consumed takeConsumed() {
+        Consumed taken = consumed;
+        consumed = Consumed.NOTHING;
+        return taken;
+    }
+}

@@ -1,0 +1,146 @@
+package io.partita.planner.execute.write;
+
+import io.partita.engine.api.expression.Condition;
+import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.expression.Update;
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.planner.model.column.ColumnRule;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.expression.ScalarPaths;
+import io.partita.planner.model.expression.ScalarText;
+import io.partita.planner.model.plan.WritePlan;
+import io.partita.planner.model.plan.WritePlan.UpdateValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * SET path = value as SQL has it: NULL for what is unknown, in the type of the column. Where the store can make the value,
+ * it does, on condition that the item is one of which it makes the right one; if it is not, the item comes back, and the
+ * value is made of it here, on condition that the attributes it depends on are unchanged.
+ */
+final class AssignedValue {
+    private final WritePlan.SetTo set;
+    private final ColumnRule column;
+    private final Item item;
+    private final boolean isWhole;
+    private final Arguments arguments;
+    private final List<Condition> conditions;
+    private final List<Condition> assumptions;
+
+    /**
+     * @param conditions to which those are added on which the value is right
+     * @param assumptions the same for the conditions of a {@link KeptForm}
+     */
+    AssignedValue(
+            WritePlan.SetTo set,
+            Item item,
+            boolean isWhole,
+            Arguments arguments,
+            List<Condition> conditions,
+            List<Condition> assumptions) {
+        this.assumptions = assumptions;
+        this.set = set;
+        this.column = Objects.requireNonNull(set.column());
+        this.item = item;
+        this.isWhole = isWhole;
+        this.arguments = arguments;
+        this.conditions = conditions;
+    }
+
+    Update.Action action() {
+        UpdateValue value = set.value();
+        if (value instanceof WritePlan.Given given) {
+            return constant(given.value().evaluate(item, arguments));
+        } else if (value instanceof WritePlan.Computed computed) {
+            return constant(evaluate(computed.value()));
+        }
+        return madeByStore((WritePlan.MadeByStore) value);
+    }
+
+    private Update.Action madeByStore(WritePlan.MadeByStore made) {
+        StoreForm form = new StoreForm(column, item, arguments);
+        Update.Value value = form.assigned(made.form());
+        if (value instanceof Update.Constant constant) {
+            return constant(constant.value());
+        } else if (value != null
+                && (!isWhole || form.conditions().stream().allMatch(condition -> condition.test(item)))) {
+            conditions.addAll(form.conditions());
+            return new Update.SetTo(set.path(), value);
+        } else if (!isWhole) {
+            conditions.add(KeptForm.NEEDS_ITEM);
+            return new Update.Remove(set.path());
+        }
+        for (String attribute : made.reads()) {
+            conditions.add(unchanged(attribute, item));
+        }
+        return constant(evaluate(made.value()));
+    }
+
+    /** That an attribute is as it was read. */
+    static Condition unchanged(String attribute, Item item) {
+        AttributeValue value = item.get(attribute);
+        Path path = Path.of(attribute);
+        return value == null ? new Condition.NotExists(path) : Condition.equal(path, value);
+    }
+
+    /**
+     * A value made of the item. MISSING is as unknown as NULL; but where everything is known that it is made of, the
+     * expression does not take what the item has.
+     */
+    private @Nullable AttributeValue evaluate(Scalar scalar) {
+        AttributeValue value = scalar.evaluate(item, arguments);
+        if (value == null) {
+            List<Path> paths = new ArrayList<>();
+            ScalarPaths.collect(scalar, paths);
+            if (!paths.isEmpty() && paths.stream().allMatch(this::isKnown) && !readsAbsentArgument(scalar)) {
+                throw new QueryException(
+                        QueryErrorCode.TYPE_MISMATCH,
+                        ScalarText.of(scalar, arguments) + " has no value where " + known(paths)
+                                + "; an operand has a type that the expression does not take");
+            }
+        }
+        return value;
+    }
+
+    /** As {@code EXCLUDED.name} does where the inserted row has no such column. */
+    private boolean readsAbsentArgument(Scalar scalar) {
+        if (!(scalar instanceof Scalar.Call call)) {
+            return false;
+        }
+        if (call.function() == ScalarFunctions.STEP && call.operands().get(0) instanceof Scalar.Argument) {
+            return call.evaluate(item, arguments) == null;
+        }
+        return call.operands().stream().anyMatch(this::readsAbsentArgument);
+    }
+
+    private boolean isKnown(Path path) {
+        AttributeValue value = path.in(item);
+        return value != null && value.type() != AttributeType.NULL;
+    }
+
+    private String known(List<Path> paths) {
+        return String.join(
+                " and ",
+                paths.stream()
+                        .distinct()
+                        .map(path -> path + " = " + ScalarText.of(path.in(item)))
+                        .toList());
+    }
+
+    private Update.Action constant(@Nullable AttributeValue value) {
+        AttributeValue known = value == null ? AttributeValue.nullValue() : value;
+        KeptForm form = new KeptForm(set, arguments);
+        AttributeValue stored = isWhole ? form.following(known, item) : form.assumed(known, assumptions);
+        return stored == null
+                ? new Update.Remove(set.path())
+                : new Update.SetTo(set.path(), new Update.Constant(stored));
+    }
+}

@@ -1,0 +1,121 @@
+package io.partita.planner.execute.write;
+
+import io.partita.engine.api.item.Item;
+import io.partita.planner.execute.memory.HeapSize;
+import io.partita.planner.execute.read.MemoryBound;
+import io.partita.planner.execute.read.ReadContext;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Execution.Warning;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Writes that are sent in chunks while more of them are being found, and what they add up to. Together they are not
+ * atomic: what was written before a failure stays.
+ */
+final class ChunkedWrites implements AutoCloseable {
+    /** From how many items on a warning says that they were written one by one. */
+    private static final int WORTH_A_WARNING = 1_000;
+
+    private final ReadContext context;
+    private final String verb;
+    private final WriteSender store;
+    private final MemoryBound memory;
+    private final List<PendingWrite> chunk = new ArrayList<>();
+    private final List<Item> images = new ArrayList<>();
+    private long chunkBytes;
+    private long written;
+
+    /**
+     * Writes of one statement.
+     *
+     * @param verb what is done to an item: {@code deleted}
+     */
+    ChunkedWrites(ReadContext context, String verb) {
+        this.context = context;
+        this.verb = verb;
+        this.store = new WriteSender(context);
+        this.memory = new MemoryBound(
+                context.execution(),
+                "of the items that it writes",
+                "write fewer items at a time, or leave out RETURNING");
+    }
+
+    /** What the statement holds until it has ended. */
+    MemoryBound memory() {
+        return memory;
+    }
+
+    /** Adds a write, and sends a chunk if that fills it. */
+    void add(PendingWrite write) {
+        chunk.add(write);
+        chunkBytes += WriteSender.bytes(write);
+        if (chunkBytes >= WriteSender.CHUNK_BYTES || chunk.size() == WriteSender.CHUNK_WRITES) {
+            send();
+        }
+    }
+
+    /** Sends what is left. */
+    Written finish() {
+        send();
+        if (written >= WORTH_A_WARNING) {
+            context.execution()
+                    .warn(new Warning(
+                            Warning.NOT_ATOMIC,
+                            written + " items were " + verb + ", each by itself: others may have seen some of them "
+                                    + verb + " and others not yet"));
+        }
+        return new Written(written, images);
+    }
+
+    /** Sends the writes that were added so far. */
+    void send() {
+        List<WriteResult> results = store.executeChunk(List.copyOf(chunk));
+        chunk.clear();
+        chunkBytes = 0;
+        QueryException first = null;
+        for (WriteResult result : results) {
+            if (result instanceof WriteResult.Success success) {
+                written += success.written().items();
+            } else if (result instanceof WriteResult.Failure failure
+                    && failure.failure().outweighs(first)) {
+                first = failure.failure();
+            }
+        }
+        if (first != null) {
+            throw first;
+        }
+        // After the count, which must be complete if the images exceed the bound.
+        results.forEach(result -> holdImages(result.written()));
+    }
+
+    private void holdImages(Written done) {
+        for (Item image : done.images()) {
+            Item kept = memory.compact(image);
+            memory.add(HeapSize.of(kept));
+            images.add(kept);
+        }
+    }
+
+    /**
+     * A failure with what was written before it.
+     *
+     * @param again what executing the statement again means
+     */
+    QueryException halfWay(QueryException failure, String again) {
+        if (written == 0 || store.undoesFailures()) {
+            return failure;
+        }
+        Throwable cause = failure.getCause() == null ? failure : failure.getCause();
+        return QueryException.of(
+                failure.code(),
+                failure.getMessage() + " (" + written + (written == 1 ? " item was " : " items were ") + verb
+                        + " before; " + again + ")",
+                cause);
+    }
+
+    @Override
+    public void close() {
+        memory.release();
+    }
+}

@@ -1,0 +1,51 @@
+package io.partita.planner.execute.write;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.planner.execute.memory.HeapSize;
+import io.partita.planner.execute.memory.PackedValues;
+import io.partita.planner.execute.read.MemoryBound;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The rows of a statement that reads all of them before its first write. They wait packed, in blocks. */
+final class CollectedRows {
+    /** What the rows of a block take on the heap before they are packed. */
+    private static final int BLOCK_BYTES = 256 << 10;
+
+    private CollectedRows() {}
+
+    /** Reads the rows to their end, and then passes each of them on. */
+    static void forEach(Supplier<@Nullable AttributeValue> rows, MemoryBound memory, Consumer<AttributeValue> write) {
+        Queue<byte[]> blocks = new ArrayDeque<>();
+        List<AttributeValue> block = new ArrayList<>();
+        long bytes = 0;
+        AttributeValue row = rows.get();
+        while (row != null) {
+            block.add(row);
+            bytes += HeapSize.of(row);
+            row = rows.get();
+            if (row == null || bytes >= BLOCK_BYTES) {
+                byte[] packed = PackedValues.pack(block);
+                memory.add(packed.length);
+                blocks.add(packed);
+                block.clear();
+                bytes = 0;
+            }
+        }
+        for (byte[] packed = blocks.poll(); packed != null; packed = blocks.poll()) {
+            memory.remove(packed.length);
+            PackedValues.unpack(packed).forEach(write);
+        }
+    }
+
+    /** The item that a row is the map of. */
+    static Item item(AttributeValue row) {
+        return Item.of(((AttributeValue.MapValue) row).entries());
+    }
+}

@@ -1,0 +1,68 @@
+package io.partita.planner.execute.write;
+
+import io.partita.engine.api.expression.Condition;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.request.ReturnValues;
+import io.partita.engine.api.request.WriteOptions;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.planner.execute.pushdown.ConditionTranslator;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.plan.WritePlan;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * DELETE of one item. Where a false condition is an error, an absent item is none: the condition then holds for it, and
+ * the item that was there tells whether anything was removed. Otherwise the item must exist, and a request that failed
+ * its condition removed nothing.
+ */
+final class DeleteWriter {
+    private final WritePlan.Delete delete;
+    private final Arguments arguments;
+
+    DeleteWriter(WritePlan.Delete delete, Arguments arguments) {
+        this.delete = delete;
+        this.arguments = arguments;
+    }
+
+    /** What is to be sent, or null if there is nothing to do. */
+    @Nullable
+    PendingWrite prepare() {
+        PrimaryKey key = KeyedRequest.key(delete.table(), delete.key(), arguments);
+        Condition condition = KeyedRequest.condition(delete.condition(), arguments);
+        if (key == null
+                || (condition != null && ConditionTranslator.isNever(condition) && !delete.failsOnCondition())) {
+            return null;
+        }
+        WriteOptions options = delete.failsOnCondition() ? strict(condition) : lenient(condition);
+        return new KeyedRequest(
+                new WriteRequest.Delete(delete.table().name(), key, options),
+                this::deleted,
+                delete.failsOnCondition() ? null : item -> PendingWrite.Step.over(Written.NOTHING));
+    }
+
+    private WriteOptions lenient(@Nullable Condition condition) {
+        Condition exists = WriteKeys.exists(delete.table());
+        WriteOptions options =
+                WriteOptions.onlyIf(condition == null ? exists : new Condition.And(List.of(exists, condition)));
+        return delete.returned() == null ? options : options.returning(ReturnValues.ALL_OLD);
+    }
+
+    private WriteOptions strict(@Nullable Condition condition) {
+        WriteOptions options = WriteOptions.DEFAULT;
+        if (condition != null) {
+            Condition absent = WriteKeys.notExists(delete.table());
+            options = WriteOptions.onlyIf(
+                    ConditionTranslator.isNever(condition) ? absent : new Condition.Or(List.of(absent, condition)));
+        }
+        return options.returning(ReturnValues.ALL_OLD);
+    }
+
+    private Written deleted(@Nullable Item old) {
+        if (delete.failsOnCondition() && old == null) {
+            return Written.NOTHING;
+        }
+        return new Written(1, delete.returned() == null || old == null ? List.of() : List.of(old));
+    }
+}

@@ -1,0 +1,87 @@
+package io.partita.planner.execute.write;
+
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.planner.execute.read.KeyValues;
+import io.partita.planner.execute.read.ReadContext;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.plan.WritePlan;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** UPDATE and DELETE of the items that a query finds, in chunks, once all of them are found. */
+final class FoundWriter {
+    private static final int MOST_ROUNDS = 100;
+
+    private final SqlTable table;
+    private final Set<PrimaryKey> outdated = new HashSet<>();
+    private final GuardedWrites writes;
+    private final ReadContext context;
+    private final String verb;
+
+    FoundWriter(WritePlan.EachFound write, ReadContext context) {
+        this.writes = new GuardedWrites(
+                        write.table(), write.guard(), write.assignments(), write.returned(), context.arguments())
+                .carrying(made(write))
+                .rechecking(write.rechecked(), outdated::add);
+        this.table = write.table();
+        this.context = context;
+        this.verb = write.assignments() == null ? "deleted" : "updated";
+    }
+
+    /** What the query makes beside what it reads of the items. */
+    private static Set<String> made(WritePlan.EachFound write) {
+        Set<String> made = new HashSet<>(write.attributes());
+        write.table().description().definition().key().attributes().forEach(attribute -> made.remove(attribute.name()));
+        write.guard().unchanged().forEach(made::remove);
+        return made;
+    }
+
+    /** @param query runs the query; again for the items that another writer has changed meanwhile */
+    Written execute(Supplier<RowSource> query) {
+        try (ChunkedWrites chunks = new ChunkedWrites(context, verb)) {
+            try {
+                write(query, key -> true, chunks);
+                for (int round = 1; !outdated.isEmpty(); round++) {
+                    if (round == MOST_ROUNDS) {
+                        throw contended();
+                    }
+                    context.workers().pause().inSteps(Duration.ofMillis(round), context.execution());
+                    Set<PrimaryKey> keys = Set.copyOf(outdated);
+                    outdated.clear();
+                    write(query, keys::contains, chunks);
+                }
+                return chunks.finish();
+            } catch (QueryException failure) {
+                throw chunks.halfWay(failure, "executed again, it also writes those again that it still finds");
+            }
+        }
+    }
+
+    private void write(Supplier<RowSource> query, Predicate<PrimaryKey> isWanted, ChunkedWrites chunks) {
+        try (RowSource found = query.get()) {
+            CollectedRows.forEach(found::next, chunks.memory(), row -> {
+                Item item = CollectedRows.item(row);
+                PendingWrite write =
+                        isWanted.test(KeyValues.of(WriteKeys.schema(table), item)) ? writes.of(item) : null;
+                if (write != null) {
+                    chunks.add(write);
+                }
+            });
+        }
+        chunks.send();
+    }
+
+    private QueryException contended() {
+        return new QueryException(
+                QueryErrorCode.TRANSACTION_CONFLICT,
+                "other writers changed the item "
+                        + WriteKeys.text(table, outdated.iterator().next()) + " each of the " + MOST_ROUNDS
+                        + " times that the statement read it; try again");
+    }
+}

@@ -1,0 +1,188 @@
+package io.partita.planner.execute.write;
+
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.expression.Condition;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.request.WriteOptions;
+import io.partita.engine.api.request.WriteOutcome;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.planner.execute.pushdown.ConditionTranslator;
+import io.partita.planner.execute.read.KeyValues;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.plan.WritePlan.Assignment;
+import io.partita.planner.model.plan.WritePlan.Guard;
+import io.partita.planner.model.plan.WritePlan.Returned;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Updates or deletes of items that have been read, each on condition that the predicate is still true of the item. What
+ * the store cannot check itself is evaluated here, on condition that the attributes it depends on are as they were read;
+ * if they are not, the item comes back with the failure and is looked at again.
+ */
+final class GuardedWrites {
+    /** How often an item is looked at again because somebody else changes it all the time. */
+    private static final int MOST_ATTEMPTS = 20;
+
+    private final SqlTable table;
+    private final Guard guard;
+    private final @Nullable List<Assignment> assignments;
+    private final @Nullable Returned returned;
+    private final Arguments arguments;
+    private final @Nullable Condition condition;
+    private Set<String> carried = Set.of();
+    private Set<String> rechecked = Set.of();
+    private Consumer<PrimaryKey> onOutdated = key -> {};
+
+    /**
+     * Writes of one statement.
+     *
+     * @param assignments null for a delete
+     */
+    GuardedWrites(
+            SqlTable table,
+            Guard guard,
+            @Nullable List<Assignment> assignments,
+            @Nullable Returned returned,
+            Arguments arguments) {
+        this.table = table;
+        this.guard = guard;
+        this.assignments = assignments;
+        this.returned = returned;
+        this.arguments = arguments;
+        this.condition = guard.condition() == null ? null : ConditionTranslator.translate(guard.condition(), arguments);
+    }
+
+    /** Keeps attributes that are none of the item, but were made for it, when the item is looked at again. */
+    GuardedWrites carrying(Set<String> attributes) {
+        carried = Set.copyOf(attributes);
+        return this;
+    }
+
+    /** Leaves an item unwritten and reports its key if one of these attributes has changed since it was read. */
+    GuardedWrites rechecking(Set<String> attributes, Consumer<PrimaryKey> outdated) {
+        rechecked = attributes;
+        onOutdated = outdated;
+        return this;
+    }
+
+    /** The write of an item that was found, or null if the predicate cannot be true. */
+    @Nullable
+    PendingWrite of(Item item) {
+        if (condition != null && ConditionTranslator.isNever(condition)) {
+            return null;
+        }
+        return new GuardedItem(item, false, 1, () -> PendingWrite.Step.over(Written.NOTHING));
+    }
+
+    /**
+     * The write of an item that was read whole; over at once if the predicate is not true of it.
+     *
+     * @param attempt how often it has been tried, from 1
+     * @param ifGone what happens if the item is not there any more
+     */
+    PendingWrite.Step start(Item item, int attempt, Supplier<PendingWrite.Step> ifGone) {
+        if (!guard.conjuncts().stream().allMatch(conjunct -> conjunct.isTrue(item, arguments))) {
+            return PendingWrite.Step.over(Written.NOTHING);
+        } else if (attempt > MOST_ATTEMPTS) {
+            throw new QueryException(
+                    QueryErrorCode.CONDITION_FAILED,
+                    "the item " + WriteKeys.text(table, KeyValues.of(WriteKeys.schema(table), item))
+                            + " was changed by others each of the " + MOST_ATTEMPTS + " times it was to be written");
+        }
+        return PendingWrite.Step.on(new GuardedItem(item, true, attempt, ifGone));
+    }
+
+    private final class GuardedItem implements PendingWrite {
+        private final Item item;
+        private final int attempt;
+        private final Supplier<Step> ifGone;
+        private final WriteRequest request;
+
+        /** @param isWhole whether all of the item was read, not only what the guard needs */
+        GuardedItem(Item item, boolean isWhole, int attempt, Supplier<Step> ifGone) {
+            this.item = item;
+            this.attempt = attempt;
+            this.ifGone = ifGone;
+            this.request = makeRequest(isWhole);
+        }
+
+        @Override
+        public WriteRequest request() {
+            return request;
+        }
+
+        private WriteRequest makeRequest(boolean isWhole) {
+            PrimaryKey key = KeyValues.of(WriteKeys.schema(table), item);
+            if (assignments == null) {
+                return new WriteRequest.Delete(
+                        table.name(), key, new WriteOptions(conditions(List.of()), Images.ofDelete(returned), true));
+            }
+            Change change = new UpdateTranslator(item, isWhole, arguments).translate(assignments);
+            Condition all = conditions(change.conditions());
+            return new WriteRequest.UpdateItem(
+                    table.name(), key, change.update(), new WriteOptions(all, Images.ofUpdate(returned), true));
+        }
+
+        private Condition conditions(List<Condition> ofChange) {
+            List<Condition> all = new ArrayList<>();
+            all.add(WriteKeys.exists(table));
+            if (condition != null && !ConditionTranslator.isAlways(condition)) {
+                all.add(condition);
+            }
+            for (String attribute : guard.unchanged()) {
+                all.add(AssignedValue.unchanged(attribute, item));
+            }
+            all.addAll(ofChange);
+            return all.size() == 1 ? all.get(0) : new Condition.And(all);
+        }
+
+        private Item withCarried(Item now) {
+            if (carried.isEmpty()) {
+                return now;
+            }
+            Map<String, AttributeValue> attributes = new HashMap<>(now.attributes());
+            for (String attribute : carried) {
+                AttributeValue value = item.get(attribute);
+                if (value != null) {
+                    attributes.put(attribute, value);
+                }
+            }
+            return Item.of(attributes);
+        }
+
+        @Override
+        public Step answered(WriteOutcome outcome) {
+            if (outcome instanceof WriteOutcome.Failed failed) {
+                return failed(failed.failure());
+            }
+            Item image = outcome.response().attributes();
+            return Step.over(new Written(1, returned == null || image == null ? List.of() : List.of(image)));
+        }
+
+        private Step failed(StoreException failure) {
+            if (failure.code() != ErrorCode.CONDITIONAL_CHECK_FAILED) {
+                throw UpdateFailures.of(failure, request);
+            }
+            Item now = failure.item();
+            if (now != null && rechecked.stream().anyMatch(name -> !Objects.equals(now.get(name), item.get(name)))) {
+                onOutdated.accept(KeyValues.of(WriteKeys.schema(table), now));
+                return Step.over(Written.NOTHING);
+            }
+            return now == null ? ifGone.get() : start(withCarried(now), attempt + 1, ifGone);
+        }
+    }
+}

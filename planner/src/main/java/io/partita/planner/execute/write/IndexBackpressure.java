@@ -1,0 +1,130 @@
+package io.partita.planner.execute.write;
+
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.request.WriteOutcome;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.table.KeySchema;
+import io.partita.planner.execute.read.MeteredStore;
+import io.partita.planner.execute.read.ReadContext;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Makes a statement wait for global indexes. A store holds a write back only briefly, because requests have deadlines,
+ * and then refuses it. Such a write has not happened, and this class sends it again. It gives up when the statement
+ * stops, or when the store has admitted nothing in many attempts.
+ */
+final class IndexBackpressure {
+    /** Their pauses add up to about half a minute. */
+    private static final int MAX_FUTILE_ATTEMPTS = 60;
+
+    private static final Duration PAUSE_STEP = Duration.ofMillis(50);
+    private static final int MAX_PAUSE_STEPS = 10;
+
+    private final MeteredStore store;
+    private final ReadContext context;
+
+    /** Counted over all chunks, so that a batch does not wait again in each. */
+    private int futileAttempts;
+
+    IndexBackpressure(MeteredStore store, ReadContext context) {
+        this.store = store;
+        this.context = context;
+    }
+
+    WriteOutcome write(WriteRequest request) {
+        WriteOutcome outcome = store.write(request);
+        return isHeldBack(outcome) ? repeat(List.of(request), List.of(outcome)).get(0) : outcome;
+    }
+
+    /** @param requests to one table */
+    List<WriteOutcome> writeEach(List<WriteRequest> requests) {
+        List<WriteOutcome> outcomes = store.writeEach(requests);
+        if (outcomes.stream().anyMatch(IndexBackpressure::isHeldBack)) {
+            return repeat(requests, outcomes);
+        }
+        futileAttempts = 0;
+        return outcomes;
+    }
+
+    private static boolean isHeldBack(WriteOutcome outcome) {
+        return outcome instanceof WriteOutcome.Failed failed && failed.failure().isIndexBacklog();
+    }
+
+    private List<WriteOutcome> repeat(List<WriteRequest> requests, List<WriteOutcome> first) {
+        List<WriteOutcome> outcomes = new ArrayList<>(first);
+        try {
+            KeySchema key = context.store().definition(requests.get(0).table()).key();
+            List<Integer> open = repeatable(requests, outcomes, key);
+            while (!open.isEmpty() && futileAttempts < MAX_FUTILE_ATTEMPTS) {
+                futileAttempts++;
+                pause();
+                List<WriteOutcome> again =
+                        store.writeEach(open.stream().map(requests::get).toList());
+                for (int i = 0; i < again.size(); i++) {
+                    outcomes.set(open.get(i), again.get(i));
+                    futileAttempts = isHeldBack(again.get(i)) ? futileAttempts : 0;
+                }
+                open = repeatable(requests, outcomes, key);
+            }
+        } catch (QueryException stopped) {
+            // QueryException.of takes the cause out again.
+            failHeldBack(
+                    outcomes, new StoreException(ErrorCode.THROTTLED, String.valueOf(stopped.getMessage()), stopped));
+        } catch (StoreException noDefinition) {
+            failHeldBack(outcomes, noDefinition);
+        }
+        return outcomes;
+    }
+
+    /** The other writes have happened or failed, and keep their outcomes. */
+    private static void failHeldBack(List<WriteOutcome> outcomes, StoreException failure) {
+        outcomes.replaceAll(outcome -> isHeldBack(outcome) ? new WriteOutcome.Failed(failure) : outcome);
+    }
+
+    /** The positions of the writes that were held back, except those that a later write on their item has passed. */
+    private static List<Integer> repeatable(List<WriteRequest> requests, List<WriteOutcome> outcomes, KeySchema key) {
+        List<Integer> positions = new ArrayList<>();
+        Set<List<?>> passed = new HashSet<>();
+        for (int i = requests.size() - 1; i >= 0; i--) {
+            List<?> item = keyValues(requests.get(i), key);
+            if (!isHeldBack(outcomes.get(i))) {
+                passed.add(item);
+            } else if (!passed.contains(item)) {
+                positions.add(i);
+            }
+        }
+        Collections.reverse(positions);
+        return positions;
+    }
+
+    private static List<?> keyValues(WriteRequest request, KeySchema schema) {
+        if (request instanceof WriteRequest.Put put) {
+            return schema.attributes().stream()
+                    .map(attribute -> put.item().get(attribute.name()))
+                    .toList();
+        }
+        PrimaryKey key = request instanceof WriteRequest.UpdateItem update
+                ? update.key()
+                : ((WriteRequest.Delete) request).key();
+        return key.sort() == null ? List.of(key.partition()) : List.of(key.partition(), key.sort());
+    }
+
+    private void pause() {
+        try {
+            context.workers().pause().pause(PAUSE_STEP.multipliedBy(Math.min(futileAttempts, MAX_PAUSE_STEPS)));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw QueryException.of(
+                    QueryErrorCode.CANCELLED, "the statement was interrupted while it waited for an index", e);
+        }
+    }
+}

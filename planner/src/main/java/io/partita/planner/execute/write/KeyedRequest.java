@@ -1,0 +1,62 @@
+package io.partita.planner.execute.write;
+
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.expression.Condition;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.request.WriteOutcome;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.planner.execute.pushdown.ConditionTranslator;
+import io.partita.planner.execute.read.KeyValues;
+import io.partita.planner.execute.write.PendingWrite.Step;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.plan.WritePlan;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one request of an UPDATE or DELETE by key.
+ *
+ * @param onDone interprets the returned item, or null if there is none
+ * @param onFalse continues after a false condition, with the stored item if that came back; null if it is an error
+ */
+record KeyedRequest(
+        WriteRequest request,
+        Function<@Nullable Item, Written> onDone,
+        @Nullable Function<@Nullable Item, Step> onFalse)
+        implements PendingWrite {
+    /** The key with these arguments, or null if no item can have it. */
+    static @Nullable PrimaryKey key(SqlTable table, WritePlan.ItemKey key, Arguments arguments) {
+        return KeyValues.primaryKey(WriteKeys.schema(table), key.partition(), key.sort(), arguments);
+    }
+
+    /** The condition with these arguments, or null if it always holds. */
+    static @Nullable Condition condition(@Nullable Scalar predicate, Arguments arguments) {
+        Condition condition = predicate == null ? null : ConditionTranslator.translate(predicate, arguments);
+        return condition == null || ConditionTranslator.isAlways(condition) ? null : condition;
+    }
+
+    static QueryException conditionFailed() {
+        return new QueryException(QueryErrorCode.CONDITION_FAILED, "The conditional request failed");
+    }
+
+    @Override
+    public Step answered(WriteOutcome outcome) {
+        if (!(outcome instanceof WriteOutcome.Failed failed)) {
+            return Step.over(onDone.apply(outcome.response().attributes()));
+        }
+        StoreException failure = failed.failure();
+        if (failure.code() != ErrorCode.CONDITIONAL_CHECK_FAILED) {
+            // Only PartiQL fails on a false condition, and it keeps the texts of DynamoDB.
+            throw onFalse == null ? QueryException.of(failure) : UpdateFailures.of(failure, request);
+        } else if (onFalse == null) {
+            throw conditionFailed();
+        }
+        return onFalse.apply(failure.item());
+    }
+}

@@ -1,0 +1,46 @@
+package io.partita.planner.execute.write;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.execute.read.ReadContext;
+import io.partita.planner.model.catalog.Sequences;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.plan.WritePlan;
+import io.partita.planner.model.plan.WritePlan.Conflict;
+
+/**
+ * INSERT, UPSERT and REPLACE of the rows of a query, in chunks, while the query goes on; after it, if the scan policy may
+ * stop it. If it fails half-way, the message has the exact count of what was written.
+ */
+final class QueryWriter {
+    private final WritePlan.PutEach put;
+    private final ReadContext context;
+    private final PutWriter writer;
+
+    QueryWriter(WritePlan.PutEach put, ReadContext context, Sequences sequences) {
+        this.put = put;
+        this.context = context;
+        this.writer =
+                new PutWriter(put.put(), context.arguments(), new IdentityValues(sequences, context.execution(), 1));
+    }
+
+    Written execute(RowSource rows) {
+        try (ChunkedWrites chunks = new ChunkedWrites(context, "written")) {
+            try {
+                if (put.allFirst() || context.scans().mayBeStopped()) {
+                    CollectedRows.forEach(rows::next, chunks.memory(), row -> chunks.add(writer.prepare(row)));
+                } else {
+                    for (AttributeValue row = rows.next(); row != null; row = rows.next()) {
+                        chunks.add(writer.prepare(row));
+                    }
+                }
+                return chunks.finish();
+            } catch (QueryException failure) {
+                throw chunks.halfWay(
+                        failure,
+                        put.put().conflict() == Conflict.FAIL
+                                ? "with ON CONFLICT DO NOTHING, it goes on with the others"
+                                : "executed again, it meets them again");
+            }
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package io.partita.planner.execute.write;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.planner.execute.read.Demand;
+import io.partita.planner.execute.read.ItemCursor;
+import io.partita.planner.execute.read.ReadContext;
+import io.partita.planner.execute.read.TableReader;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.plan.WritePlan;
+import io.partita.planner.model.plan.WritePlan.Search;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * UPDATE and DELETE without a key: finds the items, and writes them in chunks while it goes on reading. Where the scan
+ * policy may stop the search, all items are found before the first is written. If it fails half-way, the message has the
+ * exact count of what was written.
+ */
+final class SearchWriter {
+    private final Search search;
+    private final GuardedWrites writes;
+    private final ReadContext context;
+    private final String verb;
+    private final String again;
+
+    SearchWriter(WritePlan.UpdateEach update, ReadContext context) {
+        this.search = update.search();
+        this.writes = new GuardedWrites(
+                update.table(), update.guard(), update.assignments(), update.returned(), context.arguments());
+        this.context = context;
+        this.verb = "updated";
+        this.again = isRepeatable(update)
+                ? "executed again, it goes on with the others"
+                : "executed again, it also updates those again that its WHERE still selects";
+    }
+
+    SearchWriter(WritePlan.DeleteEach delete, ReadContext context) {
+        this.search = delete.search();
+        this.writes = new GuardedWrites(delete.table(), delete.guard(), null, delete.returned(), context.arguments());
+        this.context = context;
+        this.verb = "deleted";
+        this.again = "executed again, it goes on with the others";
+    }
+
+    /** Whether an update makes of an item that has been updated what it is already. */
+    private static boolean isRepeatable(WritePlan.UpdateEach update) {
+        return update.assignments().stream()
+                .noneMatch(assignment -> assignment instanceof WritePlan.SetTo set && !isRepeatable(set.value()));
+    }
+
+    private static boolean isRepeatable(WritePlan.UpdateValue value) {
+        return value instanceof WritePlan.Given
+                || value instanceof WritePlan.AtOrElse
+                || (value instanceof WritePlan.MadeByStore made && made.form() instanceof WritePlan.FirstKnown);
+    }
+
+    Written execute() {
+        try (ChunkedWrites chunks = new ChunkedWrites(context, verb)) {
+            try (ItemCursor found = TableReader.open(search.access(), context, Demand.ALL)) {
+                if (search.allFirst() || context.scans().mayBeStopped()) {
+                    CollectedRows.forEach(
+                            () -> nextRow(found), chunks.memory(), row -> write(CollectedRows.item(row), chunks));
+                } else {
+                    for (Item item = found.next(); item != null; item = found.next()) {
+                        write(item, chunks);
+                    }
+                }
+                return chunks.finish();
+            } catch (QueryException failure) {
+                throw chunks.halfWay(failure, again);
+            }
+        }
+    }
+
+    private static @Nullable AttributeValue nextRow(ItemCursor found) {
+        Item item = found.next();
+        return item == null ? null : AttributeValue.of(item.attributes());
+    }
+
+    private void write(Item item, ChunkedWrites chunks) {
+        PendingWrite write = writes.of(item);
+        if (write != null) {
+            chunks.add(write);
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package io.partita.planner.execute.write;
+
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.expression.Update;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.planner.model.error.QueryException;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Adds the names of attributes to the errors of an update, for which a store gives none. */
+final class UpdateFailures {
+    private UpdateFailures() {}
+
+    static QueryException of(StoreException failure, WriteRequest request) {
+        QueryException plain = QueryException.of(failure);
+        if (failure.code() != ErrorCode.VALIDATION || !(request instanceof WriteRequest.UpdateItem item)) {
+            return plain;
+        }
+        String message = String.valueOf(failure.getMessage());
+        List<Update.Action> actions = item.update().actions();
+        if (message.contains("document path provided in the update expression is invalid")) {
+            String parents = names(actions.stream()
+                    .map(Update.Action::path)
+                    .filter(path -> !path.isTopLevel())
+                    .map(path -> new Path(
+                            path.attribute(),
+                            path.steps().subList(0, path.steps().size() - 1))));
+            return QueryException.of(
+                    plain.code(),
+                    message + ": the item has no such map or list at " + parents
+                            + "; assign {} or [] to it first, or assign it whole",
+                    failure);
+        } else if (message.contains("refers to an attribute that does not exist")) {
+            String operands = names(actions.stream()
+                    .flatMap(action -> action instanceof Update.SetTo set ? operands(set.value()) : Stream.empty()));
+            return QueryException.of(
+                    plain.code(), message + ": " + operands + "; if_not_exists(name, value) gives it a value", failure);
+        }
+        return plain;
+    }
+
+    private static Stream<Path> operands(Update.Value value) {
+        if (value instanceof Update.ListAppend append) {
+            return Stream.concat(operands(append.left()), operands(append.right()));
+        } else if (value instanceof Update.Plus plus) {
+            return Stream.concat(operands(plus.left()), operands(plus.right()));
+        } else if (value instanceof Update.Minus minus) {
+            return Stream.concat(operands(minus.left()), operands(minus.right()));
+        } else if (value instanceof Update.IfNotExists either) {
+            return operands(either.otherwise());
+        }
+        return value instanceof Update.At at ? Stream.of(at.path()) : Stream.empty();
+    }
+
+    private static String names(Stream<Path> paths) {
+        return paths.map(Path::toString).distinct().collect(Collectors.joining(" or "));
+    }
+}

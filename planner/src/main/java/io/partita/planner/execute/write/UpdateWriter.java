@@ -1,0 +1,79 @@
+package io.partita.planner.execute.write;
+
+import io.partita.engine.api.expression.Condition;
+import io.partita.engine.api.expression.Update;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.request.WriteOptions;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.planner.execute.pushdown.ConditionTranslator;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.plan.WritePlan;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * UPDATE of one item: one UpdateItem, on condition that the item exists, and a second one if the store cannot make of it
+ * what is assigned.
+ */
+final class UpdateWriter {
+    private final WritePlan.Update update;
+    private final Arguments arguments;
+
+    UpdateWriter(WritePlan.Update update, Arguments arguments) {
+        this.update = update;
+        this.arguments = arguments;
+    }
+
+    /**
+     * What is to be sent, or null if there is nothing to do.
+     *
+     * @throws QueryException if it is known already that the write fails
+     */
+    @Nullable
+    PendingWrite prepare() {
+        PrimaryKey key = KeyedRequest.key(update.table(), update.key(), arguments);
+        List<Condition> conditions = new ArrayList<>();
+        conditions.add(WriteKeys.exists(update.table()));
+        Condition condition = KeyedRequest.condition(update.condition(), arguments);
+        if (condition != null && ConditionTranslator.isNever(condition)) {
+            return nothingToDo();
+        } else if (condition != null) {
+            conditions.add(condition);
+        }
+        Change change = new UpdateTranslator(Item.EMPTY, false, arguments).translate(update.assignments());
+        conditions.addAll(change.conditions());
+        boolean mayNeedItem = !change.conditions().isEmpty();
+        return key == null
+                ? nothingToDo()
+                : new KeyedRequest(
+                        request(key, change.update(), conditions, mayNeedItem),
+                        image -> new Written(1, image == null ? List.of() : List.of(image)),
+                        update.failsIfAbsent() ? null : this::lookAt);
+    }
+
+    private @Nullable PendingWrite nothingToDo() {
+        if (update.failsIfAbsent()) {
+            throw KeyedRequest.conditionFailed();
+        }
+        return null;
+    }
+
+    private WriteRequest request(
+            PrimaryKey key, Update changes, List<Condition> conditions, boolean returnItemOnFailure) {
+        Condition condition = conditions.size() == 1 ? conditions.get(0) : new Condition.And(conditions);
+        WriteOptions options = new WriteOptions(condition, Images.ofUpdate(update.returned()), returnItemOnFailure);
+        return new WriteRequest.UpdateItem(update.table().name(), key, changes, options);
+    }
+
+    /** The item is absent, its WHERE is false, or the store would have made another value of it than SQL does. */
+    private PendingWrite.Step lookAt(@Nullable Item item) {
+        PendingWrite.Step nothing = PendingWrite.Step.over(Written.NOTHING);
+        return item == null || update.guard() == null
+                ? nothing
+                : new GuardedWrites(update.table(), update.guard(), update.assignments(), update.returned(), arguments)
+                        .start(item, 1, () -> nothing);
+    }
+}

@@ -1,0 +1,64 @@
+package io.partita.planner.execute.write;
+
+import io.partita.engine.api.expression.Condition;
+import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.planner.execute.read.KeyValues;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.ScalarText;
+import org.jspecify.annotations.Nullable;
+
+/** The keys of items that are written. */
+final class WriteKeys {
+    private WriteKeys() {}
+
+    static KeySchema schema(SqlTable table) {
+        return table.description().definition().key();
+    }
+
+    /**
+     * Requires that the item has the key of its table.
+     *
+     * @throws QueryException NULL_KEY or TYPE_MISMATCH
+     */
+    static void require(SqlTable table, Item item) {
+        for (KeyAttribute attribute : schema(table).attributes()) {
+            AttributeValue value = item.get(attribute.name());
+            if (value == null || value.type() == AttributeType.NULL) {
+                throw new QueryException(
+                        QueryErrorCode.NULL_KEY,
+                        "table \"" + table.name() + "\" needs a value for its key attribute \"" + attribute.name()
+                                + "\", a " + attribute.type().words() + ", and the item has "
+                                + (value == null ? "none" : "NULL"));
+            } else if (value.type() != attribute.type()) {
+                throw KeyValues.wrongType(attribute, value);
+            }
+        }
+    }
+
+    static Condition exists(SqlTable table) {
+        return new Condition.Exists(Path.of(schema(table).partition().name()));
+    }
+
+    static Condition notExists(SqlTable table) {
+        return new Condition.NotExists(Path.of(schema(table).partition().name()));
+    }
+
+    /** As messages say it: {@code customer = 'a', day = '2024-05-17'}. */
+    static String text(SqlTable table, @Nullable AttributeValue partition, @Nullable AttributeValue sort) {
+        KeySchema schema = schema(table);
+        String text = schema.partition().name() + " = " + ScalarText.of(partition);
+        return schema.sort() == null ? text : text + ", " + schema.sort().name() + " = " + ScalarText.of(sort);
+    }
+
+    static String text(SqlTable table, PrimaryKey key) {
+        return text(table, key.partition(), key.sort());
+    }
+}

@@ -1,0 +1,154 @@
+package io.partita.planner.model.catalog;
+
+import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.IndexProjection;
+import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.parser.StatementParser;
+import io.partita.planner.model.type.ColumnDefault;
+import io.partita.planner.model.type.DeclaredType;
+import io.partita.planner.model.type.SqlType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** A table as the statement that would create it. */
+public final class DefinitionText {
+    /** What the name of a tag begins with that keeps an option of the table. */
+    private static final String OPTION_TAG = "partita:";
+
+    private final TableDefinition table;
+
+    private DefinitionText(TableDefinition table) {
+        this.table = table;
+    }
+
+    /** A CREATE TABLE statement, without a semicolon. */
+    public static String of(TableDefinition table) {
+        return new DefinitionText(table).statement();
+    }
+
+    /** A name as a statement must have it: in double quotes unless it is plain and not reserved. */
+    public static String name(String name) {
+        boolean isPlain = name.matches("[A-Za-z_][A-Za-z0-9_]*")
+                && !StatementParser.reservedWords().contains(name.toUpperCase(Locale.ROOT));
+        return isPlain ? name : quoted(name);
+    }
+
+    /** A name that was created in quotes keeps them, so that the statement recreates the same name. */
+    static String name(String name, NameCase nameCase) {
+        return nameCase == NameCase.SENSITIVE ? quoted(name) : name(name);
+    }
+
+    private static String quoted(String name) {
+        return '"' + name.replace("\"", "\"\"") + '"';
+    }
+
+    private String statement() {
+        List<String> parts = TableTraits.isSqlTable(table) ? sqlColumns() : documentColumns();
+        table.indexes().forEach(index -> parts.add(index(index)));
+        String name = name(table.name(), NameCase.parse(table.tags().get(NameCase.TAG)));
+        return "CREATE TABLE " + name + " (\n    " + String.join(",\n    ", parts) + "\n)" + options();
+    }
+
+    private List<String> sqlColumns() {
+        List<String> parts = new ArrayList<>();
+        table.columns().forEach(column -> parts.add(name(column.name()) + " " + type(column)));
+        parts.add(table.key().attributes().stream()
+                .map(key -> name(key.name()))
+                .collect(Collectors.joining(", ", "PRIMARY KEY (", ")")));
+        return parts;
+    }
+
+    private List<String> documentColumns() {
+        List<String> parts = new ArrayList<>();
+        table.key().attributes().forEach(key -> parts.add(key(key, table.key())));
+        table.columns().stream()
+                .filter(column -> !table.key().contains(column.name()))
+                .forEach(column -> parts.add(name(column.name()) + " " + type(column)));
+        return parts;
+    }
+
+    private String options() {
+        Map<String, String> options = new TreeMap<>();
+        table.tags().forEach((tag, value) -> {
+            if (tag.startsWith(OPTION_TAG)) {
+                options.put(name(tag.substring(OPTION_TAG.length())), value);
+            }
+        });
+        if (TableTraits.isClosed(table)) {
+            options.put("columns", TableTraits.CLOSED);
+        }
+        return options.isEmpty()
+                ? ""
+                : options.entrySet().stream()
+                        .map(option ->
+                                option.getKey() + " = '" + option.getValue().replace("'", "''") + "'")
+                        .collect(Collectors.joining(", ", " WITH (", ")"));
+    }
+
+    private String index(IndexDefinition index) {
+        List<String> columns = new ArrayList<>();
+        for (KeyAttribute attribute : index.key().attributes()) {
+            boolean isImplied =
+                    !index.isGlobal() && attribute.equals(index.key().partition());
+            if (!isImplied) {
+                columns.add(
+                        isDeclared(attribute.name())
+                                ? name(attribute.name()) + role(attribute, index.key())
+                                : key(attribute, index.key()));
+            }
+        }
+        return (index.isGlobal() ? "GLOBAL INDEX " : "LOCAL INDEX ") + name(index.name()) + " ("
+                + String.join(", ", columns) + ") PROJECTION " + projection(index.projection());
+    }
+
+    private static String projection(IndexProjection projection) {
+        return switch (projection.kind()) {
+            case ALL -> "ALL";
+            case KEYS_ONLY -> "KEYS";
+            case INCLUDE ->
+                projection.included().stream()
+                        .sorted()
+                        .map(DefinitionText::name)
+                        .collect(Collectors.joining(", ", "INCLUDE (", ")"));
+        };
+    }
+
+    private String key(KeyAttribute attribute, KeySchema schema) {
+        Optional<ColumnDefinition> declared = table.columns().stream()
+                .filter(column -> column.name().equals(attribute.name()))
+                .findFirst();
+        // A key has a value anyway.
+        String type = declared.map(column -> table.key().contains(column.name())
+                        ? DeclaredType.of(column.sqlType()).text() + byDefault(column)
+                        : type(column))
+                .orElse(SqlType.of(attribute.type()).sqlName());
+        return name(attribute.name()) + " " + type + role(attribute, schema);
+    }
+
+    private static String type(ColumnDefinition column) {
+        DeclaredType declared = DeclaredType.of(column.sqlType());
+        return declared.text() + (declared.isRequired() ? " NOT NULL" : "") + byDefault(column);
+    }
+
+    private static String byDefault(ColumnDefinition column) {
+        ColumnDefault byDefault = DeclaredType.of(column.sqlType()).byDefault();
+        return byDefault == null ? "" : " " + byDefault.clause();
+    }
+
+    private boolean isDeclared(String attribute) {
+        return table.key().contains(attribute)
+                || table.columns().stream().anyMatch(column -> column.name().equals(attribute));
+    }
+
+    private static String role(KeyAttribute attribute, KeySchema schema) {
+        return schema.partitions().contains(attribute) ? " PARTITION KEY" : " SORT KEY";
+    }
+}

@@ -1,0 +1,139 @@
+package io.partita.planner.model.catalog;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.engine.api.table.TableDefinition;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where the definitions of views are kept: an ordinary table of the store, one item a view, so that they are there for
+ * everybody who opens the store, over any protocol. It is made with the first view.
+ */
+public final class ViewTable {
+    /** The name of the table. */
+    public static final String NAME = "partita_views";
+
+    private static final String VIEW = "name";
+    private static final String COLUMNS = "columns";
+    private static final String QUERY = "query";
+    private static final String TABLES = "tables";
+    private static final String MADE_AT = "made_at";
+
+    private static final TableDefinition DEFINITION = new TableDefinition(
+            NAME,
+            new KeySchema(new KeyAttribute(VIEW, AttributeType.S), null),
+            List.of(
+                    new ColumnDefinition(VIEW, AttributeType.S, "STRING"),
+                    new ColumnDefinition(COLUMNS, AttributeType.L, "LIST"),
+                    new ColumnDefinition(QUERY, AttributeType.S, "STRING"),
+                    new ColumnDefinition(TABLES, AttributeType.L, "LIST"),
+                    new ColumnDefinition(MADE_AT, AttributeType.S, "STRING")),
+            List.of(),
+            Map.of());
+
+    private ViewTable() {}
+
+    /**
+     * All views by name; none if there is no table of them. An item that is no definition is passed over.
+     *
+     * @throws StoreException if the store cannot be read
+     */
+    static Map<String, View> read(ItemStore store) {
+        Map<String, View> views = new TreeMap<>();
+        for (Item item : SystemTables.read(store, NAME)) {
+            View view = view(item);
+            if (view != null) {
+                views.put(view.name(), view);
+            }
+        }
+        return views;
+    }
+
+    /**
+     * Keeps a view.
+     *
+     * @param replaces whether one of this name gives way
+     * @return false if there is one of this name, which stays
+     */
+    public static boolean put(ItemStore store, View view, boolean replaces) {
+        return SystemTables.put(store, DEFINITION, item(view), replaces);
+    }
+
+    /** Forgets a view; false if there is none of this name. */
+    public static boolean delete(ItemStore store, String name) {
+        return SystemTables.delete(store, DEFINITION, name);
+    }
+
+    private static Item item(View view) {
+        return Item.of(Map.of(
+                VIEW,
+                AttributeValue.of(view.name()),
+                NameCase.OPTION,
+                AttributeValue.of(view.nameCase().text()),
+                COLUMNS,
+                list(view.columns()),
+                QUERY,
+                AttributeValue.of(view.query()),
+                TABLES,
+                list(view.tables()),
+                MADE_AT,
+                AttributeValue.of(view.madeAt().toString())));
+    }
+
+    private static AttributeValue list(List<String> names) {
+        return new AttributeValue.ListValue(
+                names.stream().map(AttributeValue::of).toList());
+    }
+
+    private static @Nullable View view(Item item) {
+        return item.get(VIEW) instanceof AttributeValue.StringValue name
+                        && item.get(QUERY) instanceof AttributeValue.StringValue query
+                ? new View(
+                        name.value(),
+                        nameCase(item),
+                        names(item.get(COLUMNS)),
+                        query.value(),
+                        names(item.get(TABLES)),
+                        madeAt(item))
+                : null;
+    }
+
+    private static List<String> names(@Nullable AttributeValue value) {
+        List<String> names = new ArrayList<>();
+        if (value instanceof AttributeValue.ListValue list) {
+            for (AttributeValue element : list.elements()) {
+                if (element instanceof AttributeValue.StringValue name) {
+                    names.add(name.value());
+                }
+            }
+        }
+        return names;
+    }
+
+    private static NameCase nameCase(Item item) {
+        return NameCase.parse(
+                item.get(NameCase.OPTION) instanceof AttributeValue.StringValue text ? text.value() : null);
+    }
+
+    private static Instant madeAt(Item item) {
+        try {
+            return item.get(MADE_AT) instanceof AttributeValue.StringValue text
+                    ? Instant.parse(text.value())
+                    : Instant.EPOCH;
+        } catch (DateTimeException malformed) {
+            return Instant.EPOCH;
+        }
+    }
+}

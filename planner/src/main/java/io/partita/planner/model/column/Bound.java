@@ -1,0 +1,34 @@
+package io.partita.planner.model.column;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.model.type.DeclaredType;
+import io.partita.planner.model.type.IntegerRange;
+import io.partita.planner.model.type.SqlType;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What a declaration allows beyond the type of a value. */
+sealed interface Bound permits LengthBound, NumberBound {
+
+    /**
+     * The value as the column stores it: rounded to its scale, or without blanks that are too many.
+     *
+     * @throws io.partita.planner.model.error.QueryException if it does not fit
+     */
+    AttributeValue fit(AttributeValue value);
+
+    /** The bound of a declaration, or null if it has none. */
+    static @Nullable Bound of(DeclaredType declared, SqlType type) {
+        List<Integer> arguments = declared.arguments();
+        IntegerRange range = IntegerRange.of(declared.name());
+        if (range != null) {
+            return new NumberBound(declared.text(), range.min(), range.max(), 0);
+        } else if (type == SqlType.NUMBER && !arguments.isEmpty()) {
+            return NumberBound.of(declared.text(), arguments.get(0), arguments.size() > 1 ? arguments.get(1) : 0);
+        } else if (type == SqlType.STRING || type == SqlType.BINARY) {
+            boolean isOne = declared.name().equals("CHAR") || declared.name().equals("CHARACTER");
+            return arguments.isEmpty() && !isOne ? null : new LengthBound(arguments.isEmpty() ? 1 : arguments.get(0));
+        }
+        return null;
+    }
+}

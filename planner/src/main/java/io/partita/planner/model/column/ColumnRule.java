@@ -1,0 +1,187 @@
+package io.partita.planner.model.column;
+
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.CanonicalText;
+import io.partita.planner.model.expression.Conversions;
+import io.partita.planner.model.expression.ScalarText;
+import io.partita.planner.model.type.DeclaredType;
+import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueJson;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** What one attribute takes from a write. */
+public final class ColumnRule {
+    /** An attribute that is not declared, or a path into one. */
+    public static final ColumnRule ANY =
+            new ColumnRule("", new DeclaredType("ANY", false, false), SqlType.ANY, null, Role.PLAIN, false);
+
+    /** Where an attribute stands in the keys of a table. */
+    enum Role {
+        PLAIN,
+        PRIMARY_KEY,
+        INDEX_KEY
+    }
+
+    private final String name;
+    private final DeclaredType declared;
+    private final SqlType type;
+    private final @Nullable AttributeType stored;
+    private final Role role;
+    private final @Nullable Bound bound;
+    private final boolean isJson;
+    private final @Nullable CanonicalText canonical;
+
+    ColumnRule(
+            String name,
+            DeclaredType declared,
+            SqlType type,
+            @Nullable AttributeType stored,
+            Role role,
+            boolean isOfSqlTable) {
+        this.canonical = isOfSqlTable ? CanonicalText.of(declared) : null;
+        this.name = name;
+        this.declared = declared;
+        this.type = type;
+        this.stored = stored;
+        this.role = role;
+        this.bound = declared.isKept() ? Bound.of(declared, type) : null;
+        this.isJson = declared.name().equals("JSON");
+    }
+
+    String name() {
+        return name;
+    }
+
+    /** How values are stored; null if any type may be. */
+    public @Nullable AttributeType stored() {
+        return stored;
+    }
+
+    /** Whether every value of the stored type is taken as it is. */
+    public boolean takesAll() {
+        return bound == null && canonical == null && !isTemporal() && !isJson;
+    }
+
+    /** The range of its numbers, or null. */
+    public @Nullable NumberBound numbers() {
+        return bound instanceof NumberBound numbers ? numbers : null;
+    }
+
+    /** Whether NULL is stored as such: a key has none, and NOT NULL refuses it. */
+    public boolean takesNull() {
+        return role == Role.PLAIN && !isRequired();
+    }
+
+    /** Whether an item may not be without it. */
+    public boolean isRequired() {
+        return declared.isRequired() && role != Role.PRIMARY_KEY;
+    }
+
+    private boolean isTemporal() {
+        return type == SqlType.DATE || type == SqlType.TIME || type == SqlType.TIMESTAMP;
+    }
+
+    /**
+     * What is stored for a value. NULL in the key of an index means that the item is not in it, so the attribute is left
+     * out.
+     *
+     * @param arguments of the statement, which know the time zone of the session
+     * @return null if the attribute is left out
+     * @throws QueryException if the column does not take the value
+     */
+    public @Nullable AttributeValue assign(AttributeValue value, Arguments arguments) {
+        if (value.type() == AttributeType.NULL) {
+            return assignNull(value);
+        }
+        if (isTemporal()) {
+            return time(value, arguments);
+        } else if ((value.type() == stored && !isJson && canonical == null) || stored == null) {
+            return bound == null ? value : fitted(value, value);
+        }
+        AttributeValue converted = converted(value, arguments);
+        return bound == null || converted.type() != stored ? converted : fitted(value, converted);
+    }
+
+    /** A number stays one, because only of numbers a store knows when an item expires. A key has the type of the table. */
+    private AttributeValue time(AttributeValue value, Arguments arguments) {
+        if (value.type() == stored && !declared.isKept()) {
+            return value;
+        }
+        AttributeValue converted = converted(value, arguments);
+        return value.type() == AttributeType.N && role == Role.PLAIN ? value : converted;
+    }
+
+    private AttributeValue fitted(AttributeValue value, AttributeValue converted) {
+        try {
+            return Objects.requireNonNull(bound).fit(converted);
+        } catch (QueryException unfit) {
+            throw refused(value, unfit, unfit.code());
+        }
+    }
+
+    private @Nullable AttributeValue assignNull(AttributeValue nothing) {
+        if (isRequired()) {
+            throw missing();
+        }
+        return role == Role.INDEX_KEY ? null : nothing;
+    }
+
+    /** The refusal of an item that would be without a value here. */
+    public QueryException missing() {
+        return new QueryException(
+                QueryErrorCode.NULL_KEY, "column \"" + name + "\" is NOT NULL, so every item needs a value for it");
+    }
+
+    private AttributeValue converted(AttributeValue value, Arguments arguments) {
+        if (isJson && !(value instanceof StringValue)) {
+            return value;
+        }
+        if (role == Role.PRIMARY_KEY && isDocument(SqlType.of(value.type()))) {
+            throw new QueryException(
+                    QueryErrorCode.TYPE_MISMATCH,
+                    "key attribute \"" + name + "\" is a "
+                            + Objects.requireNonNull(stored).words() + ", and the value is a "
+                            + value.type().words());
+        }
+        SqlType target = isTemporal() || (declared.isKept() && bound == null)
+                ? type
+                : SqlType.of(Objects.requireNonNull(stored));
+        try {
+            if (isJson) {
+                return ValueJson.parse(((StringValue) value).value());
+            } else if (canonical != null) {
+                return canonical.read(((StringValue) Conversions.convert(value, SqlType.STRING, arguments)).value());
+            }
+            return value instanceof StringValue text && isDocument(target)
+                    ? JsonColumnValue.read(text.value(), target, arguments)
+                    : Conversions.convert(value, target, arguments);
+        } catch (QueryException unfit) {
+            if (declared.isKept() || role != Role.PLAIN) {
+                boolean isText = unfit.code() == QueryErrorCode.INVALID_VALUE;
+                throw refused(value, unfit, isText ? QueryErrorCode.INVALID_TEXT : unfit.code());
+            }
+            return value;
+        }
+    }
+
+    private static boolean isDocument(SqlType type) {
+        return switch (type) {
+            case MAP, LIST, STRING_SET, NUMBER_SET, BINARY_SET -> true;
+            default -> false;
+        };
+    }
+
+    private QueryException refused(AttributeValue value, QueryException reason, QueryErrorCode code) {
+        return QueryException.of(
+                code,
+                "column \"" + name + "\" is " + declared.text() + " and cannot take " + ScalarText.of(value) + ": "
+                        + reason.getMessage(),
+                reason);
+    }
+}

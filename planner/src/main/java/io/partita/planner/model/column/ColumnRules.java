@@ -1,0 +1,112 @@
+package io.partita.planner.model.column;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.planner.model.catalog.TableTraits;
+import io.partita.planner.model.column.ColumnRule.Role;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.type.DeclaredType;
+import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.TypeNames;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** What the attributes of a table take from a write: its declared columns, and the keys of the table and its indexes. */
+public final class ColumnRules {
+    private final Map<String, ColumnRule> rules = new HashMap<>();
+    private final List<ColumnRule> required;
+    private final String tableName;
+    private final boolean isClosed;
+
+    private ColumnRules(TableDefinition table) {
+        this.tableName = table.name();
+        this.isClosed = TableTraits.isClosed(table);
+        table.columns()
+                .forEach(column -> rules.put(column.name(), rule(column, Role.PLAIN, TableTraits.isSqlTable(table))));
+        for (IndexDefinition index : table.indexes()) {
+            index.key().attributes().forEach(attribute -> addKey(table, attribute, Role.INDEX_KEY));
+        }
+        table.key().attributes().forEach(attribute -> addKey(table, attribute, Role.PRIMARY_KEY));
+        this.required = rules.values().stream().filter(ColumnRule::isRequired).toList();
+    }
+
+    public static ColumnRules of(TableDefinition table) {
+        return new ColumnRules(table);
+    }
+
+    private void addKey(TableDefinition table, KeyAttribute key, Role role) {
+        ColumnDefinition column = table.columns().stream()
+                .filter(declared -> declared.name().equals(key.name()))
+                .findFirst()
+                .orElseGet(() -> new ColumnDefinition(
+                        key.name(), key.type(), SqlType.of(key.type()).sqlName()));
+        rules.put(key.name(), rule(column, role, TableTraits.isSqlTable(table)));
+    }
+
+    private static ColumnRule rule(ColumnDefinition column, Role role, boolean isOfSqlTable) {
+        DeclaredType declared = DeclaredType.of(column.sqlType());
+        SqlType type = TypeNames.find(declared.name());
+        return new ColumnRule(
+                column.name(),
+                declared,
+                type == null ? SqlType.of(column.type()) : type,
+                column.type(),
+                role,
+                isOfSqlTable);
+    }
+
+    /** What a column takes that is in no key. */
+    public static ColumnRule ofPlain(ColumnDefinition column) {
+        return rule(column, Role.PLAIN, false);
+    }
+
+    /** What an attribute takes. */
+    public ColumnRule of(String attribute) {
+        return rules.getOrDefault(attribute, ColumnRule.ANY);
+    }
+
+    /**
+     * A row as the table stores it.
+     *
+     * @throws QueryException if a column does not take its value, or a closed table does not declare an attribute
+     */
+    public Item row(Item item, Arguments arguments) {
+        Map<String, AttributeValue> changed = null;
+        for (Map.Entry<String, AttributeValue> attribute : item.attributes().entrySet()) {
+            ColumnRule rule = rules.get(attribute.getKey());
+            if (rule == null && isClosed) {
+                throw undeclared(attribute.getKey());
+            }
+            AttributeValue value = attribute.getValue();
+            AttributeValue stored = rule == null ? value : rule.assign(value, arguments);
+            if (stored != value) {
+                changed = changed == null ? new HashMap<>(item.attributes()) : changed;
+                if (stored == null) {
+                    changed.remove(attribute.getKey());
+                } else {
+                    changed.put(attribute.getKey(), stored);
+                }
+            }
+        }
+        for (ColumnRule column : required) {
+            if (item.get(column.name()) == null) {
+                throw column.missing();
+            }
+        }
+        return changed == null ? item : Item.of(changed);
+    }
+
+    private QueryException undeclared(String attribute) {
+        return new QueryException(
+                QueryErrorCode.UNKNOWN_COLUMN,
+                "the table \"" + tableName + "\" is closed and has no column \"" + attribute
+                        + "\"; declare it with ALTER TABLE .. ADD COLUMN, or allow undeclared attributes with ALTER TABLE .. SET (columns = 'open')");
+    }
+}

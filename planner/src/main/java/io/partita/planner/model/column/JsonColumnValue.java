@@ -1,0 +1,118 @@
+package io.partita.planner.model.column;
+
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.AttributeValue.BinaryValue;
+import io.partita.engine.api.item.AttributeValue.ListValue;
+import io.partita.engine.api.item.AttributeValue.MapValue;
+import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Conversions;
+import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueJson;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Documents out of the JSON text that reading them as text gives. JSON has neither sets nor binaries: what becomes of an
+ * array or string depends on what is declared or stored.
+ */
+public final class JsonColumnValue {
+    private JsonColumnValue() {}
+
+    /** The type of the documents that a text may be the JSON of, as its first character says, or null. */
+    public static @Nullable AttributeType outermost(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char character = text.charAt(i);
+            if (character == '{') {
+                return AttributeType.M;
+            } else if (character == '[') {
+                return AttributeType.L;
+            } else if (!Character.isWhitespace(character)) {
+                return null;
+            }
+        }
+        return null;
+    }
+
+    /**
+     * The document of a type.
+     *
+     * @throws QueryException if the text is not the JSON of one
+     */
+    static AttributeValue read(String text, SqlType type, Arguments arguments) {
+        AttributeValue parsed = ValueJson.parse(text);
+        AttributeValue value = type == SqlType.BINARY_SET && parsed instanceof ListValue list
+                ? AttributeValue.of(
+                        list.elements().stream().map(JsonColumnValue::decoded).toList())
+                : parsed;
+        return Conversions.convert(value, type, arguments);
+    }
+
+    /** The text as a document of the types that the stored one has, or the text itself if it is not the JSON of one. */
+    public static AttributeValue like(StringValue text, AttributeValue stored) {
+        try {
+            AttributeValue document = like(ValueJson.parse(text.value()), stored);
+            return document.type() == stored.type() ? document : text;
+        } catch (QueryException noJson) {
+            return text;
+        }
+    }
+
+    private static AttributeValue like(AttributeValue parsed, @Nullable AttributeValue stored) {
+        if (parsed instanceof MapValue map && stored instanceof MapValue before) {
+            Map<String, AttributeValue> entries = new LinkedHashMap<>();
+            map.entries()
+                    .forEach((name, value) ->
+                            entries.put(name, like(value, before.entries().get(name))));
+            return AttributeValue.of(entries);
+        } else if (parsed instanceof ListValue list && stored instanceof ListValue before) {
+            List<AttributeValue> elements = new ArrayList<>(list.elements().size());
+            for (AttributeValue element : list.elements()) {
+                int index = elements.size();
+                boolean isThere = index < before.elements().size();
+                elements.add(like(element, isThere ? before.elements().get(index) : null));
+            }
+            return AttributeValue.of(elements);
+        } else if (parsed instanceof ListValue list && stored != null && isSet(stored)) {
+            return set(list, stored.type());
+        }
+        return stored instanceof BinaryValue ? decoded(parsed) : parsed;
+    }
+
+    private static boolean isSet(AttributeValue value) {
+        return switch (value.type()) {
+            case SS, NS, BS -> true;
+            default -> false;
+        };
+    }
+
+    /** The list itself if it is no such set. */
+    private static AttributeValue set(ListValue list, AttributeType type) {
+        try {
+            AttributeValue elements = type == AttributeType.BS
+                    ? AttributeValue.of(list.elements().stream()
+                            .map(JsonColumnValue::decoded)
+                            .toList())
+                    : list;
+            return Conversions.convert(elements, SqlType.of(type), Arguments.NONE);
+        } catch (QueryException noSet) {
+            return list;
+        }
+    }
+
+    private static AttributeValue decoded(AttributeValue value) {
+        try {
+            return value instanceof StringValue text
+                    ? AttributeValue.of(Base64.getDecoder().decode(text.value()))
+                    : value;
+        } catch (IllegalArgumentException notBase64) {
+            return value;
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package io.partita.planner.model.column;
+
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Scalar;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What fills the columns that an inserted row leaves out.
+ *
+ * @param values by column
+ */
+public record RowDefaults(
+        Map<String, Scalar> values, @Nullable IdentityColumn identity) {
+    public static final RowDefaults NONE = new RowDefaults(Map.of(), null);
+
+    public RowDefaults {
+        values = Map.copyOf(values);
+    }
+
+    /** Whether a row may leave an attribute out and still gets a value for it. */
+    public boolean fills(String attribute) {
+        return values.containsKey(attribute) || isIdentity(attribute);
+    }
+
+    /** The same for rows that name these columns, also where they have no value. The identity column stays. */
+    public RowDefaults without(List<String> columns) {
+        Map<String, Scalar> others = new HashMap<>(values);
+        columns.forEach(others::remove);
+        return new RowDefaults(others, identity);
+    }
+
+    public boolean isIdentity(String attribute) {
+        return identity != null && identity.name().equals(attribute);
+    }
+
+    /**
+     * A row with its defaults. NULL stays, except in the identity column.
+     *
+     * @param numbers takes the next number of the sequence with a name
+     */
+    public Map<String, AttributeValue> fill(
+            Map<String, AttributeValue> row, Arguments arguments, ToLongFunction<String> numbers) {
+        if (values.isEmpty() && identity == null) {
+            return row;
+        }
+        Map<String, AttributeValue> filled = new HashMap<>(row);
+        values.forEach(
+                (column, value) -> filled.computeIfAbsent(column, absent -> value.evaluate(Item.EMPTY, arguments)));
+        if (identity != null) {
+            AttributeValue given = row.get(identity.name());
+            if (given == null || given.type() == AttributeType.NULL) {
+                filled.put(
+                        identity.name(),
+                        AttributeValue.of(
+                                numbers.applyAsLong(identity.identity().sequence())));
+            } else if (identity.identity().always()) {
+                throw identity.takesNoValue();
+            }
+        }
+        return filled;
+    }
+}

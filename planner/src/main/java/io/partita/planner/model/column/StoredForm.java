@@ -1,0 +1,173 @@
+package io.partita.planner.model.column;
+
+import io.partita.engine.api.expression.Condition;
+import io.partita.engine.api.expression.Condition.HasType;
+import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.AttributeValue.ListValue;
+import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.engine.api.item.Item;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunction;
+import io.partita.planner.model.expression.TextReadings;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Execution.Warning;
+import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueJson;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the form in which an application stores an attribute. A grid sends numbers, booleans, bytes and documents back as
+ * text, and SQL computes times as text. Such text takes the type of the value that it replaces, or else the type that
+ * metadata shows. As a function, it converts its operand for a new row.
+ *
+ * @param name of the attribute or path, for messages
+ * @param shown the declared or sampled type of the column
+ */
+public record StoredForm(String name, SqlType shown, Origin origin) implements ScalarFunction {
+    /** Text with a leading zero or a plus is a code or a phone number. */
+    private static final Pattern CODE = Pattern.compile("\\+|0\\d");
+
+    private static final List<AttributeType> SCALARS = List.of(AttributeType.N, AttributeType.BOOL, AttributeType.B);
+    private static final List<AttributeType> ARRAYS =
+            List.of(AttributeType.L, AttributeType.SS, AttributeType.NS, AttributeType.BS);
+
+    /** Where written text comes from. */
+    public enum Origin {
+        /** A literal or parameter, which may spell a value of any type. */
+        UNTYPED,
+        /** An expression of the type DATE or TIMESTAMP. */
+        TIME,
+        /** An attribute or a function of text. It stays text, unless it is JSON that replaces a document. */
+        TEXT,
+        /** A cast, which stays as it is. */
+        CAST
+    }
+
+    @Override
+    public boolean isImplicit() {
+        return true;
+    }
+
+    @Override
+    public String symbol() {
+        return "as_" + shown.name().toLowerCase(Locale.ROOT);
+    }
+
+    @Override
+    public @Nullable AttributeValue evaluate(List<Scalar> operands, Item item, Arguments arguments) {
+        AttributeValue value = operands.get(0).evaluate(item, arguments);
+        return value instanceof StringValue text ? replacing(text, null, arguments) : value;
+    }
+
+    /** Whether text would change the type of the column without being meant to. */
+    public boolean showsOtherThanText() {
+        return origin != Origin.CAST && shown.stored() != null && shown.stored() != AttributeType.S;
+    }
+
+    /** The conditions under which the stored value would make {@link #replacing} return something else than the text. */
+    public List<Condition> convertsIf(StringValue text, Path path) {
+        List<Condition> conditions = new ArrayList<>();
+        AttributeType document = origin == Origin.CAST ? null : JsonColumnValue.outermost(text.value());
+        if (document != null) {
+            (document == AttributeType.M ? List.of(document) : ARRAYS)
+                    .forEach(type -> conditions.add(new HasType(path, type)));
+        } else if (isTime(text)) {
+            conditions.addAll(TimeForm.differsIf(text, path));
+        } else {
+            SCALARS.stream()
+                    .filter(type -> scalar(text, type) != null)
+                    .forEach(type -> conditions.add(new HasType(path, type)));
+        }
+        return conditions;
+    }
+
+    /**
+     * The value to store for text in an undeclared attribute.
+     *
+     * @param before the stored value, or null
+     * @return null if the attribute is removed, because a set cannot be empty
+     * @throws QueryException INVALID_TEXT if the text is malformed JSON for a document
+     */
+    public @Nullable AttributeValue replacing(StringValue text, @Nullable AttributeValue before, Arguments arguments) {
+        AttributeValue known = before == null || before.type() == AttributeType.NULL ? null : before;
+        AttributeType type = known == null ? shown.stored() : known.type();
+        if (type == null || origin == Origin.CAST) {
+            return text;
+        } else if ((type == AttributeType.M || ARRAYS.contains(type)) && resemblesJson(text.value())) {
+            return document(text, type, known, arguments);
+        } else if (known != null && isTime(text) && (origin == Origin.TIME || TimeForm.isEvident(text, known))) {
+            return warnedOf(TimeForm.like(text, known, name, arguments), type, arguments);
+        }
+        return warnedOf(Objects.requireNonNullElse(scalar(text, type), text), type, arguments);
+    }
+
+    private AttributeValue warnedOf(AttributeValue value, AttributeType expected, Arguments arguments) {
+        Execution execution = arguments.execution();
+        if (value instanceof StringValue text && expected != AttributeType.S && execution != null) {
+            execution.warn(new Warning(
+                    Warning.OTHER_TYPE,
+                    "\"" + name + "\" is a " + expected.words() + ", and the statement stores text in it; "
+                            + (expected == AttributeType.N && isTime(text)
+                                    ? "UNIX_TIMESTAMP(…) gives seconds since 1970"
+                                    : "write CAST(… AS VARCHAR) if that is intended")));
+        }
+        return value;
+    }
+
+    private boolean isTime(StringValue text) {
+        return (origin == Origin.TIME || origin == Origin.UNTYPED) && TimeForm.isTime(text);
+    }
+
+    /** The number, boolean or bytes that {@code getString} spells so, or null. */
+    public @Nullable AttributeValue scalar(StringValue text, @Nullable AttributeType type) {
+        if (origin != Origin.UNTYPED || type == null) {
+            return null;
+        }
+        String spelt = text.value().strip();
+        return switch (type) {
+            case N -> CODE.matcher(spelt).lookingAt() ? null : TextReadings.number(spelt);
+            case BOOL -> TextReadings.bool(spelt);
+            case B ->
+                spelt.length() % 2 == 0 && spelt.chars().allMatch(HexFormat::isHexDigit)
+                        ? AttributeValue.of(HexFormat.of().parseHex(spelt))
+                        : null;
+            default -> null;
+        };
+    }
+
+    private static boolean resemblesJson(String text) {
+        String stripped = text.strip();
+        return JsonColumnValue.outermost(stripped) != null || stripped.endsWith("}") || stripped.endsWith("]");
+    }
+
+    private @Nullable AttributeValue document(
+            StringValue text, AttributeType type, @Nullable AttributeValue before, Arguments arguments) {
+        try {
+            boolean isSet = type != AttributeType.M && type != AttributeType.L;
+            if (isSet
+                    && ValueJson.parse(text.value()) instanceof ListValue list
+                    && list.elements().isEmpty()) {
+                return null;
+            }
+            AttributeValue kept = before == null ? text : JsonColumnValue.like(text, before);
+            return kept.type() == type ? kept : JsonColumnValue.read(text.value(), SqlType.of(type), arguments);
+        } catch (QueryException unfit) {
+            throw QueryException.of(
+                    QueryErrorCode.INVALID_TEXT,
+                    "\"" + name + "\" is a " + type.words() + ", and the text is not the JSON of one: "
+                            + unfit.getMessage() + "; correct it, or store text with CAST(… AS VARCHAR)",
+                    unfit);
+        }
+    }
+}

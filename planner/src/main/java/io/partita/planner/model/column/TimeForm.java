@@ -1,0 +1,137 @@
+package io.partita.planner.model.column;
+
+import io.partita.engine.api.expression.Condition;
+import io.partita.engine.api.expression.Condition.HasType;
+import io.partita.engine.api.expression.Operand;
+import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.AttributeValue.NumberValue;
+import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Moments;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.temporal.ChronoField;
+import java.time.temporal.Temporal;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Writes a time in the form of the one that it replaces: seconds or milliseconds since 1970, or text with an offset. */
+public final class TimeForm {
+    private static final Pattern DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d");
+
+    /** The groups are the separator, the fraction and the offset. */
+    private static final Pattern INSTANT =
+            Pattern.compile("\\d{4}-\\d\\d-\\d\\d([T ])\\d\\d:\\d\\d:\\d\\d(?:\\.(\\d{1,9}))?(Z|[-+]\\d\\d:\\d\\d)");
+
+    /** The lengths of a timestamp with an offset such as -07:00, and a fraction of 0, 3, 6, 7 or 9 digits. */
+    private static final List<Operand> LENGTHS_WITH_OFFSET = Stream.of(25, 29, 32, 33, 35)
+            .map(length -> Operand.of(AttributeValue.of(length)))
+            .toList();
+
+    private static final AttributeValue LENGTH_WITHOUT_FRACTION = AttributeValue.of("2024-05-01T07:30:00Z".length());
+
+    /** Smaller numbers are more likely counts, years, or dates such as 20240501. */
+    private static final BigDecimal LEAST_EVIDENT = new BigDecimal("1E8");
+
+    private TimeForm() {}
+
+    /** Whether a text is a date or timestamp in ISO-8601. */
+    public static boolean isTime(StringValue text) {
+        try {
+            return DATE.matcher(text.value()).lookingAt() && !(Moments.of(text) instanceof LocalTime);
+        } catch (QueryException noTime) {
+            return false;
+        }
+    }
+
+    /** Whether text without a type is evidently meant to take the form of the stored value. */
+    static boolean isEvident(StringValue time, AttributeValue stored) {
+        return stored instanceof NumberValue number
+                ? number.value().compareTo(LEAST_EVIDENT) >= 0
+                : Moments.of(time) instanceof LocalDateTime;
+    }
+
+    /** The conditions under which the stored value may have another form than this time. */
+    public static List<Condition> differsIf(StringValue time, Path path) {
+        Operand length = new Operand.Size(path);
+        return List.of(
+                new HasType(path, AttributeType.N),
+                time.value().endsWith("Z")
+                        ? Condition.equal(length, LENGTH_WITHOUT_FRACTION)
+                        : new Condition.Contains(path, Operand.of(AttributeValue.of("Z"))),
+                new Condition.In(length, LENGTHS_WITH_OFFSET));
+    }
+
+    /**
+     * The time in the form of the stored value; the text itself if that is a local time, or no time.
+     *
+     * @throws QueryException INVALID_VALUE if the number would be read in the other unit
+     */
+    public static AttributeValue like(StringValue time, AttributeValue stored, String name, Arguments arguments) {
+        if (stored instanceof NumberValue number) {
+            return number(instant(time, stored, arguments), number.value(), name);
+        } else if (stored instanceof StringValue text && isTime(text)) {
+            Matcher form = INSTANT.matcher(text.value());
+            return form.matches() ? text(instant(time, stored, arguments), form) : time;
+        }
+        return time;
+    }
+
+    /** A local time that occurs twice, when clocks are set back, keeps the offset that the stored one has in the session. */
+    private static Instant instant(StringValue time, AttributeValue stored, Arguments arguments) {
+        Temporal temporal = Moments.of(time);
+        if (temporal instanceof OffsetDateTime moment) {
+            return moment.toInstant();
+        }
+        LocalDateTime local = temporal instanceof LocalDate date ? date.atStartOfDay() : (LocalDateTime) temporal;
+        return ZonedDateTime.ofLocal(local, arguments.timeZone(), ZoneOffset.from(Moments.of(stored, arguments)))
+                .toInstant();
+    }
+
+    private static AttributeValue number(Instant instant, BigDecimal stored, String name) {
+        boolean inMilliseconds = Moments.isMilliseconds(stored);
+        BigDecimal exact = BigDecimal.valueOf(instant.getEpochSecond())
+                .add(BigDecimal.valueOf(instant.getNano(), 9))
+                .movePointRight(inMilliseconds ? 3 : 0);
+        if (exact.signum() != 0 && Moments.isMilliseconds(exact) != inMilliseconds) {
+            throw new QueryException(
+                    QueryErrorCode.INVALID_VALUE,
+                    "\"" + name + "\" holds " + (inMilliseconds ? "milliseconds" : "seconds")
+                            + " since 1970, and the number for " + instant
+                            + " would be read in the other unit; assign the number itself");
+        }
+        return AttributeValue.of(
+                stored.stripTrailingZeros().scale() > 0 ? exact : exact.setScale(0, RoundingMode.FLOOR));
+    }
+
+    private static AttributeValue text(Instant instant, Matcher form) {
+        int digits = form.group(2) == null ? 0 : form.group(2).length();
+        String local = new DateTimeFormatterBuilder()
+                .appendPattern("uuuu-MM-dd")
+                .appendLiteral(form.group(1))
+                .appendPattern("HH:mm:ss")
+                .appendFraction(
+                        ChronoField.NANO_OF_SECOND,
+                        instant.get(ChronoField.NANO_OF_SECOND) == 0 || digits > 0 ? digits : 3,
+                        9,
+                        true)
+                .toFormatter(Locale.ROOT)
+                .format(instant.atOffset(ZoneOffset.of(form.group(3))));
+        return AttributeValue.of(local + form.group(3));
+    }
+}

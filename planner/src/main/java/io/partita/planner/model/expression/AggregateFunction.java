@@ -1,0 +1,82 @@
+package io.partita.planner.model.expression;
+
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.model.interval.Interval;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Functions over the rows of a group (SQL:2016, 10.9). NULL and MISSING do not count, except for COUNT(*), ARRAY_AGG
+ * and ANY_VALUE; of no values the result is NULL, except for COUNT.
+ */
+public enum AggregateFunction implements WindowFunction {
+    COUNT,
+    SUM,
+    AVG,
+    /** By the order that ORDER BY has. */
+    MIN,
+    MAX,
+    /** Text, and optionally a separator. */
+    LISTAGG,
+    ARRAY_AGG,
+    /** A value, and the part of the others that it is not less than; between two numbers where it lies between. */
+    PERCENTILE_CONT,
+    /** As PERCENTILE_CONT, but always one of the values. */
+    PERCENTILE_DISC,
+    /** The most frequent value, of several the first. */
+    MODE,
+    /** The variants for intervals, which the binder chooses by the type of the operand. */
+    INTERVAL_SUM,
+    INTERVAL_AVG,
+    INTERVAL_MIN,
+    INTERVAL_MAX,
+    INTERVAL_PERCENTILE,
+    STDDEV_POP,
+    STDDEV_SAMP,
+    VAR_POP,
+    VAR_SAMP,
+    EVERY,
+    SOME,
+    ANY_VALUE,
+    /** The only value of a scalar subquery; more than one row is an error (SQLSTATE 21000). */
+    SINGLE_VALUE,
+    /** Of the places of keys: a bit for each, the last one lowest, which is set where the grouping set leaves it out. */
+    GROUPING;
+
+    /** Returns the function that computes this one over intervals. */
+    public AggregateFunction ofIntervals() {
+        return switch (this) {
+            case SUM -> INTERVAL_SUM;
+            case AVG -> INTERVAL_AVG;
+            case MIN -> INTERVAL_MIN;
+            case MAX -> INTERVAL_MAX;
+            case PERCENTILE_CONT -> INTERVAL_PERCENTILE;
+            default -> this;
+        };
+    }
+
+    /** Returns the types that the first operand may have; empty if it may have any. */
+    public List<AttributeType> operandTypes() {
+        return switch (this) {
+            case SUM, AVG, STDDEV_POP, STDDEV_SAMP, VAR_POP, VAR_SAMP, PERCENTILE_CONT -> List.of(AttributeType.N);
+            case EVERY, SOME -> List.of(AttributeType.BOOL);
+            case LISTAGG -> List.of(AttributeType.S, AttributeType.N);
+            default -> List.of();
+        };
+    }
+
+    /** Returns the order in which the result is the greatest value, or null unless this is a MIN or a MAX. */
+    public @Nullable Comparator<AttributeValue> extremeOrder() {
+        return switch (this) {
+            case MAX -> ValueOrder.ASCENDING;
+            case MIN -> ValueOrder.ASCENDING.reversed();
+            case INTERVAL_MAX ->
+                Comparator.comparing(value -> Interval.of(value).length());
+            case INTERVAL_MIN ->
+                Comparator.comparing(value -> Interval.of(value).length().negate());
+            default -> null;
+        };
+    }
+}

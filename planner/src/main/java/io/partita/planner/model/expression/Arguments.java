@@ -1,0 +1,231 @@
+package io.partita.planner.model.expression;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Execution.Warning;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The values of a statement's argument slots: its parameters, in their order, and behind them the
+ * literals that were lifted out of the text so that statements of one shape share a plan.
+ *
+ * @param values one for each slot; a null is a parameter that was bound to SQL NULL
+ * @param batch what the slots below zero stand for, the first for slot -1: the keys by which joins are looking up now,
+ *     as lists, those of a join inside what another looks up behind those of the other
+ * @param keys the same keys as they belong together, for each of these joins
+ * @param now when the execution of the statement began, which is what CURRENT_TIMESTAMP is all the way through it
+ * @param zone in which the session reads clocks; null while a plan is made, which serves sessions of all zones
+ * @param subqueries executes those that are no joins
+ * @param stopCheck throws a {@link QueryException} if a long computation has to stop
+ * @param candidates of the long IN lists, for these values
+ * @param execution receives warnings about values of the wrong type; null if there are to be none
+ */
+public record Arguments(
+        List<@Nullable AttributeValue> values,
+        List<AttributeValue> batch,
+        List<Keys> keys,
+        Instant now,
+        @Nullable ZoneId zone,
+        Subqueries subqueries,
+        Runnable stopCheck,
+        CandidateSets candidates,
+        @Nullable Execution execution) {
+    /** From so many steps on, a look at the clock costs nothing beside them. */
+    public static final int LONG_WORK = 4_096;
+
+    /** For what is computed while a plan is made. Long work is refused, and so left to the execution, which can be stopped. */
+    public static final Arguments NONE = planning(CandidateSets.NONE);
+
+    /**
+     * The distinct keys of one batch.
+     *
+     * @param first the place in the batch of the first value of a key
+     * @param rows the keys, all of one width
+     */
+    public record Keys(int first, List<List<AttributeValue>> rows) {}
+
+    /** Arguments of something that does not ask for the time. */
+    public Arguments(List<@Nullable AttributeValue> values) {
+        this(values, List.of(), List.of(), Instant.EPOCH, null, Subqueries.NONE, () -> {}, new CandidateSets(), null);
+    }
+
+    /** Arguments of an execution that cannot be stopped. */
+    public Arguments(List<@Nullable AttributeValue> values, Instant now, ZoneId zone) {
+        this(values, now, zone, () -> {});
+    }
+
+    /** Arguments of one execution. */
+    public Arguments(List<@Nullable AttributeValue> values, Instant now, ZoneId zone, Runnable stopCheck) {
+        this(values, List.of(), List.of(), now, zone, Subqueries.NONE, stopCheck, new CandidateSets(), null);
+    }
+
+    /** Arguments with the time zone and the limits of an execution. */
+    public static Arguments of(List<@Nullable AttributeValue> values, Instant now, Execution execution) {
+        return new Arguments(
+                values,
+                List.of(),
+                List.of(),
+                now,
+                execution.timeZone(),
+                Subqueries.NONE,
+                execution::checkRunning,
+                new CandidateSets(),
+                execution.warnsOfTypes() ? execution : null);
+    }
+
+    /** As {@link #NONE}, for a planner that evaluates the same scalars many times. */
+    public static Arguments planning() {
+        return planning(new CandidateSets());
+    }
+
+    private static Arguments planning(CandidateSets candidates) {
+        Runnable refusal = () -> {
+            throw new QueryException(
+                    QueryErrorCode.VALUE_TOO_LARGE, "this is computed only when the statement is executed");
+        };
+        return new Arguments(
+                List.of(), List.of(), List.of(), Instant.EPOCH, null, Subqueries.NONE, refusal, candidates, null);
+    }
+
+    /**
+     * Reports work of about so many steps, such as the characters of a text.
+     *
+     * @throws QueryException if the work is long and the statement has to stop
+     */
+    public void spend(long steps) {
+        if (steps >= LONG_WORK) {
+            stopCheck.run();
+        }
+    }
+
+    /**
+     * The zone in which the session reads clocks.
+     *
+     * @throws QueryException while a plan is made, so that nothing which depends on the zone becomes part of it
+     */
+    public ZoneId timeZone() {
+        if (zone == null) {
+            throw new QueryException(
+                    QueryErrorCode.INVALID_VALUE, "the time zone is known only when the statement is executed");
+        }
+        return zone;
+    }
+
+    /**
+     * Reports that an expression cannot use a value because of its type. NULL and MISSING are not reported.
+     *
+     * @param expression tells the expression apart from others that see the same values
+     * @param operand the scalar that gave the value
+     * @param expected the name of the type that the expression takes
+     */
+    public void reportType(
+            Item row, Object expression, Scalar operand, @Nullable AttributeValue value, String expected) {
+        if (execution == null || !Truth.isKnown(value)) {
+            return;
+        }
+        if (operand.isConstant()) {
+            String name = SourceName.of(operand);
+            execution.warn(new Warning(
+                    Warning.OTHER_TYPE,
+                    "a " + value.type().words() + (name == null ? "" : " beside " + name)
+                            + " could not be used, because it is not of type " + expected
+                            + "; correct the literal or the parameter"));
+        } else {
+            execution.countOtherType(name(operand), expected, List.of(expression, operand), row);
+        }
+    }
+
+    /** Reports that MIN or MAX compares values of an operand that differ in type. */
+    public void reportMixedTypes(Scalar operand) {
+        if (execution != null) {
+            execution.warnOfMixedTypes(name(operand));
+        }
+    }
+
+    private static String name(Scalar operand) {
+        return Objects.requireNonNullElse(SourceName.of(operand), "an expression");
+    }
+
+    /** The same with one more slot below zero. */
+    public Arguments with(AttributeValue value) {
+        List<AttributeValue> longer = new ArrayList<>(batch);
+        longer.add(value);
+        return new Arguments(values, longer, keys, now, zone, subqueries, stopCheck, candidates, execution);
+    }
+
+    /** The same with others that execute subqueries. */
+    public Arguments with(Subqueries others) {
+        return new Arguments(values, batch, keys, now, zone, others, stopCheck, candidates, execution);
+    }
+
+    /**
+     * Those of a subquery, whose slots below zero stand for the values that it reads of the queries around it.
+     *
+     * @param outer each becomes a list of one value, or of none for MISSING
+     */
+    public Arguments ofSubquery(Tuple outer) {
+        List<AttributeValue> lists = new ArrayList<>(outer.width());
+        for (int i = 0; i < outer.width(); i++) {
+            AttributeValue value = outer.value(i);
+            lists.add(AttributeValue.of(value == null ? List.<AttributeValue>of() : List.of(value)));
+        }
+        return new Arguments(values, lists, List.of(), now, zone, subqueries, stopCheck, candidates, execution);
+    }
+
+    /**
+     * The same for one batch of a join.
+     *
+     * @param width values in a key
+     */
+    public Arguments withKeys(List<List<AttributeValue>> rows, int width) {
+        List<AttributeValue> longer = new ArrayList<>(batch);
+        for (int i = 0; i < width; i++) {
+            Set<AttributeValue> distinct = new LinkedHashSet<>();
+            for (List<AttributeValue> row : rows) {
+                distinct.add(row.get(i));
+            }
+            longer.add(AttributeValue.of(List.copyOf(distinct)));
+        }
+        List<Keys> more = new ArrayList<>(keys);
+        more.add(new Keys(batch.size(), rows));
+        return new Arguments(values, longer, more, now, zone, subqueries, stopCheck, candidates, execution);
+    }
+
+    /** The value of a slot: NULL if it was bound to SQL NULL. */
+    public AttributeValue get(int slot) {
+        if (slot < 0) {
+            return batch.get(place(slot));
+        }
+        AttributeValue value = values.get(slot);
+        return value == null ? AttributeValue.nullValue() : value;
+    }
+
+    /** The pairs of values that two slots below zero have in the keys of one join, or null if it is not one join's. */
+    public @Nullable Set<List<AttributeValue>> pairs(int slot, int other) {
+        for (Keys each : keys) {
+            int one = place(slot) - each.first();
+            int two = place(other) - each.first();
+            int width = each.rows().isEmpty() ? 0 : each.rows().get(0).size();
+            if (one >= 0 && one < width && two >= 0 && two < width) {
+                Set<List<AttributeValue>> pairs = new LinkedHashSet<>();
+                each.rows().forEach(row -> pairs.add(List.of(row.get(one), row.get(two))));
+                return pairs;
+            }
+        }
+        return null;
+    }
+
+    private static int place(int slot) {
+        return -1 - slot;
+    }
+}

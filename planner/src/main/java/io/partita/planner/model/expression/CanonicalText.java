@@ -1,0 +1,130 @@
+package io.partita.planner.model.expression;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.engine.api.item.Item;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.type.DeclaredType;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The types whose values have several spellings as text. A SQL table stores one of them, so that keys, groups and joins
+ * can compare bytes. As a function, it gives that spelling to a compared value, and leaves other values unchanged.
+ */
+public enum CanonicalText implements ScalarFunction {
+    /** Small letters with hyphens. */
+    UUID,
+    /** No blanks at the end. Text of blanks alone keeps one, because a key cannot be empty. */
+    CHAR,
+    /** The bytes of the text, or those that {@code \x6869} spells. */
+    BYTES;
+
+    private static final Pattern UUID_TEXT = Pattern.compile("\\{?((?:\\p{XDigit}{4}-?){7}\\p{XDigit}{4})}?");
+    private static final String UUID_FORM = "123e4567-e89b-42d3-a456-426614174000";
+    private static final int DIGITS_OF_A_LONG = 16;
+
+    /** The one for a declared type of text, or null. */
+    public static @Nullable CanonicalText of(DeclaredType type) {
+        return switch (type.name()) {
+            case "UUID" -> UUID;
+            case "CHAR", "CHARACTER", "BPCHAR" -> CHAR;
+            default -> null;
+        };
+    }
+
+    /**
+     * The value that a text spells.
+     *
+     * @throws QueryException INVALID_VALUE if it spells none
+     */
+    public AttributeValue read(String text) {
+        return switch (this) {
+            case UUID -> AttributeValue.of(uuid(text));
+            case CHAR -> AttributeValue.of(withoutPadding(text));
+            case BYTES -> AttributeValue.of(bytes(text));
+        };
+    }
+
+    private static String uuid(String text) {
+        if (isCanonicalUuid(text)) {
+            return text;
+        }
+        Matcher spelt = UUID_TEXT.matcher(text);
+        if (!spelt.matches()) {
+            throw new QueryException(
+                    QueryErrorCode.INVALID_VALUE, "a UUID has 32 hexadecimal digits, such as '" + UUID_FORM + "'");
+        }
+        String digits = spelt.group(1).replace("-", "");
+        return new java.util.UUID(
+                        HexFormat.fromHexDigitsToLong(digits, 0, DIGITS_OF_A_LONG),
+                        HexFormat.fromHexDigitsToLong(digits, DIGITS_OF_A_LONG, digits.length()))
+                .toString();
+    }
+
+    /** Spares lookups by key the regular expression. */
+    private static boolean isCanonicalUuid(String text) {
+        boolean matches = text.length() == UUID_FORM.length();
+        for (int i = 0; matches && i < text.length(); i++) {
+            char digit = text.charAt(i);
+            matches = UUID_FORM.charAt(i) == '-'
+                    ? digit == '-'
+                    : (digit >= '0' && digit <= '9') || (digit >= 'a' && digit <= 'f');
+        }
+        return matches;
+    }
+
+    private static String withoutPadding(String text) {
+        int end = text.length();
+        while (end > 1 && text.charAt(end - 1) == ' ') {
+            end--;
+        }
+        return text.substring(0, end);
+    }
+
+    private static byte[] bytes(String text) {
+        try {
+            return text.startsWith("\\x")
+                    ? HexFormat.of().parseHex(text.substring(2))
+                    : text.getBytes(StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException malformed) {
+            throw QueryException.of(
+                    QueryErrorCode.INVALID_VALUE, "after \\x, each byte has two hexadecimal digits", malformed);
+        }
+    }
+
+    @Override
+    public String symbol() {
+        return name();
+    }
+
+    @Override
+    public boolean isImplicit() {
+        return true;
+    }
+
+    @Override
+    public @Nullable AttributeValue evaluate(List<Scalar> operands, Item item, Arguments arguments) {
+        AttributeValue value = operands.get(0).evaluate(item, arguments);
+        if (value == null) {
+            return null;
+        }
+        return Spread.isSpread(operands.get(0))
+                ? AttributeValue.of(
+                        Spread.elements(value).stream().map(this::compared).toList())
+                : compared(value);
+    }
+
+    private AttributeValue compared(AttributeValue value) {
+        try {
+            return value instanceof StringValue text ? read(text.value()) : value;
+        } catch (QueryException noSuchValue) {
+            return value;
+        }
+    }
+}

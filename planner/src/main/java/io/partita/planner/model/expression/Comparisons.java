@@ -1,0 +1,114 @@
+package io.partita.planner.model.expression;
+
+import io.partita.engine.api.expression.Condition.Comparator;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Comparisons. Values of different types are different, and neither is less than the other: {@code =} between them
+ * is false, {@code <} is unknown.
+ */
+public final class Comparisons {
+    private Comparisons() {}
+
+    static Evaluation equal(boolean whenEqual) {
+        return (operands, item, arguments) -> {
+            AttributeValue left = operands.get(0).evaluate(item, arguments);
+            AttributeValue right = operands.get(1).evaluate(item, arguments);
+            if (!Truth.isKnown(left) || !Truth.isKnown(right)) {
+                return Truth.UNKNOWN;
+            }
+            return Truth.of(areEqual(operands.get(0), left, operands.get(1), right, arguments) == whenEqual);
+        };
+    }
+
+    /** Compares the known values of two operands, either of which may be {@link UntypedText}. */
+    static boolean areEqual(
+            Scalar left, AttributeValue leftValue, Scalar right, AttributeValue rightValue, Arguments arguments) {
+        return Objects.equals(
+                UntypedText.beside(rightValue, left, leftValue, arguments),
+                UntypedText.beside(leftValue, right, rightValue, arguments));
+    }
+
+    static Evaluation equalExact(boolean whenEqual) {
+        return (operands, item, arguments) -> {
+            AttributeValue left = operands.get(0).evaluate(item, arguments);
+            AttributeValue right = operands.get(1).evaluate(item, arguments);
+            return Truth.of((left != null && left.equals(right)) == whenEqual);
+        };
+    }
+
+    static Evaluation ordered(Comparator comparator) {
+        return (operands, item, arguments) -> {
+            Scalar left = operands.get(0);
+            Scalar right = operands.get(1);
+            AttributeValue leftValue = left.evaluate(item, arguments);
+            AttributeValue rightValue = right.evaluate(item, arguments);
+            Integer order = order(left, leftValue, right, rightValue, arguments);
+            if (order != null) {
+                return Truth.of(holds(comparator, order));
+            }
+            refuseUnordered(comparator.symbol(), left, leftValue);
+            refuseUnordered(comparator.symbol(), right, rightValue);
+            return Truth.UNKNOWN;
+        };
+    }
+
+    /** {@code low <= value AND value <= high}, three-valued. */
+    static Evaluation between() {
+        return (operands, item, arguments) -> {
+            AttributeValue value = operands.get(0).evaluate(item, arguments);
+            AttributeValue low = bound(operands.get(1), item, arguments);
+            AttributeValue high = bound(operands.get(2), item, arguments);
+            Integer toLow = order(operands.get(0), value, operands.get(1), low, arguments);
+            Integer toHigh = order(operands.get(0), value, operands.get(2), high, arguments);
+            if ((toLow != null && toLow < 0) || (toHigh != null && toHigh > 0)) {
+                return Truth.FALSE;
+            }
+            return toLow != null && toHigh != null ? Truth.TRUE : Truth.UNKNOWN;
+        };
+    }
+
+    /** Whether a comparison holds, given the sign of left compared with right. */
+    public static boolean holds(Comparator comparator, int order) {
+        return switch (comparator) {
+            case EQUAL -> order == 0;
+            case NOT_EQUAL -> order != 0;
+            case LESS -> order < 0;
+            case LESS_OR_EQUAL -> order <= 0;
+            case GREATER -> order > 0;
+            case GREATER_OR_EQUAL -> order >= 0;
+        };
+    }
+
+    /** Refuses a constant of a type that has no order; what is compared with NULL is unknown. */
+    static void refuseUnordered(String operator, Scalar operand, @Nullable AttributeValue value) {
+        if (value != null && operand.isConstant()) {
+            OperandTypes.requireOrdered(operator, value);
+        }
+    }
+
+    private static @Nullable AttributeValue bound(Scalar operand, Item item, Arguments arguments) {
+        AttributeValue value = operand.evaluate(item, arguments);
+        refuseUnordered("BETWEEN", operand, value);
+        return value;
+    }
+
+    /** Returns the sign of the comparison, or null if it is unknown. */
+    private static @Nullable Integer order(
+            Scalar left,
+            @Nullable AttributeValue leftValue,
+            Scalar right,
+            @Nullable AttributeValue rightValue,
+            Arguments arguments) {
+        AttributeValue first = UntypedText.beside(rightValue, left, leftValue, arguments);
+        AttributeValue second = UntypedText.beside(leftValue, right, rightValue, arguments);
+        return areComparable(first, second) ? Integer.signum(ValueOrder.ASCENDING.compare(first, second)) : null;
+    }
+
+    private static boolean areComparable(@Nullable AttributeValue left, @Nullable AttributeValue right) {
+        return left != null && right != null && left.type() == right.type() && OperandTypes.isOrdered(left.type());
+    }
+}

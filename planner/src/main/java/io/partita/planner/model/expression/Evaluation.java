@@ -1,0 +1,58 @@
+package io.partita.planner.model.expression;
+
+import com.google.errorprone.annotations.Immutable;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** How a function gets its value from operands that are not evaluated yet. */
+@Immutable
+@FunctionalInterface
+interface Evaluation {
+
+    /** The value, or null for MISSING. */
+    @Nullable
+    AttributeValue of(List<Scalar> operands, Item item, Arguments arguments);
+
+    /**
+     * A function of two values: MISSING on one side gives MISSING, otherwise NULL on one side gives NULL. An operand that
+     * the function does not take is reported.
+     *
+     * @param expected the name of the type that it takes
+     * @param function returns MISSING for an operand of another type
+     */
+    static Evaluation strict(String expected, TypeTest takes, OfTwo function) {
+        return (operands, item, arguments) -> {
+            AttributeValue left = operands.get(0).evaluate(item, arguments);
+            AttributeValue right = operands.get(1).evaluate(item, arguments);
+            if (left == null || right == null) {
+                return null;
+            }
+            AttributeValue result =
+                    Truth.isKnown(left) && Truth.isKnown(right) ? function.of(left, right) : Truth.UNKNOWN;
+            if (result == null && !takes.test(left)) {
+                arguments.reportType(item, List.of(function, operands), operands.get(0), left, expected);
+            }
+            if (result == null && !takes.test(right) && !operands.get(1).equals(operands.get(0))) {
+                arguments.reportType(item, List.of(function, operands), operands.get(1), right, expected);
+            }
+            return result;
+        };
+    }
+
+    /** Tests whether a function takes a value. */
+    @Immutable
+    @FunctionalInterface
+    interface TypeTest {
+        boolean test(AttributeValue value);
+    }
+
+    /** A function of two values that are neither NULL nor MISSING. */
+    @Immutable
+    @FunctionalInterface
+    interface OfTwo {
+        @Nullable
+        AttributeValue of(AttributeValue left, AttributeValue right);
+    }
+}

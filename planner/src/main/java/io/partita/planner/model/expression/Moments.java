@@ -1,0 +1,72 @@
+package io.partita.planner.model.expression;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.AttributeValue.NumberValue;
+import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.temporal.Temporal;
+
+/**
+ * Dates and times of values: ISO-8601 text, or a number that counts seconds since 1970 in UTC, or milliseconds from
+ * 100,000,000,000 on.
+ */
+public final class Moments {
+    /** From this magnitude on, a number counts milliseconds instead of seconds. */
+    public static final BigDecimal LEAST_MILLISECONDS = new BigDecimal("1E11");
+
+    private Moments() {}
+
+    /**
+     * The date, time, timestamp or timestamp with an offset of a value.
+     *
+     * @throws QueryException INVALID_VALUE if it is none
+     */
+    public static Temporal of(AttributeValue value) {
+        if (value instanceof StringValue text) {
+            return StoredTimeText.parse(text.value());
+        } else if (value instanceof NumberValue number) {
+            return ofEpoch(number.value());
+        }
+        throw new QueryException(
+                QueryErrorCode.INVALID_VALUE, "a " + value.type().words() + " is no date or time");
+    }
+
+    /** The same; what names a moment comes as a ZonedDateTime in the zone of the session. */
+    public static Temporal of(AttributeValue value, Arguments arguments) {
+        Temporal temporal = of(value);
+        return temporal instanceof OffsetDateTime moment ? moment.atZoneSameInstant(arguments.timeZone()) : temporal;
+    }
+
+    /** Whether a number counts milliseconds since 1970, and not seconds. */
+    public static boolean isMilliseconds(BigDecimal number) {
+        return number.abs().compareTo(LEAST_MILLISECONDS) >= 0;
+    }
+
+    static OffsetDateTime ofEpoch(BigDecimal number) {
+        boolean milliseconds = isMilliseconds(number);
+        return ofEpochSeconds(milliseconds ? number.movePointLeft(3) : number);
+    }
+
+    /** The moment so many seconds after the beginning of 1970 in UTC. */
+    public static OffsetDateTime ofEpochSeconds(BigDecimal seconds) {
+        BigDecimal whole = Arithmetic.toInteger(seconds, RoundingMode.FLOOR);
+        try {
+            Instant instant = Instant.ofEpochSecond(
+                    whole.longValueExact(),
+                    seconds.subtract(whole).movePointRight(9).longValue());
+            return instant.atOffset(ZoneOffset.UTC);
+        } catch (ArithmeticException | DateTimeException outOfRange) {
+            throw QueryException.of(
+                    QueryErrorCode.INVALID_VALUE,
+                    seconds.toPlainString() + " seconds since 1970 are beyond the dates that there are",
+                    outOfRange);
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package io.partita.planner.model.expression;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.planner.model.type.SqlType;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A function or operator of the language; all of them are constants of {@link ScalarFunctions}, by which a
+ * plan and its explanation name them. Operands come unevaluated, so that AND, CASE and COALESCE may stop
+ * early.
+ */
+public interface ScalarFunction {
+
+    /** As EXPLAIN prints it: {@code =}, {@code begins_with}. */
+    String symbol();
+
+    /** The value, or null for MISSING. */
+    @Nullable
+    AttributeValue evaluate(List<Scalar> operands, Item item, Arguments arguments);
+
+    /** Whether the same operands always give the same value. */
+    default boolean isDeterministic() {
+        return true;
+    }
+
+    /** Returns the type of every result, or null if the binder has to derive it from the operands. */
+    default @Nullable SqlType resultType() {
+        return null;
+    }
+
+    /** Tests whether the planner added the call, so that EXPLAIN prints only its first operand. */
+    default boolean isImplicit() {
+        return false;
+    }
+}

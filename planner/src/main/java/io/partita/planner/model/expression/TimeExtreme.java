@@ -1,0 +1,36 @@
+package io.partita.planner.model.expression;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.planner.model.type.SqlType;
+import java.util.List;
+
+/** GREATEST or LEAST of dates, times or intervals. An instant stays an instant. */
+public record TimeExtreme(boolean greatest, SqlType resultType) implements ScalarFunction {
+    @Override
+    public String symbol() {
+        return greatest ? "GREATEST" : "LEAST";
+    }
+
+    @Override
+    public AttributeValue evaluate(List<Scalar> operands, Item item, Arguments arguments) {
+        AttributeValue extreme = Truth.UNKNOWN;
+        AttributeValue extremeKey = null;
+        for (Scalar operand : operands) {
+            AttributeValue value = operand.evaluate(item, arguments);
+            if (!Truth.isKnown(value)) {
+                continue;
+            }
+            AttributeValue key = operand.isConstant()
+                    ? TimeValues.constant(value, resultType, arguments)
+                    : TimeValues.comparable(value, resultType, arguments);
+            if (key == null) {
+                arguments.reportType(item, operands, operand, value, resultType.sqlName());
+            } else if (extremeKey == null || ValueOrder.ASCENDING.compare(key, extremeKey) * (greatest ? 1 : -1) > 0) {
+                extreme = value;
+                extremeKey = key;
+            }
+        }
+        return extreme;
+    }
+}

@@ -1,0 +1,206 @@
+package io.partita.planner.model.expression;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.engine.api.item.Item;
+import io.partita.planner.model.type.SqlType;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Times as keys. A key is found by its bytes, and a timestamp has three spellings that the driver has written: {@code
+ * 2024-05-17T09:30:00} for a clock on the wall, the same with a blank for the T, and {@code 2024-05-17T07:30:00.000Z} for a
+ * moment. So a time is looked up in all of them, and a range of times is a range of each. What is found is compared as
+ * times again.
+ *
+ * <p>As a function, which stands in plans only, it makes the keys of a time, and they spread; the first is the one that is
+ * written now.
+ */
+public enum TimeKeys implements ScalarFunction {
+    SPELLINGS;
+
+    /** Behind every text that a time begins with, and every digit. */
+    private static final String END = "~";
+
+    private static final int DATE = 10;
+
+    /** A range of texts, both bounds included. */
+    public record TextRange(String low, String high) {}
+
+    /**
+     * The keys that may name a time.
+     *
+     * @param time a constant by which times are compared
+     * @param type of the key's column
+     */
+    public static Scalar of(Scalar time, SqlType type) {
+        return new Scalar.Call(SPELLINGS, List.of(time, new Scalar.Constant(AttributeValue.of(type.name()))));
+    }
+
+    /** The time of which a scalar makes keys; null if it does not. */
+    public static @Nullable Scalar time(Scalar scalar) {
+        return scalar instanceof Scalar.Call call && call.function() == SPELLINGS
+                ? call.operands().get(0)
+                : null;
+    }
+
+    /** The type of the column whose keys a scalar makes. */
+    public static SqlType type(Scalar spellings) {
+        return type(((Scalar.Call) spellings).operands());
+    }
+
+    private static SqlType type(List<Scalar> operands) {
+        return TimeValues.type(operands);
+    }
+
+    @Override
+    public String symbol() {
+        return "spellings";
+    }
+
+    @Override
+    public AttributeValue evaluate(List<Scalar> operands, Item item, Arguments arguments) {
+        Scalar time = operands.get(0);
+        AttributeValue value = time.evaluate(item, arguments);
+        Set<AttributeValue> keys = new LinkedHashSet<>();
+        Collection<AttributeValue> given = given(time, item, arguments);
+        if (given.size() == 1 && isMoment(given.iterator().next())) {
+            keys.addAll(given);
+        }
+        Collection<AttributeValue> times =
+                value == null ? List.of() : Spread.isSpread(time) ? Spread.elements(value) : List.of(value);
+        times.forEach(each -> keys.addAll(spellings(each, operands, arguments)));
+        keys.addAll(given);
+        return AttributeValue.of(List.copyOf(keys));
+    }
+
+    /** The texts that the time was made of, as they are: a key may have been written so. */
+    private static Collection<AttributeValue> given(Scalar time, Item item, Arguments arguments) {
+        if (!(time instanceof Scalar.Call call) || call.function() != ScalarFunctions.TIME_ORDER) {
+            return List.of();
+        }
+        return Spread.elements(call.operands().get(0).evaluate(item, arguments)).stream()
+                .filter(StringValue.class::isInstance)
+                .toList();
+    }
+
+    private static boolean isMoment(AttributeValue text) {
+        return ((StringValue) text).value().endsWith("Z");
+    }
+
+    /** The keys of one of the times that the operands of a call stand for. */
+    public static List<AttributeValue> spellings(AttributeValue time, List<Scalar> operands, Arguments arguments) {
+        if (!(time instanceof StringValue text)) {
+            return List.of();
+        }
+        SqlType type = type(operands);
+        String shown = text.value();
+        if (type != SqlType.TIMESTAMP || shown.length() <= DATE) {
+            return List.of(AttributeValue.of(type == SqlType.DATE ? date(shown) : shown));
+        }
+        List<AttributeValue> keys = new ArrayList<>();
+        if (shown.indexOf(END) < 0) {
+            keys.add(time);
+            keys.add(AttributeValue.of(date(shown) + ' ' + shown.substring(DATE + 1)));
+        }
+        OffsetDateTime moment = moment(shown, arguments);
+        if (isWritable(moment)) {
+            keys.add(AttributeValue.of(StoredTimeText.of(moment)));
+        }
+        return keys;
+    }
+
+    private static String date(String text) {
+        return text.length() > DATE ? text.substring(0, DATE) : text;
+    }
+
+    /** The moment at which clocks of the session show so; the earlier one of two. */
+    private static OffsetDateTime moment(String shown, Arguments arguments) {
+        int again = shown.indexOf(END);
+        LocalDateTime wall = (LocalDateTime) TemporalParser.parse(shown.substring(again + 1));
+        return (again < 0
+                        ? wall.atZone(arguments.timeZone())
+                        : wall.atZone(arguments.timeZone()).withLaterOffsetAtOverlap())
+                .toOffsetDateTime()
+                .withOffsetSameInstant(ZoneOffset.UTC);
+    }
+
+    /**
+     * The ranges in which all keys of a range of times lie; no two of them overlap.
+     *
+     * @param low by which times are compared, or null
+     * @param high not below it, or null
+     * @param type of the key's column
+     */
+    public static List<TextRange> ranges(
+            @Nullable String low, @Nullable String high, SqlType type, Arguments arguments) {
+        TextRange written = new TextRange(low == null ? "" : begun(low, type), high == null ? END : ended(high, type));
+        if (type != SqlType.TIMESTAMP) {
+            return List.of(written);
+        }
+        List<TextRange> ranges = new ArrayList<>();
+        ranges.add(written);
+        if (low != null && !low.endsWith("T00:00:00")) {
+            // Behind the first day, the range above has the days with a blank, too.
+            String day = date(low) + ' ';
+            boolean isOneDay = high != null && high.startsWith(date(low));
+            ranges.add(new TextRange(
+                    day + begun(low, type).substring(DATE + 1),
+                    day + (isOneDay ? high.substring(DATE + 1) : "") + END));
+        }
+        if (arguments.timeZone().normalized().equals(ZoneOffset.UTC)) {
+            return ranges;
+        }
+        TextRange moments = new TextRange(
+                low == null ? "" : begun(utc(low, arguments), type),
+                high == null ? END : ended(utc(high, arguments), type));
+        ranges.add(moments);
+        return merged(ranges);
+    }
+
+    private static boolean isWritable(OffsetDateTime moment) {
+        return moment.getYear() >= 0 && moment.getYear() <= 9999;
+    }
+
+    /** What clocks show in UTC; at the ends of the calendar the same. */
+    private static String utc(String shown, Arguments arguments) {
+        OffsetDateTime moment = moment(shown, arguments);
+        return isWritable(moment) ? StoredTimeText.of(moment.toLocalDateTime()) : shown;
+    }
+
+    /** What no text of the time, or of a later one, is before: a time may be written without its seconds. */
+    private static String begun(String time, SqlType type) {
+        String shown = time.indexOf(END) < 0 ? time : time.substring(0, time.indexOf(END));
+        if (type == SqlType.DATE || shown.endsWith("T00:00:00")) {
+            return date(shown);
+        }
+        return shown.endsWith(":00") ? shown.substring(0, shown.length() - 3) : shown;
+    }
+
+    /** What no text of the time, or of an earlier one, is behind. */
+    private static String ended(String time, SqlType type) {
+        return (type == SqlType.DATE ? date(time) : time) + END;
+    }
+
+    private static List<TextRange> merged(List<TextRange> ranges) {
+        ranges.sort((left, right) -> left.low().compareTo(right.low()));
+        List<TextRange> merged = new ArrayList<>();
+        for (TextRange range : ranges) {
+            TextRange last = merged.isEmpty() ? null : merged.get(merged.size() - 1);
+            if (last != null && range.low().compareTo(last.high()) <= 0) {
+                String high = range.high().compareTo(last.high()) > 0 ? range.high() : last.high();
+                merged.set(merged.size() - 1, new TextRange(last.low(), high));
+            } else {
+                merged.add(range);
+            }
+        }
+        return merged;
+    }
+}

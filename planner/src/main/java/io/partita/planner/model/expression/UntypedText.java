@@ -1,0 +1,115 @@
+package io.partita.planner.model.expression;
+
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.AttributeValue.NumberValue;
+import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.engine.api.item.Item;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.temporal.Temporal;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Marks a literal or parameter that is compared with a value of unknown type. If it is text, the comparison reads it as
+ * the type of each item's value where it fits: {@code '5'} equals the text 5 and the number 5. The text of a timestamp
+ * beside a number is read as seconds or milliseconds since 1970.
+ */
+public enum UntypedText implements ScalarFunction {
+    MARK;
+
+    /** Marks a constant. */
+    public static Scalar of(Scalar constant) {
+        return new Scalar.Call(MARK, List.of(constant));
+    }
+
+    public static boolean isMarked(Scalar scalar) {
+        return scalar instanceof Scalar.Call call && call.function() == MARK;
+    }
+
+    /** Removes the mark from a scalar, if it has one. */
+    public static Scalar strip(Scalar scalar) {
+        return isMarked(scalar) ? ((Scalar.Call) scalar).operands().get(0) : scalar;
+    }
+
+    /** Tests whether a value is text that fits another type, too. */
+    public static boolean isAmbiguous(@Nullable AttributeValue value) {
+        return value instanceof StringValue text
+                && (!readings(text.value()).isEmpty() || TextReadings.timestamp(text.value()) != null);
+    }
+
+    private static List<AttributeValue> readings(String text) {
+        List<AttributeValue> readings = new ArrayList<>();
+        for (AttributeType type : AttributeType.values()) {
+            AttributeValue reading = TextReadings.as(type, text);
+            if (reading != null) {
+                readings.add(reading);
+            }
+        }
+        return readings;
+    }
+
+    /** Returns the values that equal one value of an operand. The value itself is the first. */
+    public static List<AttributeValue> equalValues(Scalar operand, AttributeValue value, Arguments arguments) {
+        if (!isMarked(operand) || !(value instanceof StringValue text)) {
+            return List.of(value);
+        }
+        List<AttributeValue> values = readings(text.value());
+        values.add(0, value);
+        BigDecimal seconds = epochSeconds(value, arguments);
+        if (seconds != null && !Moments.isMilliseconds(seconds)) {
+            values.add(AttributeValue.of(seconds));
+        }
+        if (seconds != null && Moments.isMilliseconds(seconds.movePointRight(3))) {
+            values.add(AttributeValue.of(seconds.movePointRight(3)));
+        }
+        return values;
+    }
+
+    /** Returns the value of an operand as it is compared with another value. */
+    static @Nullable AttributeValue beside(
+            @Nullable AttributeValue other, Scalar operand, @Nullable AttributeValue value, Arguments arguments) {
+        if (other == null
+                || other instanceof StringValue
+                || !(value instanceof StringValue text)
+                || !isMarked(operand)) {
+            return value;
+        }
+        AttributeValue reading = TextReadings.as(other.type(), text.value());
+        if (reading == null && other instanceof NumberValue number) {
+            BigDecimal seconds = epochSeconds(value, arguments);
+            return seconds == null
+                    ? value
+                    : AttributeValue.of(seconds.movePointRight(Moments.isMilliseconds(number.value()) ? 3 : 0));
+        }
+        return reading == null ? value : reading;
+    }
+
+    /** Returns the seconds since 1970 if the value is the text of a timestamp, and otherwise null. */
+    public static @Nullable BigDecimal epochSeconds(AttributeValue value, Arguments arguments) {
+        Temporal time = value instanceof StringValue text ? TextReadings.timestamp(text.value()) : null;
+        if (time == null) {
+            return null;
+        }
+        Instant instant = Instant.from(time instanceof LocalDateTime local ? local.atZone(arguments.timeZone()) : time);
+        return BigDecimal.valueOf(instant.getEpochSecond()).add(BigDecimal.valueOf(instant.getNano(), 9));
+    }
+
+    @Override
+    public String symbol() {
+        return "untyped";
+    }
+
+    @Override
+    public boolean isImplicit() {
+        return true;
+    }
+
+    @Override
+    public @Nullable AttributeValue evaluate(List<Scalar> operands, Item item, Arguments arguments) {
+        return operands.get(0).evaluate(item, arguments);
+    }
+}

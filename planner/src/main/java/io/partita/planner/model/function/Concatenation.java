@@ -1,0 +1,57 @@
+package io.partita.planner.model.function;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.AttributeValue.BooleanValue;
+import io.partita.engine.api.item.AttributeValue.NumberValue;
+import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.engine.api.item.Item;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.TextLength;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** CONCAT and CONCAT_WS: NULL, MISSING, and what is neither string nor number nor boolean, is left out. */
+final class Concatenation {
+    private Concatenation() {}
+
+    static @Nullable AttributeValue joined(List<Scalar> operands, Item item, Arguments arguments) {
+        AttributeValue separator = operands.get(0).evaluate(item, arguments);
+        if (!(separator instanceof StringValue between)) {
+            arguments.reportType(item, operands, operands.get(0), separator, "STRING");
+            return separator == AttributeValue.nullValue() ? separator : null;
+        }
+        return joined(between.value(), operands.subList(1, operands.size()), item, arguments);
+    }
+
+    static AttributeValue concatenated(List<Scalar> operands, Item item, Arguments arguments) {
+        return joined("", operands, item, arguments);
+    }
+
+    private static AttributeValue joined(String separator, List<Scalar> operands, Item item, Arguments arguments) {
+        StringBuilder joined = new StringBuilder();
+        boolean first = true;
+        for (Scalar operand : operands) {
+            AttributeValue value = operand.evaluate(item, arguments);
+            String text = printed(value);
+            if (text == null) {
+                arguments.reportType(item, operands, operand, value, "STRING");
+            } else {
+                joined.append(first ? "" : separator).append(text);
+                TextLength.require(joined.length());
+                first = false;
+            }
+        }
+        return AttributeValue.of(joined.toString());
+    }
+
+    /** A string, number or boolean as text (t or f, as PostgreSQL joins them), or null for anything else. */
+    static @Nullable String printed(@Nullable AttributeValue value) {
+        if (value instanceof StringValue string) {
+            return string.value();
+        } else if (value instanceof BooleanValue bool) {
+            return bool.value() ? "t" : "f";
+        }
+        return value instanceof NumberValue number ? number.text() : null;
+    }
+}

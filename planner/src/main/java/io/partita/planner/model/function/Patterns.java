@@ -1,0 +1,133 @@
+package io.partita.planner.model.function;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.google.re2j.Matcher;
+import com.google.re2j.Pattern;
+import com.google.re2j.PatternSyntaxException;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.TextLength;
+
+/**
+ * Regular expressions, in the syntax of <a href="https://github.com/google/re2/wiki/Syntax">RE2</a>: it has no
+ * backreferences, and its time is linear in the length of the text whatever the pattern.
+ */
+final class Patterns {
+    private static final int LONGEST = 5_000;
+    private static final long MOST_STEPS = 200_000_000;
+
+    /** Compiled patterns, because a statement matches the same one row by row. */
+    private static final Cache<Key, Pattern> COMPILED =
+            Caffeine.newBuilder().maximumSize(256).executor(Runnable::run).build();
+
+    private record Key(String pattern, int flags) {}
+
+    private Patterns() {}
+
+    static AttributeValue like(Inputs in) {
+        return AttributeValue.of(matcher(in, in.text(2, "")).find());
+    }
+
+    /** Replaces the first match, or each with the flag g; {@code \1} or {@code $1} in the other text is the first group. */
+    static AttributeValue replace(Inputs in) {
+        String flags = in.text(3, "");
+        boolean isRepeated = flags.indexOf('g') >= 0;
+        Matcher matcher = matcher(in, flags.replace("g", ""));
+        String replacement = replacement(in.text(2), matcher.groupCount());
+        StringBuffer replaced = new StringBuffer();
+        try {
+            boolean isWanted = true;
+            while (isWanted && matcher.find()) {
+                matcher.appendReplacement(replaced, replacement);
+                TextLength.require(replaced.length());
+                isWanted = isRepeated;
+            }
+        } catch (IllegalArgumentException | IndexOutOfBoundsException noGroup) {
+            throw QueryException.of(
+                    QueryErrorCode.INVALID_VALUE, "the pattern has no such group: " + in.text(2), noGroup);
+        }
+        return CodePoints.of(matcher.appendTail(replaced).toString());
+    }
+
+    /** Translates the references {@code \1} to {@code \9} and {@code \&} into the notation of the matcher. */
+    private static String replacement(String written, int groups) {
+        StringBuilder translated = new StringBuilder();
+        boolean afterReference = false;
+        for (int i = 0; i < written.length(); i++) {
+            boolean isEscaped = written.charAt(i) == '\\' && i + 1 < written.length();
+            char sign = written.charAt(isEscaped ? ++i : i);
+            if (isEscaped && (sign == '&' || (sign >= '1' && sign <= '9'))) {
+                int group = sign == '&' ? 0 : sign - '0';
+                // A group that the pattern lacks is empty, as in PostgreSQL.
+                translated.append(group <= groups ? "$" + group : "");
+                afterReference = true;
+            } else {
+                // The matcher would read a digit after a reference as part of it, and likewise a dollar sign before
+                // one.
+                boolean needsEscape = (afterReference && Character.isDigit(sign)) || written.startsWith("$\\", i);
+                translated.append(isEscaped || needsEscape ? "\\" : "").append(sign);
+                afterReference = false;
+            }
+        }
+        return translated.toString();
+    }
+
+    static AttributeValue first(Inputs in) {
+        Matcher matcher = matcher(in, "");
+        return matcher.find() ? AttributeValue.of(matcher.group()) : AttributeValue.nullValue();
+    }
+
+    /** What the first group of the pattern finds, or all of it if it has none. */
+    static AttributeValue part(Inputs in) {
+        Matcher matcher = matcher(in, "");
+        String part = matcher.find() ? matcher.group(Math.min(matcher.groupCount(), 1)) : null;
+        return part == null ? AttributeValue.nullValue() : AttributeValue.of(part);
+    }
+
+    private static Matcher matcher(Inputs in, String flags) {
+        String text = in.text(0);
+        String pattern = in.text(1);
+        long size = pattern.length() > LONGEST ? pattern.length() : PatternSize.of(pattern);
+        if (size > LONGEST || size * text.length() > MOST_STEPS) {
+            throw new QueryException(
+                    QueryErrorCode.VALUE_TOO_LARGE,
+                    "a regular expression of the size " + size + " is too large for a text of " + text.length()
+                            + " characters; " + LONGEST + " at most, and " + MOST_STEPS + " for both multiplied");
+        }
+        return COMPILED.get(new Key(pattern, flags(flags)), Patterns::compile)
+                .matcher(size * text.length() < Arguments.LONG_WORK ? text : new StoppableText(text, size, in));
+    }
+
+    private static int flags(String letters) {
+        int flags = 0;
+        for (int i = 0; i < letters.length(); i++) {
+            flags |= flag(letters.charAt(i));
+        }
+        return flags;
+    }
+
+    private static int flag(char letter) {
+        return switch (letter) {
+            case 'i' -> Pattern.CASE_INSENSITIVE;
+            case 'c' -> 0;
+            case 'm' -> Pattern.MULTILINE;
+            case 's', 'n' -> Pattern.DOTALL;
+            default ->
+                throw new QueryException(
+                        QueryErrorCode.INVALID_VALUE,
+                        "a flag of a regular expression is one of i, c, m, s, not '" + letter + "'");
+        };
+    }
+
+    private static Pattern compile(Key key) {
+        try {
+            return Pattern.compile(key.pattern(), key.flags());
+        } catch (PatternSyntaxException malformed) {
+            throw QueryException.of(
+                    QueryErrorCode.INVALID_VALUE, "no regular expression: " + malformed.getMessage(), malformed);
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package io.partita.planner.model.function;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.AttributeValue.NumberValue;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+
+/** Numbers, dates and times in the form of a pattern, as PostgreSQL has them. */
+final class Templates {
+    private static final int LONGEST = 200;
+
+    private Templates() {}
+
+    static AttributeValue filled(Inputs in) {
+        String pattern = in.text(1);
+        requireLength(pattern);
+        return CodePoints.of(
+                in.value(0) instanceof NumberValue number
+                        ? new NumberTemplate(pattern).fill(number.value())
+                        : DateTemplate.fill(pattern, in.moment(0)));
+    }
+
+    static void requireLength(String pattern) {
+        if (pattern.length() > LONGEST) {
+            throw new QueryException(
+                    QueryErrorCode.INVALID_VALUE,
+                    "a pattern of numbers, dates or times has up to " + LONGEST + " characters");
+        }
+    }
+
+    static QueryException unknown(String what, String pattern, int at, String known) {
+        String sign = pattern.substring(at, pattern.offsetByCodePoints(at, 1));
+        return new QueryException(
+                QueryErrorCode.INVALID_VALUE,
+                "the pattern '" + pattern + "' has " + sign + ", which no part of " + what + " is called; there are "
+                        + known);
+    }
+}

@@ -1,0 +1,54 @@
+package io.partita.planner.model.names;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.AttributeValue.MapValue;
+import io.partita.engine.api.item.Item;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunction;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Collects the attributes that the columns of {@code *} leave out. The operands are maps; the result is a map of their
+ * other entries, or NULL if there are none.
+ *
+ * @param shown the attributes that are columns
+ */
+public record OtherAttributes(Set<String> shown) implements ScalarFunction {
+    public OtherAttributes {
+        shown = Set.copyOf(shown);
+    }
+
+    @Override
+    public String toString() {
+        return symbol();
+    }
+
+    @Override
+    public String symbol() {
+        return "other_attributes";
+    }
+
+    @Override
+    public AttributeValue evaluate(List<Scalar> operands, Item item, Arguments arguments) {
+        Map<String, AttributeValue> others = new HashMap<>();
+        for (Scalar operand : operands) {
+            entries(operand, item, arguments).forEach((name, value) -> {
+                if (!shown.contains(name)) {
+                    others.putIfAbsent(name, value);
+                }
+            });
+        }
+        return others.isEmpty() ? AttributeValue.nullValue() : AttributeValue.of(others);
+    }
+
+    private static Map<String, AttributeValue> entries(Scalar operand, Item item, Arguments arguments) {
+        if (operand instanceof Scalar.WholeItem) {
+            return item.attributes();
+        }
+        return operand.evaluate(item, arguments) instanceof MapValue map ? map.entries() : Map.of();
+    }
+}

@@ -1,0 +1,197 @@
+package io.partita.planner.model.names;
+
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Position;
+import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.TableSamples;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.names.UnsampledName.Use;
+import io.partita.planner.model.type.SqlType;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+
+/**
+ * The attributes that one statement names. A statement that spells only declared columns exactly needs no sample. For
+ * one thread.
+ */
+public final class StatementNames {
+    /** Bounds the search for similar names, and the number of warnings. Names that are read come first. */
+    private static final int MOST_REPORTED = 100;
+
+    private final TableSamples samples;
+    private final Map<SampleKey, SqlTable> sampled = new HashMap<>();
+    private final Map<String, SqlTable> incomplete = new LinkedHashMap<>();
+    private final Map<MentionKey, Mention> unsampled = new LinkedHashMap<>();
+    private BiConsumer<SqlTable, String> listener = (table, attribute) -> {};
+
+    private record SampleKey(String table, boolean isWide) {}
+
+    private record MentionKey(List<String> tables, String attribute) {}
+
+    private record Mention(List<SqlTable> tables, Identifier name, Use use) {}
+
+    public StatementNames(TableSamples samples) {
+        this.samples = samples;
+    }
+
+    /**
+     * The declared column that a name means.
+     *
+     * @throws QueryException AMBIGUOUS_NAME if several match without case and none with it
+     */
+    public static Optional<Column> declared(SqlTable table, Identifier name) {
+        Optional<Column> exact = table.column(name.text());
+        if (exact.isPresent() || name.quoted()) {
+            return exact;
+        }
+        List<Column> matches = table.columns().stream()
+                .filter(column -> column.name().equalsIgnoreCase(name.text()))
+                .toList();
+        if (matches.size() > 1) {
+            throw new QueryException(
+                    QueryErrorCode.AMBIGUOUS_NAME,
+                    name.text() + " can mean "
+                            + matches.stream().map(Column::name).collect(Collectors.joining(" or "))
+                            + "; write the one that is meant in double quotes",
+                    name.position());
+        }
+        return matches.stream().findFirst();
+    }
+
+    /** The declared column or sampled attribute that a name means. An exact match wins, and then a declared column. */
+    public Optional<Column> find(SqlTable table, Identifier name) {
+        return table.column(name.text())
+                .or(() -> sampled(table, false).column(name.text()))
+                .or(() -> declared(table, name))
+                .or(() -> declared(sampled(table, true), name));
+    }
+
+    /** The type that metadata shows for an attribute; ANY if it shows none. */
+    public SqlType type(SqlTable table, String attribute) {
+        return find(table, new Identifier(attribute, true, Position.NONE))
+                .map(Column::type)
+                .orElse(SqlType.ANY);
+    }
+
+    /** The table with all columns that {@code *} stands for. */
+    public SqlTable expand(SqlTable table) {
+        incomplete.put(table.name(), table);
+        return sampled(table, true);
+    }
+
+    private SqlTable sampled(SqlTable table, boolean isWide) {
+        return sampled.computeIfAbsent(new SampleKey(table.name(), isWide), key -> samples.recent(table, isWide));
+    }
+
+    /** As {@link #use(List, Identifier, Use)}, for one table. */
+    public String use(SqlTable table, Identifier name, Use use) {
+        return use(List.of(table), name, use);
+    }
+
+    /**
+     * Records a use of a name that items of any of the tables may have, and returns the attribute that it means.
+     *
+     * @throws QueryException UNKNOWN_COLUMN if the columns of the tables are closed and do not include it
+     */
+    public String use(List<SqlTable> tables, Identifier name, Use use) {
+        Optional<Column> known =
+                tables.stream().flatMap(table -> find(table, name).stream()).findFirst();
+        Mention mention = new Mention(tables, name, use);
+        // Attributes from before a table was closed can still be read and removed.
+        boolean needsOpenTable = known.isEmpty()
+                ? use != Use.REMOVED
+                : use == Use.ASSIGNED && known.get().origin() == Column.Origin.SAMPLED;
+        if (needsOpenTable && tables.stream().allMatch(SqlTable::isClosed)) {
+            throw describe(mention).refusalOfClosedTable();
+        } else if (known.isEmpty()) {
+            tables.forEach(table -> incomplete.put(table.name(), table));
+            unsampled.merge(
+                    new MentionKey(names(tables), name.text()),
+                    mention,
+                    (first, next) -> use.compareTo(first.use()) > 0 ? next : first);
+        }
+        String attribute = known.map(Column::name).orElse(name.text());
+        tables.forEach(table -> listener.accept(table, attribute));
+        return attribute;
+    }
+
+    /** Records that the statement tests whether an attribute exists, so that its absence is expected. */
+    public void tested(String attribute) {
+        unsampled.replaceAll((key, mention) -> key.attribute().equals(attribute) && mention.use() == Use.READ
+                ? new Mention(mention.tables(), mention.name(), Use.TESTED)
+                : mention);
+    }
+
+    /** Whether the statement has already used this name for an attribute that the sample lacks. */
+    public boolean isUnsampled(String attribute) {
+        return unsampled.keySet().stream().anyMatch(key -> key.attribute().equals(attribute));
+    }
+
+    /** The attributes of a table that are used while a part of the statement is bound. */
+    public Set<String> usedBy(Runnable binder, SqlTable table) {
+        Set<String> used = new TreeSet<>();
+        BiConsumer<SqlTable, String> before = listener;
+        listener = (owner, attribute) -> {
+            if (owner.name().equals(table.name())) {
+                used.add(attribute);
+            }
+        };
+        binder.run();
+        listener = before;
+        return used;
+    }
+
+    /** Returns the result, once the whole statement is bound. */
+    public SampleDependency dependency() {
+        if (incomplete.isEmpty()) {
+            return SampleDependency.NONE;
+        }
+        return new SampleDependency(
+                List.copyOf(incomplete.values()),
+                unsampled.values().stream()
+                        .sorted(Comparator.comparing(mention -> mention.use() != Use.READ))
+                        .limit(MOST_REPORTED)
+                        .map(this::describe)
+                        .filter(name -> name.use() == Use.READ || name.isSlip())
+                        .toList());
+    }
+
+    private UnsampledName describe(Mention mention) {
+        String written = mention.name().text();
+        List<Column> columns = mention.tables().stream()
+                .flatMap(table -> sampled(table, true).columns().stream())
+                .toList();
+        List<String> known = columns.stream()
+                .map(Column::name)
+                .filter(name -> !name.equals(written))
+                .toList();
+        Optional<String> intended = Misspellings.intended(written, known);
+        Optional<String> nearest = intended.or(() -> known.stream()
+                        .filter(name -> UnsampledName.begins(written, name))
+                        .findFirst())
+                .or(() -> Misspellings.nearest(written, known));
+        boolean areAllDeclared = mention.tables().stream().allMatch(SqlTable::isSqlTable)
+                && columns.stream().noneMatch(column -> column.origin() == Column.Origin.SAMPLED);
+        return new UnsampledName(
+                mention.name(),
+                names(mention.tables()),
+                mention.use(),
+                nearest.orElse(null),
+                intended.isPresent(),
+                areAllDeclared);
+    }
+
+    private static List<String> names(List<SqlTable> tables) {
+        return tables.stream().map(SqlTable::name).distinct().toList();
+    }
+}

@@ -1,0 +1,88 @@
+package io.partita.planner.model.names;
+
+import io.partita.parser.syntax.Identifier;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Execution.Warning;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A name that is neither a declared column nor a sampled attribute. It is unknown unless an item that the statement
+ * reads has it.
+ *
+ * @param tables whose items may have it
+ * @param nearest the most similar known name, or null
+ * @param isSlip whether it is a likely slip of that name
+ * @param areAllDeclared whether the tables are SQL tables whose samples have no undeclared attributes
+ */
+public record UnsampledName(
+        Identifier name,
+        List<String> tables,
+        Use use,
+        @Nullable String nearest,
+        boolean isSlip,
+        boolean areAllDeclared) {
+    /** What a statement does with a name. A later constant takes precedence over an earlier one. */
+    public enum Use {
+        REMOVED,
+        READ,
+        /** Tested for existence. */
+        TESTED,
+        ASSIGNED
+    }
+
+    /** The same name as a likely slip of an attribute that an item has. */
+    public UnsampledName asSlipOf(String attribute) {
+        return new UnsampledName(name, tables, use, attribute, true, areAllDeclared);
+    }
+
+    /** Whether a write must not change rows if the name is unknown. */
+    public boolean endangersData() {
+        return use == Use.READ && (isSlip || areAllDeclared);
+    }
+
+    public Warning warning() {
+        return new Warning(
+                Warning.UNKNOWN_NAME, absence() + (use == Use.ASSIGNED ? ", so the statement adds it" : "") + advice());
+    }
+
+    public QueryException refusal() {
+        return new QueryException(
+                QueryErrorCode.UNKNOWN_COLUMN,
+                absence() + advice()
+                        + " If the name is right, declare it with ALTER TABLE … ADD COLUMN, or set unknownNames=warn",
+                name.position());
+    }
+
+    QueryException refusalOfClosedTable() {
+        return new QueryException(
+                QueryErrorCode.UNKNOWN_COLUMN,
+                noColumn() + ", and its columns are closed" + advice() + " ALTER TABLE … ADD COLUMN declares another",
+                name.position());
+    }
+
+    private String noColumn() {
+        return "table \"" + String.join("\" or \"", tables) + "\" has no column \"" + name.text() + "\"";
+    }
+
+    private String absence() {
+        return noColumn() + (use == Use.READ ? ", and no item that was read has it" : "");
+    }
+
+    private String advice() {
+        if (isSlip) {
+            return "; did you mean \"" + nearest + "\"?";
+        }
+        return (nearest == null ? "." : "; the nearest name is \"" + nearest + "\".")
+                + (name.quoted() && use == Use.READ ? " Text stands in single quotes." : "")
+                + (nearest != null && begins(name.text(), nearest) ? " Such a name needs double quotes." : "");
+    }
+
+    /** Whether the written name is the first word of one such as {@code GSI-1-PK}, which is a subtraction without quotes. */
+    static boolean begins(String written, String known) {
+        return known.length() > written.length()
+                && known.startsWith(written)
+                && !Character.isJavaIdentifierPart(known.charAt(written.length()));
+    }
+}

@@ -1,0 +1,28 @@
+package io.partita.planner.model.plan;
+
+import io.partita.planner.model.session.SessionOptions.ScanPolicy;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What hints in the statement say, where they go before the session's options.
+ *
+ * @param scanPolicy null if the statement does not say; the table's own policy is settled by the planner into this
+ * @param segments 0 if the statement does not say
+ * @param maxReadUnits 0 if the statement does not say
+ * @param only the one segment that is read, or null for all items
+ */
+public record AccessHints(
+        @Nullable ScanPolicy scanPolicy,
+        int segments,
+        double maxReadUnits,
+        @Nullable Segment only) {
+    public static final AccessHints NONE = new AccessHints(null, 0, 0);
+
+    /** Hints for all items. */
+    public AccessHints(@Nullable ScanPolicy scanPolicy, int segments, double maxReadUnits) {
+        this(scanPolicy, segments, maxReadUnits, null);
+    }
+
+    /** One segment of a scan, numbered from 0. */
+    public record Segment(int number, int of) {}
+}

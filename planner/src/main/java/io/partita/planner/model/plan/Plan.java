@@ -1,0 +1,190 @@
+package io.partita.planner.model.plan;
+
+import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.parser.syntax.Statement.Dependents;
+import io.partita.parser.syntax.Statement.ExplainFormat;
+import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.Sequence;
+import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.session.Isolation;
+import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.SqlType;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What a statement does, ready to execute again and again. Immutable, free of Calcite's types, and cached. */
+public sealed interface Plan {
+
+    /**
+     * Rows.
+     *
+     * @param hasOtherAttributes whether a hidden column follows, with a map of the attributes that {@code *} leaves out
+     */
+    record Reading(RowNode root, List<ColumnDescription> columns, boolean hasOtherAttributes) implements Plan {
+        public Reading(RowNode root, List<ColumnDescription> columns) {
+            this(root, columns, false);
+        }
+
+        /** The same rows with the hidden column as an ordinary one. */
+        public Reading revealed() {
+            return hasOtherAttributes
+                    ? new Reading(
+                            root,
+                            Stream.concat(
+                                            columns.stream(),
+                                            Stream.of(new ColumnDescription("", SqlType.MAP, null, null)))
+                                    .toList())
+                    : this;
+        }
+
+        public Reading {
+            columns = List.copyOf(columns);
+        }
+    }
+
+    /** Items written by their keys. */
+    record Writing(WritePlan write) implements Plan {}
+
+    /** A change of the catalog. */
+    sealed interface Defining extends Plan {}
+
+    /**
+     * CREATE TABLE.
+     *
+     * @param ifNotExists whether a table of this name is left as it is
+     * @param sequence of its identity column, or null; it gets another name if this one is taken
+     */
+    record CreatingTable(
+            TableDefinition definition,
+            boolean ifNotExists,
+            @Nullable Sequence sequence) implements Defining {}
+
+    /**
+     * DROP TABLE.
+     *
+     * @param ifExists whether a missing table is no error
+     */
+    record DroppingTable(String table, boolean ifExists, Dependents dependents) implements Defining {}
+
+    /** CREATE SEQUENCE. */
+    record CreatingSequence(Sequence sequence, boolean ifNotExists) implements Defining {}
+
+    /** ALTER SEQUENCE … RESTART WITH. */
+    record RestartingSequence(String sequence, long start) implements Defining {}
+
+    /** DROP SEQUENCE. */
+    record DroppingSequence(String sequence, boolean ifExists) implements Defining {}
+
+    /** SELECT NEXTVAL: one row with one column of this label. */
+    record TakingNumber(String sequence, String label) implements Plan {}
+
+    /**
+     * CREATE VIEW.
+     *
+     * @param view without the time, which is that of the execution
+     * @param replaces whether a view of this name gives way
+     * @param ifNotExists whether a view of this name is left as it is
+     */
+    record CreatingView(View view, boolean replaces, boolean ifNotExists) implements Defining {}
+
+    /**
+     * DROP VIEW.
+     *
+     * @param ifExists whether a missing view is no error
+     */
+    record DroppingView(String view, boolean ifExists) implements Defining {}
+
+    /**
+     * CREATE INDEX and DROP INDEX.
+     *
+     * @param tolerant whether an index that is there already (or missing, to drop) is no error
+     */
+    record AlteringTable(TableUpdate update, boolean tolerant) implements Defining {}
+
+    /** A definition that has nothing to do. */
+    record Unchanged() implements Defining {}
+
+    /** TRUNCATE TABLE. */
+    record TruncatingTable(String table) implements Defining {}
+
+    /**
+     * ALTER TABLE of columns, options and the name.
+     *
+     * @param name the name from here on, or null if it stays
+     * @param added columns to declare; one that is declared already keeps its place
+     * @param dropped columns that are not declared any more
+     * @param tags to set
+     * @param backfill the defaults of new columns, which the existing items get
+     */
+    record RedefiningTable(
+            String table,
+            @Nullable String name,
+            List<ColumnDefinition> added,
+            List<String> dropped,
+            Map<String, String> tags,
+            Map<String, Scalar> backfill)
+            implements Defining {
+        public RedefiningTable {
+            added = List.copyOf(added);
+            dropped = List.copyOf(dropped);
+            tags = Map.copyOf(tags);
+            backfill = Map.copyOf(backfill);
+        }
+    }
+
+    /**
+     * BEGIN, COMMIT, ROLLBACK and savepoints. The session executes them, because the transaction is its own.
+     *
+     * @param savepoint its name, where the step is about one
+     * @param isolation that BEGIN names; null for that of the session
+     */
+    record Transacting(
+            TransactionStep step,
+            @Nullable String savepoint,
+            @Nullable Isolation isolation) implements Plan {
+        public Transacting(TransactionStep step, @Nullable String savepoint) {
+            this(step, savepoint, null);
+        }
+    }
+
+    /** What a statement does to the transaction of its session. */
+    enum TransactionStep {
+        BEGIN,
+        BEGIN_READ_ONLY,
+        COMMIT,
+        ROLLBACK,
+        SAVEPOINT,
+        ROLLBACK_TO,
+        RELEASE
+    }
+
+    /** What SHOW and DESCRIBE print. */
+    record Showing(Subject subject, @Nullable String argument) implements Plan {}
+
+    /** What DESCRIBE prints of a view. */
+    record Describing(List<Column> columns) implements Plan {
+        public Describing {
+            columns = List.copyOf(columns);
+        }
+    }
+
+    /** What there is to show. */
+    enum Subject {
+        TABLES,
+        INDEXES,
+        CREATE_TABLE,
+        VIEWS,
+        CREATE_VIEW,
+        SEQUENCES,
+        COLUMNS,
+        FUNCTIONS
+    }
+
+    /** EXPLAIN of another plan. */
+    record Explaining(Plan plan, boolean analyze, ExplainFormat format) implements Plan {}
+}

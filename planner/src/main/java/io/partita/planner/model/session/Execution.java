@@ -1,0 +1,261 @@
+package io.partita.planner.model.session;
+
+import io.partita.engine.api.CallLimit;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.Consumed;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One execution of a statement: its limits on the way in, what it consumed and what it warns of on the way
+ * out. The statement's thread and its workers report here; any thread may cancel. It also keeps to the
+ * {@link CallLimit} under which it was made.
+ */
+public final class Execution extends CallLimit {
+    private final SessionOptions options;
+    private final long maxRows;
+    private final int fetchSize;
+    private final Deadline deadline;
+    private final ZoneId timeZone;
+    private final CallLimit outer = CallLimit.current();
+    private final AtomicReference<Tally> tally = new AtomicReference<>(Tally.NOTHING);
+    private final AtomicLong heldBytes = new AtomicLong();
+
+    /** The key is the warning itself, or the name of the attribute whose values it counts. */
+    private final Map<Object, Supplier<Warning>> warnings = new LinkedHashMap<>();
+
+    /** The keys of the warnings that were cleared. */
+    private Set<Object> dismissed = Set.of();
+
+    private @Nullable Execution parent;
+    private volatile boolean cancelled;
+
+    /**
+     * @param maxRows rows to return at most; 0 for all
+     * @param fetchSize rows that a page should have; 0 leaves it to the engine
+     * @param timeZone in which times without an offset are read, and the current date and time
+     */
+    public Execution(SessionOptions options, long maxRows, int fetchSize, Deadline deadline, ZoneId timeZone) {
+        this.options = options;
+        this.maxRows = maxRows;
+        this.fetchSize = fetchSize;
+        this.deadline = deadline;
+        this.timeZone = timeZone;
+    }
+
+    /** An execution in UTC. */
+    public Execution(SessionOptions options, long maxRows, int fetchSize, Deadline deadline) {
+        this(options, maxRows, fetchSize, deadline, ZoneOffset.UTC);
+    }
+
+    /** An execution without limits of its own. */
+    public static Execution of(SessionOptions options) {
+        return new Execution(options, 0, 0, Deadline.NEVER);
+    }
+
+    /** An execution for preparatory work. It stops when this one stops and adds to its cost, but has its own warnings. */
+    public Execution child() {
+        Execution child = new Execution(options, maxRows, fetchSize, deadline, timeZone);
+        child.parent = this;
+        return child;
+    }
+
+    public SessionOptions options() {
+        return options;
+    }
+
+    public long maxRows() {
+        return maxRows;
+    }
+
+    public int fetchSize() {
+        return fetchSize;
+    }
+
+    public ZoneId timeZone() {
+        return timeZone;
+    }
+
+    /** Asks the execution to stop; that also ends a request to an endpoint. */
+    public void cancel() {
+        cancelled = true;
+    }
+
+    /**
+     * Called between requests.
+     *
+     * @throws QueryException CANCELLED or TIMED_OUT if it is time to stop
+     */
+    public void checkRunning() {
+        QueryException reason = ownReason();
+        if (reason != null) {
+            throw reason;
+        }
+    }
+
+    @Override
+    public @Nullable RuntimeException reasonToStop(long waitedNanos) {
+        QueryException reason = ownReason();
+        return reason == null ? outer.reasonToStop(waitedNanos) : reason;
+    }
+
+    private @Nullable QueryException ownReason() {
+        if (Thread.currentThread().isInterrupted()) {
+            // The workers of the statement stop with its thread.
+            cancel();
+            return new QueryException(QueryErrorCode.CANCELLED, "the statement was interrupted");
+        } else if (cancelled || (parent != null && parent.cancelled)) {
+            return new QueryException(QueryErrorCode.CANCELLED, "the statement was cancelled");
+        }
+        return deadline.hasPassed()
+                ? new QueryException(QueryErrorCode.TIMED_OUT, "the statement took longer than its time-out")
+                : null;
+    }
+
+    /** Adds one request. */
+    public void addRequest(Consumed consumed, long itemsRead, long itemsReturned) {
+        tally.accumulateAndGet(new Tally(consumed, 1, itemsRead, itemsReturned), Tally::plus);
+        if (parent != null) {
+            parent.addRequest(consumed, itemsRead, itemsReturned);
+        }
+    }
+
+    public Tally tally() {
+        return tally.get();
+    }
+
+    /**
+     * Counts rows that an operator begins to hold in memory, or gives up again.
+     *
+     * @param bytes negative for what is given up
+     * @return the bytes that all operators of the execution hold now
+     */
+    public long hold(long bytes) {
+        return heldBytes.addAndGet(bytes);
+    }
+
+    /** Warns of something, once: a subquery may do it for every row around it. */
+    public void warn(Warning warning) {
+        synchronized (warnings) {
+            warnings.putIfAbsent(warning, () -> warning);
+        }
+    }
+
+    /** Tests whether values of the wrong type cause warnings. DynamoDB has no such warnings. */
+    public boolean warnsOfTypes() {
+        return options.dialect() == SessionOptions.Dialect.SQL;
+    }
+
+    /**
+     * Counts a value of the wrong type in the one warning about its attribute.
+     *
+     * @param expression identifies the expression that could not use the value
+     */
+    public void countOtherType(String attribute, String expected, Object expression, Item row) {
+        synchronized (warnings) {
+            mismatches(attribute).count(expression, row, expected);
+        }
+    }
+
+    /** Warns that MIN or MAX has compared values of different types, unless the attribute has a warning already. */
+    public void warnOfMixedTypes(String attribute) {
+        synchronized (warnings) {
+            mismatches(attribute);
+        }
+    }
+
+    private TypeMismatches mismatches(String attribute) {
+        return (TypeMismatches) warnings.computeIfAbsent(attribute, key -> new TypeMismatches(attribute));
+    }
+
+    /** Takes back a warning that has turned out to be unfounded. */
+    public void withdraw(Warning warning) {
+        synchronized (warnings) {
+            warnings.remove(warning);
+        }
+    }
+
+    /** Hides the warnings so far, also if they are given again. */
+    public void clearWarnings() {
+        synchronized (warnings) {
+            dismissed = Set.copyOf(warnings.keySet());
+        }
+    }
+
+    /** What there is to warn of so far, in order. */
+    public List<Warning> warnings() {
+        synchronized (warnings) {
+            return warnings.isEmpty()
+                    ? List.of()
+                    : warnings.entrySet().stream()
+                            .filter(entry -> !dismissed.contains(entry.getKey()))
+                            .map(entry -> entry.getValue().get())
+                            .toList();
+        }
+    }
+
+    /**
+     * What an execution has cost so far.
+     *
+     * @param requests to the store
+     * @param itemsRead evaluated by the engine
+     * @param itemsReturned by the engine, before any remainder is applied
+     */
+    public record Tally(Consumed consumed, long requests, long itemsRead, long itemsReturned) {
+        public static final Tally NOTHING = new Tally(Consumed.NOTHING, 0, 0, 0);
+
+        public Tally plus(Tally other) {
+            return new Tally(
+                    consumed.plus(other.consumed),
+                    requests + other.requests,
+                    itemsRead + other.itemsRead,
+                    itemsReturned + other.itemsReturned);
+        }
+    }
+
+    /** Something the caller should know, with an SQLSTATE of class 01. */
+    public record Warning(String sqlState, String message) {
+        /** A scan that ran. */
+        public static final String SCAN = "01P01";
+        /** An attribute that the columns of {@code SELECT *} do not show. */
+        public static final String HIDDEN_ATTRIBUTE = "01P02";
+        /** A statement that wrote many items one by one. */
+        public static final String NOT_ATOMIC = "01P03";
+        /** A name that Amazon DynamoDB does not take. */
+        public static final String SHORT_NAME = "01P04";
+        /** A definition that committed the transaction before it. */
+        public static final String COMMITTED_FIRST = "01P05";
+        /** COMMIT or ROLLBACK without a transaction. */
+        public static final String NOTHING_TO_END = "01P06";
+        /** A DROP with IF EXISTS that left a table or view whose name has another case. */
+        public static final String OTHER_CASE = "01P09";
+        /** A table that declares no key, and gets one. */
+        public static final String IMPLIED_KEY = "01P10";
+
+        /** A name that is neither a column nor an attribute that the sample shows. */
+        public static final String UNKNOWN_NAME = "01P11";
+
+        /** A value whose type is not the one that an expression takes, or that its column shows. */
+        public static final String OTHER_TYPE = "01P12";
+
+        /** A write that finds its rows in a global index, which may lag behind its table. */
+        public static final String LAGGING_INDEX = "01P13";
+    }
+
+    /** When an execution must have ended. */
+    public interface Deadline {
+        Deadline NEVER = () -> false;
+
+        boolean hasPassed();
+    }
+}

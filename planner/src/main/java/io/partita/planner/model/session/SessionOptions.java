@@ -1,0 +1,135 @@
+package io.partita.planner.model.session;
+
+import java.util.function.Consumer;
+
+/**
+ * What a session decides about its statements. Hints in a statement go before it.
+ *
+ * @param dialect which of SQL and Amazon's dialect is meant where they disagree
+ * @param scanPolicy what happens to a statement that would read a whole table or index
+ * @param scanLimitUnits how many read units the scans of a statement may take under REJECT; 0 refuses every scan
+ * @param scanPreviewItems how many items a scan that is bounded by a row limit may evaluate above that limit
+ * @param scanSegments how many segments an allowed scan reads in parallel; 0 chooses by the table's size
+ * @param scanUnitsPerSecond how many read units a scan consumes in a second, so that it leaves some to others; 0 for as
+ *     many as it can
+ * @param maxReadUnits the budget of one statement; 0 for none
+ * @param consistentReads whether reads of tables and local indexes are strongly consistent
+ * @param maxIntermediateBytes bound on rows that are held in memory, for instance to sort them
+ * @param unknownNames whether a name that no column and no item has is refused
+ */
+public record SessionOptions(
+        Dialect dialect,
+        ScanPolicy scanPolicy,
+        double scanLimitUnits,
+        int scanPreviewItems,
+        int scanSegments,
+        double scanUnitsPerSecond,
+        double maxReadUnits,
+        boolean consistentReads,
+        long maxIntermediateBytes,
+        UnknownNames unknownNames) {
+
+    public static final SessionOptions DEFAULT = new SessionOptions(
+            Dialect.SQL,
+            ScanPolicy.REJECT,
+            10_000,
+            10_000,
+            0,
+            0,
+            0,
+            false,
+            defaultIntermediateBytes(),
+            UnknownNames.AUTO);
+
+    /** The smaller of 256 MB and a quarter of the heap. */
+    private static long defaultIntermediateBytes() {
+        return Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 4);
+    }
+
+    /** The two dialects of the language. */
+    public enum Dialect {
+        SQL,
+        PARTIQL
+    }
+
+    /** What happens to a scan. */
+    public enum ScanPolicy {
+        /** It is refused if it would cost more than the limit, and runs with a warning otherwise. */
+        REJECT,
+        WARN,
+        ALLOW
+    }
+
+    /** What happens to a name that is no column, and that no item has. */
+    public enum UnknownNames {
+        /** A write is refused where the name is likely a mistake; other statements run with a warning. */
+        AUTO,
+        WARN,
+        ERROR
+    }
+
+    public SessionOptions withDialect(Dialect value) {
+        return with(copy -> copy.dialect = value);
+    }
+
+    public SessionOptions withScanPolicy(ScanPolicy value) {
+        return with(copy -> copy.scanPolicy = value);
+    }
+
+    public SessionOptions withScanLimitUnits(double value) {
+        return with(copy -> copy.scanLimitUnits = value);
+    }
+
+    public SessionOptions withScanPreviewItems(int value) {
+        return with(copy -> copy.scanPreviewItems = value);
+    }
+
+    public SessionOptions withScanSegments(int value) {
+        return with(copy -> copy.scanSegments = value);
+    }
+
+    public SessionOptions withScanUnitsPerSecond(double value) {
+        return with(copy -> copy.scanUnitsPerSecond = value);
+    }
+
+    public SessionOptions withMaxReadUnits(double value) {
+        return with(copy -> copy.maxReadUnits = value);
+    }
+
+    public SessionOptions withConsistentReads(boolean value) {
+        return with(copy -> copy.consistentReads = value);
+    }
+
+    public SessionOptions withMaxIntermediateBytes(long value) {
+        return with(copy -> copy.maxIntermediateBytes = value);
+    }
+
+    private SessionOptions with(Consumer<Builder> change) {
+        Builder copy = new Builder();
+        change.accept(copy);
+        return new SessionOptions(
+                copy.dialect,
+                copy.scanPolicy,
+                copy.scanLimitUnits,
+                copy.scanPreviewItems,
+                copy.scanSegments,
+                copy.scanUnitsPerSecond,
+                copy.maxReadUnits,
+                copy.consistentReads,
+                copy.maxIntermediateBytes,
+                unknownNames);
+    }
+
+    /** A mutable copy of these options. */
+    private final class Builder {
+        Dialect dialect = dialect();
+        ScanPolicy scanPolicy = scanPolicy();
+        double scanLimitUnits = scanLimitUnits();
+        int scanPreviewItems = scanPreviewItems();
+        int scanSegments = scanSegments();
+        double scanUnitsPerSecond = scanUnitsPerSecond();
+        double maxReadUnits = maxReadUnits();
+        boolean consistentReads = consistentReads();
+        long maxIntermediateBytes = maxIntermediateBytes();
+    }
+}

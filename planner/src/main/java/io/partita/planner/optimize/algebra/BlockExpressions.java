@@ -1,0 +1,215 @@
+package io.partita.planner.optimize.algebra;
+
+import com.google.common.collect.ImmutableList;
+import io.partita.parser.syntax.Expression.ComparisonOperator;
+import io.partita.parser.syntax.Expression.Quantifier;
+import io.partita.planner.bind.bound.BoundField;
+import io.partita.planner.bind.bound.BoundRelation;
+import io.partita.planner.bind.expression.ComparisonFunctions;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.expression.SubqueryFunction.Form;
+import io.partita.planner.model.predicate.PredicateKinds;
+import io.partita.planner.optimize.algebra.node.ScalarOperator;
+import io.partita.planner.optimize.algebra.node.StandardOperators;
+import io.partita.planner.optimize.algebra.node.Types;
+import java.util.List;
+import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Aggregate;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.sql.SqlOperator;
+import org.apache.calcite.sql.fun.SqlQuantifyOperator;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.sql.type.SqlTypeName;
+
+/** Scalars over the fields of a SELECT as Calcite's expressions, subqueries among them. */
+final class BlockExpressions {
+    private final BlockTree block;
+    private final SubqueryStrategy subqueries;
+
+    /** What is between an expression and the place where it stands. */
+    private enum Reach {
+        /** AND alone: it must be true. */
+        CONJUNCT,
+        /** AND, OR and NOT. */
+        CONNECTED,
+        /** Something else too. */
+        OPERAND,
+        /** CASE or COALESCE, which may not come to it. */
+        PERHAPS
+    }
+
+    BlockExpressions(BlockTree block, SubqueryStrategy subqueries) {
+        this.block = block;
+        this.subqueries = subqueries;
+    }
+
+    List<RexNode> toRex(List<Scalar> scalars) {
+        return scalars.stream().map(this::toRex).toList();
+    }
+
+    RexNode toRex(Scalar scalar) {
+        return toRex(scalar, Reach.OPERAND);
+    }
+
+    private RexNode toRex(Scalar scalar, Reach reach) {
+        if (scalar instanceof Scalar.Column column) {
+            return field(block.field(column.index()), reach);
+        } else if (scalar instanceof Scalar.Argument argument && !argument.spread()) {
+            return block.rex().makeDynamicParam(Types.ANY, argument.slot());
+        } else if (scalar instanceof Scalar.Call call) {
+            return call(call, reach);
+        }
+        return block.rex().makeCall(Types.ANY, ScalarOperator.of(scalar), List.of());
+    }
+
+    private RexNode call(Scalar.Call call, Reach reach) {
+        SqlOperator standard = StandardOperators.of(call);
+        if (standard == null) {
+            boolean decides = call.function() == ScalarFunctions.CASE || call.function() == ScalarFunctions.COALESCE;
+            Reach inside = decides || reach == Reach.PERHAPS ? Reach.PERHAPS : Reach.OPERAND;
+            RelDataType type = PredicateKinds.isPredicate(call) ? Types.TRUTH : Types.ANY;
+            List<RexNode> operands = call.operands().stream()
+                    .map(operand -> toRex(operand, inside))
+                    .toList();
+            return block.rex().makeCall(type, ScalarOperator.of(call.function()), operands);
+        }
+        boolean connects = reach == Reach.CONJUNCT && call.function() != ScalarFunctions.AND;
+        Reach below = connects ? Reach.CONNECTED : reach;
+        List<RexNode> operands = StandardOperators.takesConditions(standard)
+                ? call.operands().stream()
+                        .map(operand -> condition(operand, below))
+                        .toList()
+                : toRex(call.operands());
+        return block.rex().makeCall(Types.TRUTH, standard, operands);
+    }
+
+    /** The same as a condition, which Calcite wants to have the type of one. */
+    RexNode condition(Scalar scalar) {
+        return condition(scalar, Reach.CONJUNCT);
+    }
+
+    private RexNode condition(Scalar scalar, Reach reach) {
+        RexNode node = toRex(scalar, reach);
+        return node.getType().getSqlTypeName() == SqlTypeName.BOOLEAN
+                ? node
+                : block.rex().makeAbstractCast(Types.TRUTH, node, false);
+    }
+
+    /** The same as a condition that is never NULL. Below its own IS TRUE Calcite would take unknown for false. */
+    RexNode truth(Scalar scalar) {
+        return block.rex()
+                .makeCall(
+                        Types.CERTAIN_TRUTH,
+                        ScalarOperator.of(ScalarFunctions.IS_TRUE),
+                        List.of(condition(scalar, Reach.OPERAND)));
+    }
+
+    // ---- fields ----
+
+    private RexNode field(BoundField field, Reach reach) {
+        if (field instanceof BoundField.Outer outer) {
+            return block.outer(outer);
+        } else if (field instanceof BoundField.Value value) {
+            return value(value, reach);
+        } else if (field instanceof BoundField.Exists exists) {
+            return isJoined(reach, 1)
+                    ? RexSubQuery.exists(joined(exists.query()))
+                    : executed(field, exists.query(), Form.EXISTS);
+        } else if (field instanceof BoundField.In in) {
+            return isJoined(reach, in.operands().size())
+                    ? RexSubQuery.in(joined(in.query()), ImmutableList.copyOf(toRex(in.operands())))
+                    : matched(in, in.query(), in.operands(), ComparisonOperator.EQUAL);
+        } else if (field instanceof BoundField.Quantified quantified) {
+            return quantified(quantified, reach);
+        }
+        return block.column(field);
+    }
+
+    /** Several rows are a mistake only where the value is asked for; a join would find them anyway. */
+    private RexNode value(BoundField.Value value, Reach reach) {
+        RelNode rows = subqueries == SubqueryStrategy.ROW_BY_ROW ? null : joined(value.query());
+        boolean isExecuted = rows == null
+                || (reach == Reach.PERHAPS
+                        && !isOneRow(rows)
+                        && RelOptUtil.getVariablesUsed(rows).isEmpty());
+        return isExecuted ? executed(value, value.query(), Form.VALUE) : RexSubQuery.scalar(rows);
+    }
+
+    private static boolean isOneRow(RelNode rows) {
+        return rows instanceof Project project
+                ? isOneRow(project.getInput())
+                : rows instanceof Aggregate aggregate && aggregate.getGroupSet().isEmpty();
+    }
+
+    /**
+     * Whether a join finds out what a subquery says of a row.
+     *
+     * @param width of the rows that are compared; whether wider ones are unknown or different, no join tells
+     */
+    private boolean isJoined(Reach reach, int width) {
+        return switch (subqueries) {
+            case OF_CONDITIONS -> reach == Reach.CONJUNCT || (reach == Reach.CONNECTED && width == 1);
+            case OF_VALUES -> width == 1;
+            case ROW_BY_ROW -> false;
+        };
+    }
+
+    private RelNode joined(BoundRelation query) {
+        return block.tree().build(query, new OuterQuery(block, null));
+    }
+
+    private RexNode executed(BoundField field, BoundRelation query, Form form) {
+        return block.executed(field, query, new BlockTree.Asked(form, List.of(), null));
+    }
+
+    private RexNode matched(BoundField field, BoundRelation query, List<Scalar> operands, ComparisonOperator operator) {
+        return block.executed(
+                field, query, new BlockTree.Asked(Form.ANY, toRex(operands), ComparisonFunctions.of(operator)));
+    }
+
+    /**
+     * ANY as Calcite has it; ALL is true where the opposite is true of none. Calcite gives {@code <> ANY} the rows of
+     * another subquery beside it.
+     */
+    private RexNode quantified(BoundField.Quantified quantified, Reach reach) {
+        boolean all = quantified.quantifier() != Quantifier.ANY;
+        ComparisonOperator operator = all ? opposite(quantified.operator()) : quantified.operator();
+        RexNode any = operator != ComparisonOperator.NOT_EQUAL && isJoined(reach, 1)
+                ? any(operator, joined(quantified.query()), ImmutableList.of(toRex(quantified.operand())))
+                : matched(quantified, quantified.query(), List.of(quantified.operand()), operator);
+        return all ? block.rex().makeCall(SqlStdOperatorTable.NOT, any) : any;
+    }
+
+    private static RexNode any(ComparisonOperator operator, RelNode query, ImmutableList<RexNode> operand) {
+        return operator == ComparisonOperator.EQUAL
+                ? RexSubQuery.in(query, operand)
+                : RexSubQuery.some(query, operand, some(operator));
+    }
+
+    private static SqlQuantifyOperator some(ComparisonOperator operator) {
+        return switch (operator) {
+            case EQUAL -> SqlStdOperatorTable.SOME_EQ;
+            case NOT_EQUAL -> SqlStdOperatorTable.SOME_NE;
+            case LESS -> SqlStdOperatorTable.SOME_LT;
+            case LESS_OR_EQUAL -> SqlStdOperatorTable.SOME_LE;
+            case GREATER -> SqlStdOperatorTable.SOME_GT;
+            case GREATER_OR_EQUAL -> SqlStdOperatorTable.SOME_GE;
+        };
+    }
+
+    private static ComparisonOperator opposite(ComparisonOperator operator) {
+        return switch (operator) {
+            case EQUAL -> ComparisonOperator.NOT_EQUAL;
+            case NOT_EQUAL -> ComparisonOperator.EQUAL;
+            case LESS -> ComparisonOperator.GREATER_OR_EQUAL;
+            case LESS_OR_EQUAL -> ComparisonOperator.GREATER;
+            case GREATER -> ComparisonOperator.LESS_OR_EQUAL;
+            case GREATER_OR_EQUAL -> ComparisonOperator.LESS;
+        };
+    }
+}

@@ -1,0 +1,116 @@
+package io.partita.planner.optimize.algebra.conversion;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.model.expression.AggregateFunction;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.SubqueryFunction;
+import io.partita.planner.model.plan.AggregateCall;
+import io.partita.planner.model.plan.RowNode;
+import io.partita.planner.model.plan.RowNode.SortTerm;
+import io.partita.planner.optimize.algebra.node.AggregateOperator;
+import io.partita.planner.optimize.algebra.node.RexTranslation;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.calcite.rel.core.Aggregate;
+
+/** Turns groups into our own nodes. */
+final class GroupConversion {
+    private final LeafAccess leaves;
+
+    GroupConversion(LeafAccess leaves) {
+        this.leaves = leaves;
+    }
+
+    /**
+     * The groups.
+     *
+     * @param rows that are grouped
+     */
+    ConvertedRelation.Rows convert(Aggregate aggregate, ConvertedRelation rows) {
+        ConvertedRelation part = ofOneThread(rows);
+        List<Scalar> keys = new ArrayList<>();
+        aggregate.getGroupSet().forEach(key -> keys.add(part.fields().get(key)));
+        List<AggregateCall> calls = new ArrayList<>();
+        aggregate.getAggCallList().forEach(call -> calls.add(call(call, aggregate, part.fields())));
+        ConvertedRelation read = part.withFields(read(keys, calls));
+        ConvertedRelation.Rows first =
+                keys.isEmpty() && read instanceof ConvertedRelation.Leaf leaf ? leaves.first(leaf, calls) : null;
+        ConvertedRelation.Rows input = first == null ? leaves.rows(read) : first;
+        double groups = keys.isEmpty() ? 1 : Math.max(1, input.rows() / RelationConversion.GROUP);
+        return new ConvertedRelation.Rows(
+                new RowNode.Aggregate(input.node(), keys, sets(aggregate), calls),
+                ConvertedRelation.columns(keys.size() + calls.size()),
+                groups,
+                input.units());
+    }
+
+    /** Tables are grouped by the threads that read them, but subqueries are executed by that of the statement. */
+    private ConvertedRelation ofOneThread(ConvertedRelation part) {
+        if (part.fields().stream().noneMatch(SubqueryFunction::isIn)) {
+            return part;
+        }
+        ConvertedRelation.Rows tuples = leaves.rows(part).tuples();
+        List<Scalar> fields = new ArrayList<>(tuples.fields());
+        for (int i = 0; i < fields.size(); i++) {
+            Scalar before = part.fields().get(i);
+            if (before.isConstant()) {
+                fields.set(i, before);
+            }
+        }
+        return tuples.withFields(fields);
+    }
+
+    /** The places of the keys of each set; none for one set of all keys. */
+    private static List<List<Integer>> sets(Aggregate aggregate) {
+        return aggregate.getGroupType() == Aggregate.Group.SIMPLE
+                ? List.of()
+                : aggregate.getGroupSets().stream()
+                        .map(set -> places(set.asList(), aggregate))
+                        .toList();
+    }
+
+    private static List<Integer> places(List<Integer> columns, Aggregate aggregate) {
+        return columns.stream().map(aggregate.getGroupSet()::indexOf).toList();
+    }
+
+    /** Everything that is read of a row, so that nothing else is fetched. */
+    private static List<Scalar> read(List<Scalar> keys, List<AggregateCall> calls) {
+        List<Scalar> read = new ArrayList<>(keys);
+        for (AggregateCall call : calls) {
+            read.addAll(call.operands());
+            if (call.filter() != null) {
+                read.add(call.filter());
+            }
+            call.order().forEach(term -> read.add(term.value()));
+        }
+        return read;
+    }
+
+    private static AggregateCall call(
+            org.apache.calcite.rel.core.AggregateCall call, Aggregate aggregate, List<Scalar> fields) {
+        AggregateFunction function = AggregateOperator.meaning(call.getAggregation());
+        List<Scalar> operands = new ArrayList<>();
+        if (function == AggregateFunction.GROUPING) {
+            places(call.getArgList(), aggregate)
+                    .forEach(place -> operands.add(new Scalar.Constant(AttributeValue.of(place))));
+            return new AggregateCall(function, operands, false, null, List.of());
+        }
+        call.rexList.forEach(operand -> operands.add(RexTranslation.toScalar(operand, fields)));
+        call.getArgList().forEach(field -> operands.add(fields.get(field)));
+        List<AggregateOperator.Direction> order = AggregateOperator.order(call.getAggregation());
+        int own = operands.size() - order.size();
+        List<SortTerm> terms = new ArrayList<>();
+        for (int i = 0; i < order.size(); i++) {
+            terms.add(new SortTerm(
+                    operands.get(own + i),
+                    order.get(i).ascending(),
+                    order.get(i).nullsFirst()));
+        }
+        return new AggregateCall(
+                function,
+                operands.subList(0, own),
+                call.isDistinct(),
+                call.filterArg < 0 ? null : fields.get(call.filterArg),
+                terms);
+    }
+}

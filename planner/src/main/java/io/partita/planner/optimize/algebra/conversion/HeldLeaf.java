@@ -1,0 +1,90 @@
+package io.partita.planner.optimize.algebra.conversion;
+
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.expression.Spread;
+import io.partita.planner.model.plan.RowNode;
+import io.partita.planner.model.predicate.AttributePaths;
+import io.partita.planner.optimize.algebra.node.ItemsRel;
+import io.partita.planner.optimize.algebra.node.PushedDown;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A table that a subquery would scan for each row around it, taken apart into what is read once and what is asked of it each
+ * time.
+ *
+ * @param leaf the table with the conditions that are the same each time
+ * @param fields of the table as it was
+ * @param keys what is equal to values of the row around the subquery
+ * @param values those values
+ * @param above the other conditions
+ */
+record HeldLeaf(
+        ConvertedRelation.Leaf leaf, List<Scalar> fields, List<Scalar> keys, List<Scalar> values, List<Scalar> above) {
+
+    static HeldLeaf of(ConvertedRelation.Leaf leaf, List<Scalar> conjuncts) {
+        List<Scalar> same = new ArrayList<>();
+        List<Scalar> keys = new ArrayList<>();
+        List<Scalar> values = new ArrayList<>();
+        List<Scalar> above = new ArrayList<>();
+        for (Scalar conjunct : conjuncts) {
+            if (!isOfOuter(conjunct)) {
+                same.add(conjunct);
+            } else if (!isEquality(conjunct, keys, values)) {
+                above.add(conjunct);
+            }
+        }
+        above.addAll(leaf.subqueries());
+        List<Scalar> read = new ArrayList<>(leaf.fields());
+        read.addAll(keys);
+        read.addAll(above);
+        ItemsRel items = leaf.items().with(PushedDown.NONE.withConjuncts(same));
+        return new HeldLeaf(new ConvertedRelation.Leaf(items, read, List.of()), leaf.fields(), keys, values, above);
+    }
+
+    /** Takes the sides of an equality: one reads the item alone, the other one the row around the subquery. */
+    private static boolean isEquality(Scalar conjunct, List<Scalar> keys, List<Scalar> values) {
+        if (!(conjunct instanceof Scalar.Call call) || call.operands().size() != 2) {
+            return false;
+        }
+        Scalar one = call.operands().get(0);
+        Scalar other = call.operands().get(1);
+        if (call.function() == ScalarFunctions.IN && other instanceof Scalar.Argument argument && !isOfOuter(one)) {
+            // So PushFilterRule says it.
+            keys.add(one);
+            values.add(Scalar.Outer.of(argument));
+        } else if (call.function() == ScalarFunctions.EQUAL && isOfOuter(one) != isOfOuter(other)) {
+            boolean turned = isOfOuter(one);
+            AttributePaths read = AttributePaths.of(List.of(turned ? one : other));
+            if (read.isWhole() || !read.attributes().isEmpty()) {
+                return false;
+            }
+            keys.add(turned ? other : one);
+            values.add(turned ? one : other);
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    private static boolean isOfOuter(Scalar scalar) {
+        return scalar instanceof Scalar.Outer
+                || Spread.isLookedUp(scalar)
+                || (scalar instanceof Scalar.Call call
+                        && call.operands().stream().anyMatch(HeldLeaf::isOfOuter));
+    }
+
+    /**
+     * The rows that the subquery wants.
+     *
+     * @param read those of the leaf
+     */
+    ConvertedRelation.Rows rows(ConvertedRelation.Rows read) {
+        RowNode node = new RowNode.Held(read.node(), keys, values);
+        for (Scalar condition : above) {
+            node = new RowNode.Qualify(node, condition);
+        }
+        return new ConvertedRelation.Rows(node, fields, read.rows(), read.units());
+    }
+}

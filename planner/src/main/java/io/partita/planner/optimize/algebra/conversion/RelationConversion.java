@@ -1,0 +1,281 @@
+package io.partita.planner.optimize.algebra.conversion;
+
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.plan.JoinKind;
+import io.partita.planner.model.plan.RowNode;
+import io.partita.planner.model.plan.RowNode.SetKind;
+import io.partita.planner.model.plan.RowNode.SortTerm;
+import io.partita.planner.model.plan.WindowCall;
+import io.partita.planner.optimize.algebra.node.ConstantsRel;
+import io.partita.planner.optimize.algebra.node.ItemsRel;
+import io.partita.planner.optimize.algebra.node.RexTranslation;
+import io.partita.planner.optimize.algebra.node.RowCounts;
+import io.partita.planner.optimize.algebra.node.SortTranslation;
+import io.partita.planner.optimize.algebra.node.StandardOperators;
+import io.partita.planner.optimize.algebra.node.UnnestRel;
+import io.partita.planner.optimize.algebra.node.WindowRel;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.rel.RelFieldCollation;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Aggregate;
+import org.apache.calcite.rel.core.Filter;
+import org.apache.calcite.rel.core.Intersect;
+import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.core.SetOp;
+import org.apache.calcite.rel.core.Sort;
+import org.apache.calcite.rel.core.Union;
+import org.apache.calcite.rel.core.Values;
+import org.apache.calcite.rex.RexLiteral;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the tree of a query over any number of tables into our own nodes. */
+public final class RelationConversion {
+    /** A condition that is left above a join or a group keeps one row in so many; assumed. */
+    private static final double QUALIFYING = 4;
+
+    /** So many rows make a group; assumed. */
+    static final double GROUP = 10;
+
+    private final LeafAccess leaves;
+    private final JoinConversion joins;
+    private final UnionConversion unions;
+    private final GroupConversion groups;
+
+    /**
+     * A conversion.
+     *
+     * @param subtrees that joins may look up
+     */
+    public RelationConversion(LeafAccess leaves, LookedUpSubtrees subtrees) {
+        this.leaves = leaves;
+        this.joins = new JoinConversion(leaves, subtrees);
+        this.unions = new UnionConversion(leaves, this::visit);
+        this.groups = new GroupConversion(leaves);
+    }
+
+    public RowNode convert(RelNode root) {
+        ConvertedRelation.Rows rows = rows(root);
+        return new RowNode.Project(rows.node(), rows.fields());
+    }
+
+    ConvertedRelation.Rows rows(RelNode root) {
+        return leaves.rows(visit(root));
+    }
+
+    private ConvertedRelation visit(RelNode node) {
+        if (node instanceof ItemsRel items) {
+            return new ConvertedRelation.Leaf(items, List.of(new Scalar.WholeItem()), List.of());
+        } else if (node instanceof Project project) {
+            ConvertedRelation input = visit(project.getInput());
+            return input.withFields(RexTranslation.toScalars(project.getProjects(), input.fields()));
+        } else if (node instanceof Filter filter) {
+            return filter(filter);
+        } else if (node instanceof Join join) {
+            return join(join);
+        } else if (node instanceof Aggregate aggregate) {
+            return groups.convert(aggregate, visit(aggregate.getInput()));
+        } else if (node instanceof Sort sort) {
+            return sort(sort);
+        } else if (node instanceof SetOp operation) {
+            return combined(operation);
+        }
+        return special(node);
+    }
+
+    private ConvertedRelation special(RelNode node) {
+        if (node instanceof WindowRel window) {
+            return window(window);
+        } else if (node instanceof UnnestRel unnest) {
+            ConvertedRelation.Rows input = leaves.rows(visit(unnest.getInput())).tuples();
+            Scalar collection = RexTranslation.toScalar(unnest.collection(), input.fields());
+            int width = input.fields().size();
+            RowNode unnested = new RowNode.Unnest(input.node(), width, collection, unnest.isOuter());
+            return new ConvertedRelation.Rows(
+                    unnested, ConvertedRelation.columns(width + 2), input.rows() * GROUP, input.units());
+        } else if (node instanceof ConstantsRel constants) {
+            int width = constants.getRowType().getFieldCount();
+            return new ConvertedRelation.Rows(
+                    new RowNode.Constants(constants.rows()),
+                    ConvertedRelation.columns(width),
+                    constants.rows().size(),
+                    0);
+        } else if (node instanceof Values values) {
+            return values(values);
+        }
+        throw new QueryException(
+                QueryErrorCode.NOT_SUPPORTED_YET, "the planner has no operator for " + node.getRelTypeName());
+    }
+
+    private static ConvertedRelation.Rows values(Values values) {
+        List<List<Scalar>> rows = new ArrayList<>();
+        for (List<RexLiteral> tuple : values.getTuples()) {
+            rows.add(tuple.stream().map(StandardOperators::toScalar).toList());
+        }
+        int width = values.getRowType().getFieldCount();
+        return new ConvertedRelation.Rows(
+                new RowNode.Constants(rows), ConvertedRelation.columns(width), rows.size(), 0);
+    }
+
+    private ConvertedRelation filter(Filter filter) {
+        ConvertedRelation part = visit(filter.getInput());
+        if (part instanceof ConvertedRelation.Leaf leaf) {
+            return leaf.where(RexTranslation.toScalar(filter.getCondition(), leaf.fields()));
+        }
+        ConvertedRelation.Rows input = leaves.rows(part);
+        Scalar predicate = RexTranslation.toScalar(filter.getCondition(), input.fields());
+        return new ConvertedRelation.Rows(
+                new RowNode.Qualify(input.node(), predicate),
+                input.fields(),
+                Math.max(1, input.rows() / QUALIFYING),
+                input.units());
+    }
+
+    // ---- joins ----
+
+    private ConvertedRelation.Rows join(Join join) {
+        if (join.getJoinType() == JoinRelType.INNER) {
+            List<RelNode> inputs = new ArrayList<>();
+            List<RexNode> conjuncts = new ArrayList<>();
+            gather(join, inputs, conjuncts, 0);
+            List<ConvertedRelation> parts = new ArrayList<>();
+            inputs.forEach(input -> parts.add(side(input)));
+            return new JoinOrder(parts, conjuncts, joins, leaves).best();
+        }
+        JoinKind kind = JoinKind.valueOf(join.getJoinType().name());
+        return joins.convert(kind, side(join.getLeft()), side(join.getRight()), JoinCondition.of(join));
+    }
+
+    private ConvertedRelation side(RelNode node) {
+        ConvertedRelation part = visit(node);
+        return part instanceof ConvertedRelation.Rows rows ? new ConvertedRelation.Subtree(node, rows) : part;
+    }
+
+    /** What inner joins on top of each other join, and by which conditions, whose columns count over all inputs. */
+    private static void gather(RelNode node, List<RelNode> inputs, List<RexNode> conjuncts, int first) {
+        if (node instanceof Join join && join.getJoinType() == JoinRelType.INNER) {
+            gather(join.getLeft(), inputs, conjuncts, first);
+            int leftWidth = join.getLeft().getRowType().getFieldCount();
+            gather(join.getRight(), inputs, conjuncts, first + leftWidth);
+            for (RexNode conjunct : RelOptUtil.conjunctions(join.getCondition())) {
+                conjuncts.add(RexUtil.shift(conjunct, first));
+            }
+        } else {
+            inputs.add(node);
+        }
+    }
+
+    // ---- order ----
+
+    private ConvertedRelation.Rows sort(Sort sort) {
+        ConvertedRelation.Rows united = united(sort);
+        if (united != null) {
+            return united;
+        }
+        ConvertedRelation part = visit(sort.getInput());
+        List<SortTerm> terms = SortTranslation.terms(sort, part.fields());
+        ConvertedRelation.Rows input;
+        if (part instanceof ConvertedRelation.Leaf leaf) {
+            LeafAccess.Ordered ordered = leaves.ordered(leaf, terms, RowCounts.read(sort));
+            input = ordered.rows();
+            terms = ordered.isOrdered() ? List.of() : terms;
+        } else {
+            input = leaves.rows(part);
+        }
+        RowNode node = SortTranslation.node(sort, input.node(), terms);
+        Long read = RowCounts.read(sort);
+        double rows = read == null ? input.rows() : Math.min(input.rows(), read);
+        return new ConvertedRelation.Rows(node, input.fields(), rows, input.units());
+    }
+
+    /** A UNION ALL in the order of some of its columns; null if it is something else. */
+    private ConvertedRelation.@Nullable Rows united(Sort sort) {
+        List<RelFieldCollation> collations = sort.getCollation().getFieldCollations();
+        List<Project> projects = new ArrayList<>();
+        RelNode below = sort.getInput();
+        while (below instanceof Project project) {
+            projects.add(0, project);
+            below = project.getInput();
+        }
+        if (collations.isEmpty() || !(below instanceof Union union) || !union.all) {
+            return null;
+        }
+        List<Scalar> fields = ConvertedRelation.columns(union.getRowType().getFieldCount());
+        for (Project project : projects) {
+            fields = RexTranslation.toScalars(project.getProjects(), fields);
+        }
+        List<SortTerm> terms = SortTranslation.terms(sort, fields);
+        if (!terms.stream().allMatch(term -> term.value() instanceof Scalar.Column)) {
+            return null;
+        }
+        Scalar offset = RowCounts.toScalar(sort.offset);
+        Scalar limit = RowCounts.toScalar(sort.fetch);
+        Long read = RowCounts.read(sort);
+        ConvertedRelation.Rows rows =
+                unions.ordered(union, new UnionConversion.Wanted(terms, RowCounts.kept(offset, limit), read));
+        RowNode node = SortTranslation.node(sort, rows.node(), List.of());
+        return new ConvertedRelation.Rows(
+                node, fields, read == null ? rows.rows() : Math.min(rows.rows(), read), rows.units());
+    }
+
+    // ---- set operations, windows ----
+
+    private ConvertedRelation.Rows combined(SetOp operation) {
+        if (operation instanceof Union union) {
+            return unions.convert(union);
+        }
+        List<RowNode> inputs = new ArrayList<>();
+        double rows = 0;
+        double units = 0;
+        for (RelNode each : operation.getInputs()) {
+            ConvertedRelation.Rows input = leaves.rows(visit(each)).tuples();
+            inputs.add(input.node());
+            rows += input.rows();
+            units += input.units();
+        }
+        SetKind kind = operation instanceof Intersect ? SetKind.INTERSECT : SetKind.EXCEPT;
+        int width = operation.getRowType().getFieldCount();
+        return new ConvertedRelation.Rows(
+                new RowNode.SetOperation(kind, operation.all, inputs), ConvertedRelation.columns(width), rows, units);
+    }
+
+    private ConvertedRelation.Rows window(WindowRel window) {
+        ConvertedRelation.Rows input = leaves.rows(visit(window.getInput())).tuples();
+        List<SortTerm> order = window.order().stream()
+                .map(term -> new SortTerm(
+                        RexTranslation.toScalar(term.value(), input.fields()), term.ascending(), term.nullsFirst()))
+                .toList();
+        List<WindowCall> calls = new ArrayList<>();
+        for (WindowRel.Call call : window.calls()) {
+            calls.add(new WindowCall(
+                    call.function(),
+                    RexTranslation.toScalars(call.operands(), input.fields()),
+                    call.distinct(),
+                    filter(call.filter(), input.fields()),
+                    call.ignoreNulls(),
+                    call.frame()));
+        }
+        int width = input.fields().size();
+        return new ConvertedRelation.Rows(
+                new RowNode.Window(
+                        input.node(),
+                        width,
+                        RexTranslation.toScalars(window.partition(), input.fields()),
+                        order,
+                        calls),
+                ConvertedRelation.columns(width + calls.size()),
+                input.rows(),
+                input.units());
+    }
+
+    private static @Nullable Scalar filter(@Nullable RexNode filter, List<Scalar> fields) {
+        return filter == null ? null : RexTranslation.toScalar(filter, fields);
+    }
+}

@@ -1,0 +1,97 @@
+package io.partita.planner.optimize.algebra.decorrelation;
+
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.optimize.algebra.node.ItemsRel;
+import io.partita.planner.optimize.algebra.rule.StoppablePlanner;
+import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.rel.RelHomogeneousShuttle;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Aggregate;
+import org.apache.calcite.rel.core.Correlate;
+import org.apache.calcite.sql2rel.TopDownGeneralDecorrelator;
+import org.apache.calcite.tools.RelBuilder;
+import org.apache.calcite.util.ImmutableBitSet;
+
+/**
+ * Makes joins of queries that read the rows of queries around them, as Neumann and Kemper have it in "Unnesting Arbitrary
+ * Queries". Calcite's older decorrelator loses rows of aggregates over nothing.
+ */
+public final class Decorrelation extends RelHomogeneousShuttle {
+    /**
+     * A join repeats the rows around its subquery, so that each further subquery can double the tree. Beyond this size,
+     * subqueries are executed row by row.
+     */
+    private static final int MOST_NODES = 400;
+
+    private final RelBuilder builder;
+
+    private Decorrelation(RelBuilder builder) {
+        this.builder = builder;
+    }
+
+    /**
+     * A tree without correlations.
+     *
+     * @throws QueryException NOT_SUPPORTED_YET if there is none, with the reason
+     */
+    public static RelNode decorrelate(RelNode tree, RelBuilder builder, boolean readsOnce) {
+        RelNode joined = tree.accept(new Decorrelation(builder));
+        if (isCorrelated(joined)) {
+            throw new QueryException(
+                    QueryErrorCode.NOT_SUPPORTED_YET, "a subquery still reads the query around it after decorrelation");
+        } else if (readsOnce && tables(joined) > tables(tree)) {
+            throw new QueryException(QueryErrorCode.NOT_SUPPORTED_YET, "a join would read the written rows twice");
+        }
+        return joined;
+    }
+
+    private static boolean isCorrelated(RelNode node) {
+        RelOptUtil.VariableUsedVisitor used = new RelOptUtil.VariableUsedVisitor(null);
+        node.accept(used);
+        return node instanceof Correlate
+                || !used.variables.isEmpty()
+                || node.getInputs().stream().anyMatch(Decorrelation::isCorrelated);
+    }
+
+    private static int tables(RelNode node) {
+        return node instanceof ItemsRel
+                ? 1
+                : node.getInputs().stream().mapToInt(Decorrelation::tables).sum();
+    }
+
+    /**
+     * From the inside out, one at a time: Calcite confuses two correlations that lie beside each other, so that those
+     * which read nothing from around them must be gone before the next one comes.
+     */
+    @Override
+    public RelNode visit(RelNode node) {
+        StoppablePlanner.checkRunning();
+        RelNode rebuilt = super.visit(node);
+        if (!(rebuilt instanceof Correlate)
+                || !RelOptUtil.getVariablesUsed(rebuilt).isEmpty()) {
+            return rebuilt;
+        } else if (hasTotals(rebuilt.getInput(1))) {
+            throw new QueryException(
+                    QueryErrorCode.NOT_SUPPORTED_YET, "a join loses totals of no rows in a subquery that reads others");
+        } else if (size(rebuilt) > MOST_NODES) {
+            throw new QueryException(QueryErrorCode.NOT_SUPPORTED_YET, "joins of so many subqueries are too large");
+        }
+        RelNode prepared = rebuilt.accept(new KeptGroups())
+                .accept(new ProjectedGroupKeys())
+                .accept(new RepeatedOuterValues());
+        RelNode joined = TopDownGeneralDecorrelator.decorrelateQuery(prepared, builder);
+        return joined.accept(new NullMatches());
+    }
+
+    private static int size(RelNode node) {
+        return 1 + node.getInputs().stream().mapToInt(Decorrelation::size).sum();
+    }
+
+    private static boolean hasTotals(RelNode node) {
+        return (node instanceof Aggregate aggregate
+                        && aggregate.getGroupCount() > 0
+                        && aggregate.getGroupSets().stream().anyMatch(ImmutableBitSet::isEmpty))
+                || node.getInputs().stream().anyMatch(Decorrelation::hasTotals);
+    }
+}

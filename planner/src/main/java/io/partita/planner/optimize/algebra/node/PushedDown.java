@@ -1,0 +1,52 @@
+package io.partita.planner.optimize.algebra.node;
+
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.predicate.AttributePaths;
+import io.partita.planner.optimize.path.OrderTerm;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the rules have pushed into a table access before its path is chosen.
+ *
+ * @param conjuncts the predicate
+ * @param output the paths that are read of an item; null as long as nobody has said, which means all
+ * @param order what of the wanted order a path could deliver; empty if none could
+ * @param sorted whether an order is wanted
+ * @param rows how many rows are wanted, or null
+ * @param counting whether only the number of items is wanted
+ */
+public record PushedDown(
+        List<Scalar> conjuncts,
+        @Nullable AttributePaths output,
+        List<OrderTerm> order,
+        boolean sorted,
+        @Nullable Long rows,
+        boolean counting) {
+
+    public static final PushedDown NONE = new PushedDown(List.of(), null, List.of(), false, null, false);
+
+    /** Adds conjuncts to those that are there. */
+    public PushedDown withConjuncts(List<Scalar> newConjuncts) {
+        List<Scalar> all = new ArrayList<>(conjuncts);
+        all.addAll(newConjuncts);
+        return new PushedDown(all, output, order, sorted, rows, counting);
+    }
+
+    public PushedDown withOutput(AttributePaths newOutput) {
+        return new PushedDown(conjuncts, newOutput, order, sorted, rows, counting);
+    }
+
+    public PushedDown withOrder(List<OrderTerm> newOrder) {
+        return new PushedDown(conjuncts, output, newOrder, true, rows, counting);
+    }
+
+    public PushedDown withRows(@Nullable Long newRows) {
+        return new PushedDown(conjuncts, output, order, sorted, newRows, counting);
+    }
+
+    public PushedDown counted() {
+        return new PushedDown(conjuncts, AttributePaths.of(List.of()), order, sorted, rows, true);
+    }
+}

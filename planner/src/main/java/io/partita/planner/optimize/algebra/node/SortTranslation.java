@@ -1,0 +1,44 @@
+package io.partita.planner.optimize.algebra.node;
+
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.plan.RowNode;
+import io.partita.planner.model.plan.RowNode.SortTerm;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.calcite.rel.RelFieldCollation;
+import org.apache.calcite.rel.core.Sort;
+
+/** ORDER BY, OFFSET and LIMIT between Calcite's form and that of plans, for both planners. */
+public final class SortTranslation {
+    private SortTranslation() {}
+
+    public static RelFieldCollation collation(int field, SortTerm term) {
+        return new RelFieldCollation(
+                field,
+                term.ascending() ? RelFieldCollation.Direction.ASCENDING : RelFieldCollation.Direction.DESCENDING,
+                term.nullsFirst() ? RelFieldCollation.NullDirection.FIRST : RelFieldCollation.NullDirection.LAST);
+    }
+
+    public static List<SortTerm> terms(Sort sort, List<Scalar> fields) {
+        List<SortTerm> terms = new ArrayList<>();
+        for (RelFieldCollation collation : sort.getCollation().getFieldCollations()) {
+            terms.add(new SortTerm(
+                    fields.get(collation.getFieldIndex()),
+                    !collation.direction.isDescending(),
+                    collation.nullDirection == RelFieldCollation.NullDirection.FIRST));
+        }
+        return terms;
+    }
+
+    /**
+     * The input, sorted and cut.
+     *
+     * @param terms empty if the input is in order already
+     */
+    public static RowNode node(Sort sort, RowNode input, List<SortTerm> terms) {
+        Scalar offset = RowCounts.toScalar(sort.offset);
+        Scalar limit = RowCounts.toScalar(sort.fetch);
+        RowNode sorted = terms.isEmpty() ? input : new RowNode.Sort(input, terms, RowCounts.kept(offset, limit));
+        return offset == null && limit == null ? sorted : new RowNode.Limit(sorted, offset, limit);
+    }
+}

@@ -1,0 +1,96 @@
+package io.partita.planner.optimize.algebra.rule;
+
+import io.partita.planner.optimize.algebra.node.RelBuilders;
+import io.partita.planner.optimize.algebra.node.Types;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.calcite.plan.RelOptCluster;
+import org.apache.calcite.plan.RelOptRule;
+import org.apache.calcite.plan.RelRule;
+import org.apache.calcite.plan.hep.HepPlanner;
+import org.apache.calcite.plan.hep.HepProgram;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.rules.CoreRules;
+import org.apache.calcite.rex.RexBuilder;
+import org.apache.calcite.sql2rel.RelFieldTrimmer;
+import org.apache.calcite.tools.RelBuilder;
+
+/** The sequences of rules that rewrite the tree of a query over several tables. */
+public final class Rewrites {
+    private static final HepProgram SUBQUERIES = program(
+            CoreRules.FILTER_SUB_QUERY_TO_CORRELATE,
+            CoreRules.PROJECT_SUB_QUERY_TO_CORRELATE,
+            CoreRules.JOIN_SUB_QUERY_TO_CORRELATE);
+
+    /** What is asked of rows, before another query is asked about each of them: fewer rows, and no cross products. */
+    private static final HepProgram ROWS_AROUND = program(
+            CoreRules.FILTER_MERGE,
+            CoreRules.FILTER_CORRELATE,
+            CoreRules.FILTER_PROJECT_TRANSPOSE,
+            CoreRules.FILTER_INTO_JOIN);
+
+    private static final HepProgram CONDITIONS = program(
+            CoreRules.FILTER_MERGE,
+            CoreRules.FILTER_INTO_JOIN,
+            CoreRules.JOIN_CONDITION_PUSH,
+            CoreRules.FILTER_PROJECT_TRANSPOSE,
+            FilterOfGroupsRule.INSTANCE,
+            CoreRules.FILTER_SET_OP_TRANSPOSE,
+            PushThroughUnnestRule.INSTANCE,
+            PushThroughWindowRule.INSTANCE,
+            RowNumberRule.INSTANCE,
+            CoreRules.PROJECT_MERGE,
+            CoreRules.PROJECT_REMOVE);
+
+    private static final HepProgram LEAVES =
+            program(CoreRules.JOIN_PUSH_EXPRESSIONS, CoreRules.PROJECT_MERGE, PushFilterRule.INSTANCE);
+
+    private Rewrites() {}
+
+    /** Turns subqueries into correlations, with the conditions of the rows around them applied first. */
+    public static RelNode correlated(RelNode tree) {
+        return run(ROWS_AROUND, run(SUBQUERIES, tree));
+    }
+
+    /** Moves conditions down to the tables, and drops the columns that are not needed. */
+    public static RelNode reduced(RelNode tree, RelBuilder builder) {
+        return pushedDown(trimmed(run(CONDITIONS, tree), builder));
+    }
+
+    /** The same tree with its conditions as near to the tables as they go. */
+    public static RelNode pushedDown(RelNode tree) {
+        return run(LEAVES, run(CONDITIONS, tree));
+    }
+
+    public static RelOptCluster cluster() {
+        RelOptCluster cluster = RelOptCluster.create(new HepPlanner(SUBQUERIES), new RexBuilder(Types.FACTORY));
+        cluster.setMetadataQuerySupplier(PlannerMetadata::query);
+        return cluster;
+    }
+
+    private static RelNode trimmed(RelNode tree, RelBuilder builder) {
+        StoppablePlanner.checkRunning();
+        return new RelFieldTrimmer(null, builder).trim(tree.accept(new EmptyInputs()));
+    }
+
+    /** Rules that are applied until none of them finds anything more to do. */
+    private static HepProgram program(RelOptRule... rules) {
+        List<RelOptRule> configured = new ArrayList<>();
+        for (RelOptRule rule : rules) {
+            configured.add(
+                    rule instanceof RelRule<?> relational
+                            ? relational
+                                    .config
+                                    .withRelBuilderFactory(RelBuilders.FACTORY)
+                                    .toRule()
+                            : rule);
+        }
+        return HepProgram.builder().addRuleCollection(configured).build();
+    }
+
+    private static RelNode run(HepProgram program, RelNode tree) {
+        HepPlanner planner = new StoppablePlanner(program);
+        planner.setRoot(tree);
+        return planner.findBestExp();
+    }
+}

@@ -1,0 +1,95 @@
+package io.partita.planner.optimize.path;
+
+import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.planner.bind.bound.BoundStatement;
+import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.path.AccessChoice;
+import io.partita.planner.model.path.AccessPath;
+import io.partita.planner.model.plan.TableAccess;
+import io.partita.planner.model.plan.WritePlan;
+import io.partita.planner.model.plan.WritePlan.Assignment;
+import io.partita.planner.model.plan.WritePlan.Guard;
+import io.partita.planner.model.plan.WritePlan.Search;
+import io.partita.planner.model.predicate.AttributePaths;
+import io.partita.planner.model.predicate.KnownValues;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** How the items are found that an UPDATE or DELETE without a key is for: as a SELECT of their keys would find them. */
+public final class SearchPlanner {
+    private final BoundStatement.Searching write;
+    private final SqlTable table;
+    private final KnownValues known;
+
+    public SearchPlanner(BoundStatement.Searching write, KnownValues known) {
+        this.write = write;
+        this.table = write.table();
+        this.known = known;
+    }
+
+    public WritePlan plan() {
+        Guard guard = write.guard();
+        List<Assignment> assignments = write.assignments();
+        TableAccess access = write.hints().access(choose(guard));
+        Search search = new Search(access, movesItems(access.path(), assignments));
+        return assignments.isEmpty()
+                ? new WritePlan.DeleteEach(table, search, guard, write.returned())
+                : new WritePlan.UpdateEach(table, search, assignments, guard, write.returned());
+    }
+
+    private AccessChoice choose(Guard guard) {
+        List<Scalar> output = new ArrayList<>();
+        table.description()
+                .definition()
+                .key()
+                .attributes()
+                .forEach(attribute -> output.add(new Scalar.Attribute(Path.of(attribute.name()))));
+        guard.unchanged().forEach(attribute -> output.add(new Scalar.Attribute(Path.of(attribute))));
+        AccessRequest request = new AccessRequest(
+                table,
+                null,
+                guard.conjuncts(),
+                AttributePaths.of(output),
+                AttributePaths.of(List.of()),
+                List.of(),
+                false,
+                null,
+                false,
+                write.hints().rules());
+        try {
+            return AccessPathChooser.choose(request, known);
+        } catch (QueryException refused) {
+            throw BindingRefusals.at(refused, write.position());
+        }
+    }
+
+    /** Whether items that are written may move to where the index will be read only later, and be found again there. */
+    private boolean movesItems(AccessPath path, List<Assignment> assignments) {
+        Set<String> assigned = new HashSet<>();
+        assignments.forEach(assignment -> assigned.add(assignment.path().attribute()));
+        for (IndexDefinition index : table.description().definition().indexes()) {
+            boolean moves =
+                    index.key().attributes().stream().anyMatch(attribute -> assigned.contains(attribute.name()));
+            if (moves && reads(path, index.name())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean reads(AccessPath path, String index) {
+        if (path instanceof AccessPath.IndexQuery query) {
+            return query.index().equals(index);
+        } else if (path instanceof AccessPath.SegmentedScan scan) {
+            return index.equals(scan.index());
+        }
+        return path instanceof AccessPath.FanOut fanOut
+                && fanOut.branches().stream().anyMatch(branch -> reads(branch, index));
+    }
+}

@@ -1,9 +1,0 @@
-package io.partita.planner.session;
-
-/** What a transaction checks when it commits. */
-public enum Isolation {
-    /** What its writes depend on. */
-    READ_COMMITTED,
-    /** Also every item that it has read. Only items that are read by key can be checked. */
-    SERIALIZABLE
-}

@@ -1,9 +1,0 @@
-/**
- * Subqueries that are executed for the rows of the query around them, because they are no joins.
- *
- * <p>Start at {@link io.partita.planner.subqueries.ExecutedSubqueries}.
- */
-@NullMarked
-package io.partita.planner.subqueries;
-
-import org.jspecify.annotations.NullMarked;
