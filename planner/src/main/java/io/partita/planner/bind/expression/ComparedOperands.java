@@ -3,9 +3,9 @@ package io.partita.planner.bind.expression;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.StringLiteral;
-import io.partita.planner.model.expression.CanonicalText;
 import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.expression.UntypedText;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
@@ -67,9 +67,9 @@ final class ComparedOperands {
 
     /** Gives a value the spelling of the column beside it. A key stays as it is, so that a join can look it up. */
     private Scalar spelt(Scalar value, Side side, Side other) {
-        CanonicalText text = expressions.canonicalText(other.scalar());
+        TypedText text = expressions.typedText(other.scalar());
         return text == null
-                        || text == expressions.canonicalText(side.scalar())
+                        || text == expressions.typedText(side.scalar())
                         || expressions.keyType(side.scalar()) != null
                 ? value
                 : new Scalar.Call(text, List.of(value));
@@ -117,7 +117,7 @@ final class ComparedOperands {
                         : scalar;
             case BINARY ->
                 expressions.keyType(other.scalar()) == null
-                        ? new Scalar.Call(CanonicalText.BYTES, List.of(scalar))
+                        ? new Scalar.Call(TypedText.BYTES, List.of(scalar))
                         : scalar;
             default ->
                 other.scalar().isConstant()

@@ -14,9 +14,9 @@ import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
-import io.partita.planner.model.expression.CanonicalText;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.function.FunctionLibrary;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.SqlType;
@@ -328,7 +328,7 @@ public final class ExpressionBinder {
 
     /** How the column that a scalar reads spells its text, or null if it keeps any spelling. */
     @Nullable
-    CanonicalText canonicalText(Scalar scalar) {
+    TypedText typedText(Scalar scalar) {
         String table = scope == null ? null : scope.table(scalar);
         String attribute = scope == null ? null : scope.attribute(scalar);
         if (table == null || attribute == null) {
@@ -337,7 +337,7 @@ public final class ExpressionBinder {
         SqlTable owner = binding.catalog().table(table);
         return owner.column(attribute)
                 .filter(column -> owner.isSqlTable())
-                .map(column -> CanonicalText.of(DeclaredType.of(column.declaredType())))
+                .map(column -> TypedText.of(DeclaredType.of(column.declaredType())))
                 .orElse(null);
     }
 

@@ -17,7 +17,7 @@ import java.util.Collections;
 import java.util.List;
 
 /** Changes nothing: it answers each write by reading the item and evaluating the condition. */
-final class DryRunStore extends WatchedStore implements UndoingStore {
+final class DryRunStore extends NameWatchingStore implements UndoingStore {
     private final MissingNames missing;
     private final KeySchema schema;
 

@@ -50,7 +50,7 @@ public final class NameCheck {
         }
         warn(names);
         return plan instanceof Plan.Reading
-                ? executor.on(new WatchedStore(
+                ? executor.on(new NameWatchingStore(
                         executor.store(), new MissingNames(names, name -> execution.withdraw(name.warning()))))
                 : executor;
     }
@@ -104,7 +104,7 @@ public final class NameCheck {
                         executor.store(),
                         missing,
                         writing.write().table().description().definition().key())
-                : new WatchedStore(executor.store(), missing);
+                : new NameWatchingStore(executor.store(), missing);
         return executor.on(store).count(plan, arguments, dry);
     }
 

@@ -6,9 +6,9 @@ import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
-import io.partita.planner.model.expression.CanonicalText;
 import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.ScalarText;
+import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueJson;
@@ -35,7 +35,7 @@ public final class ColumnRule {
     private final Role role;
     private final @Nullable Bound bound;
     private final boolean isJson;
-    private final @Nullable CanonicalText canonical;
+    private final @Nullable TypedText canonical;
 
     ColumnRule(
             String name,
@@ -44,7 +44,7 @@ public final class ColumnRule {
             @Nullable AttributeType stored,
             Role role,
             boolean isOfSqlTable) {
-        this.canonical = isOfSqlTable ? CanonicalText.of(declared) : null;
+        this.canonical = isOfSqlTable ? TypedText.of(declared) : null;
         this.name = name;
         this.declared = declared;
         this.type = type;

@@ -160,7 +160,7 @@ public final class Conversions {
     }
 
     private static AttributeValue binary(AttributeValue value) {
-        return value instanceof BinaryValue ? value : CanonicalText.BYTES.read(string(value, SqlType.BINARY));
+        return value instanceof BinaryValue ? value : TypedText.BYTES.read(string(value, SqlType.BINARY));
     }
 
     private static AttributeValue document(AttributeValue value, SqlType type) {

@@ -2,4 +2,4 @@ package io.partita.tck.architecture.broken.planner;
 
 import io.partita.tck.architecture.broken.engine.storage.internal.Disk;
 
-record SeesStorage(Disk disk) {}
+public record SeesStorage(Disk disk) {}

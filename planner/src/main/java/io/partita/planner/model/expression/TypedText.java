@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The types whose values have several spellings as text. A SQL table stores one of them, so that keys, groups and joins
  * can compare bytes. As a function, it gives that spelling to a compared value, and leaves other values unchanged.
  */
-public enum CanonicalText implements ScalarFunction {
+public enum TypedText implements ScalarFunction {
     /** Small letters with hyphens. */
     UUID,
     /** No blanks at the end. Text of blanks alone keeps one, because a key cannot be empty. */
@@ -30,7 +30,7 @@ public enum CanonicalText implements ScalarFunction {
     private static final int DIGITS_OF_A_LONG = 16;
 
     /** The one for a declared type of text, or null. */
-    public static @Nullable CanonicalText of(DeclaredType type) {
+    public static @Nullable TypedText of(DeclaredType type) {
         return switch (type.name()) {
             case "UUID" -> UUID;
             case "CHAR", "CHARACTER", "BPCHAR" -> CHAR;

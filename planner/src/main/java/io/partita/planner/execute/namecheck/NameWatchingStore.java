@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
  * Looks for missing names in the items of each read, also in those that its filter drops. Callers get the answers of the
  * underlying store, for the same read units.
  */
-class WatchedStore extends ForwardingStore {
+class NameWatchingStore extends ForwardingStore {
     private final MissingNames missing;
 
-    WatchedStore(ItemStore store, MissingNames missing) {
+    NameWatchingStore(ItemStore store, MissingNames missing) {
         super(store);
         this.missing = missing;
     }
