@@ -1,21 +1,26 @@
 package io.partita.planner.bind.query;
 
-import io.partita.parser.syntax.Expression;
-import io.partita.parser.syntax.Expression.FunctionCall;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Identifier;
-import io.partita.planner.bind.expression.KeyType;
+import io.partita.planner.bind.expression.ForwardingScope;
 import io.partita.planner.bind.expression.PathSteps;
 import io.partita.planner.bind.expression.Scope;
 import io.partita.planner.model.expression.Scalar;
-import io.partita.planner.model.type.SqlType;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** Lets the aliases of a SELECT stand in an expression, where the scope has no column of their name. */
-record AliasScope(Scope scope, Predicate<Identifier> isColumn, List<SelectListBinder.Item> outputs) implements Scope {
+final class AliasScope extends ForwardingScope {
+    private final Predicate<Identifier> isColumn;
+    private final List<SelectListBinder.Item> outputs;
+
+    AliasScope(Scope scope, Predicate<Identifier> isColumn, List<SelectListBinder.Item> outputs) {
+        super(scope);
+        this.isColumn = isColumn;
+        this.outputs = outputs;
+    }
+
     /** The output with this alias. */
     Optional<Scalar> aliased(Identifier name) {
         return outputs.stream()
@@ -31,41 +36,6 @@ record AliasScope(Scope scope, Predicate<Identifier> isColumn, List<SelectListBi
         return aliased(path.root())
                 .filter(output -> !isColumn.test(path.root()))
                 .map(output -> path.steps().isEmpty() ? output : PathSteps.stepInto(output, path.steps()))
-                .orElseGet(() -> scope.resolve(path));
-    }
-
-    @Override
-    public SqlType type(Scalar leaf) {
-        return scope.type(leaf);
-    }
-
-    @Override
-    public @Nullable KeyType keyType(Scalar scalar) {
-        return scope.keyType(scalar);
-    }
-
-    @Override
-    public @Nullable String table(Scalar scalar) {
-        return scope.table(scalar);
-    }
-
-    @Override
-    public @Nullable String attribute(Scalar scalar) {
-        return scope.attribute(scalar);
-    }
-
-    @Override
-    public Scalar aggregate(FunctionCall call) {
-        return scope.aggregate(call);
-    }
-
-    @Override
-    public Scalar subquery(Expression expression) {
-        return scope.subquery(expression);
-    }
-
-    @Override
-    public @Nullable Expression written(Scalar.Column column) {
-        return scope.written(column);
+                .orElseGet(() -> super.resolve(path));
     }
 }

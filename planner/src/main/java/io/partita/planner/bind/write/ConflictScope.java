@@ -6,8 +6,7 @@ import io.partita.parser.syntax.Expression.IndexStep;
 import io.partita.parser.syntax.Expression.NameStep;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Expression.PathStep;
-import io.partita.planner.bind.expression.KeyType;
-import io.partita.planner.bind.expression.Scope;
+import io.partita.planner.bind.expression.ForwardingScope;
 import io.partita.planner.bind.table.TableScope;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
@@ -16,10 +15,9 @@ import io.partita.planner.model.plan.WritePlan.ConflictUpdate;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** The names in ON CONFLICT DO UPDATE: the item that is there, and {@code EXCLUDED}, the row that was to be inserted. */
-final class ConflictScope implements Scope {
+final class ConflictScope extends ForwardingScope {
     private static final Scalar ROW = new Scalar.Argument(ConflictUpdate.EXCLUDED, false);
 
     private final TableScope table;
@@ -27,6 +25,7 @@ final class ConflictScope implements Scope {
 
     /** @param inserted how the names of EXCLUDED are used; TESTED where only the execution knows the attributes of the row */
     ConflictScope(TableScope table, Use inserted) {
+        super(table);
         this.inserted = inserted;
         this.table = table;
     }
@@ -68,21 +67,6 @@ final class ConflictScope implements Scope {
             return table.type(new Scalar.Attribute(Path.of(name.value())));
         }
         return table.type(leaf);
-    }
-
-    @Override
-    public @Nullable KeyType keyType(Scalar scalar) {
-        return table.keyType(scalar);
-    }
-
-    @Override
-    public @Nullable String table(Scalar scalar) {
-        return table.table(scalar);
-    }
-
-    @Override
-    public @Nullable String attribute(Scalar scalar) {
-        return table.attribute(scalar);
     }
 
     @Override

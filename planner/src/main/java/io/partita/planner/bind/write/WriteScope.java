@@ -2,12 +2,10 @@ package io.partita.planner.bind.write;
 
 import io.partita.engine.api.expression.Path;
 import io.partita.parser.syntax.Expression;
-import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Query.Output;
 import io.partita.parser.syntax.Query.SelectItem;
 import io.partita.planner.bind.context.Binding;
-import io.partita.planner.bind.expression.KeyType;
-import io.partita.planner.bind.expression.Scope;
+import io.partita.planner.bind.expression.ForwardingScope;
 import io.partita.planner.bind.query.RelationBinder;
 import io.partita.planner.bind.table.TableScope;
 import io.partita.planner.model.expression.Scalar;
@@ -16,13 +14,12 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The names of the table that an UPDATE or DELETE writes. A subquery stands for an attribute of its own, which the query
  * that finds the items makes beside what it reads of them.
  */
-final class WriteScope implements Scope {
+final class WriteScope extends ForwardingScope {
     private static final String PREFIX = "(subquery ";
 
     private final TableScope table;
@@ -32,6 +29,7 @@ final class WriteScope implements Scope {
     private final List<Expression> subqueries = new ArrayList<>();
 
     WriteScope(Binding binding, TableScope table, WrittenTable written) {
+        super(table);
         this.table = table;
         this.binding = binding;
         this.written = written;
@@ -68,11 +66,6 @@ final class WriteScope implements Scope {
     }
 
     @Override
-    public Scalar resolve(PathExpression expression) {
-        return table.resolve(expression);
-    }
-
-    @Override
     public SqlType type(Scalar leaf) {
         String attribute = table.attribute(leaf);
         for (int i = 0; i < subqueries.size(); i++) {
@@ -91,21 +84,6 @@ final class WriteScope implements Scope {
                 .columns()
                 .get(0)
                 .type();
-    }
-
-    @Override
-    public @Nullable KeyType keyType(Scalar scalar) {
-        return table.keyType(scalar);
-    }
-
-    @Override
-    public @Nullable String table(Scalar scalar) {
-        return table.table(scalar);
-    }
-
-    @Override
-    public @Nullable String attribute(Scalar scalar) {
-        return table.attribute(scalar);
     }
 
     @Override

@@ -85,9 +85,11 @@ public record StoredForm(String name, SqlType shown, Origin origin) implements S
         } else if (isTime(text)) {
             conditions.addAll(TimeForm.differsIf(text, path));
         } else {
-            SCALARS.stream()
-                    .filter(type -> scalar(text, type) != null)
-                    .forEach(type -> conditions.add(new HasType(path, type)));
+            for (AttributeType type : SCALARS) {
+                if (scalar(text, type) != null) {
+                    conditions.add(new HasType(path, type));
+                }
+            }
         }
         return conditions;
     }
@@ -136,7 +138,12 @@ public record StoredForm(String name, SqlType shown, Origin origin) implements S
         }
         String spelt = text.value().strip();
         return switch (type) {
-            case N -> CODE.matcher(spelt).lookingAt() ? null : TextReadings.number(spelt);
+            case N ->
+                spelt.isEmpty()
+                                || Character.isLetter(spelt.charAt(0))
+                                || CODE.matcher(spelt).lookingAt()
+                        ? null
+                        : TextReadings.number(spelt);
             case BOOL -> TextReadings.bool(spelt);
             case B ->
                 spelt.length() % 2 == 0 && spelt.chars().allMatch(HexFormat::isHexDigit)

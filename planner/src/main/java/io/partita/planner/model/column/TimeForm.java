@@ -53,7 +53,9 @@ public final class TimeForm {
     /** Whether a text is a date or timestamp in ISO-8601. */
     public static boolean isTime(StringValue text) {
         try {
-            return DATE.matcher(text.value()).lookingAt() && !(Moments.of(text) instanceof LocalTime);
+            return text.value().startsWith("-", 4)
+                    && DATE.matcher(text.value()).lookingAt()
+                    && !(Moments.of(text) instanceof LocalTime);
         } catch (QueryException noTime) {
             return false;
         }

@@ -1,0 +1,57 @@
+package io.partita.planner.bind.expression;
+
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Expression.FunctionCall;
+import io.partita.parser.syntax.Expression.PathExpression;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.type.SqlType;
+import org.jspecify.annotations.Nullable;
+
+/** A scope that adds names to another one, and leaves everything else to it. */
+public abstract class ForwardingScope implements Scope {
+    private final Scope scope;
+
+    protected ForwardingScope(Scope scope) {
+        this.scope = scope;
+    }
+
+    @Override
+    public Scalar resolve(PathExpression expression) {
+        return scope.resolve(expression);
+    }
+
+    @Override
+    public SqlType type(Scalar leaf) {
+        return scope.type(leaf);
+    }
+
+    @Override
+    public @Nullable KeyType keyType(Scalar scalar) {
+        return scope.keyType(scalar);
+    }
+
+    @Override
+    public @Nullable String table(Scalar scalar) {
+        return scope.table(scalar);
+    }
+
+    @Override
+    public @Nullable String attribute(Scalar scalar) {
+        return scope.attribute(scalar);
+    }
+
+    @Override
+    public @Nullable Expression written(Scalar.Column column) {
+        return scope.written(column);
+    }
+
+    @Override
+    public Scalar aggregate(FunctionCall call) {
+        return scope.aggregate(call);
+    }
+
+    @Override
+    public Scalar subquery(Expression expression) {
+        return scope.subquery(expression);
+    }
+}
