@@ -21,10 +21,12 @@ import io.partita.planner.model.plan.WritePlan.Conflict;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.ParameterDescription;
+import io.partita.planner.model.type.SqlType;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,10 +34,13 @@ import org.jspecify.annotations.Nullable;
  * has changed since. For one thread at a time.
  */
 public final class PreparedQuery {
+    private static final long OUTDATED = -1;
+
     private final QueryEngine engine;
     private final String text;
     private final SessionOptions options;
     private final List<String> returned;
+    private Map<Integer, SqlType> times = Map.of();
     private CompiledStatement compiled;
     private long catalogVersion;
 
@@ -58,7 +63,7 @@ public final class PreparedQuery {
     }
 
     private CompiledStatement compile() {
-        CompiledStatement statement = engine.compiler().compile(text, options);
+        CompiledStatement statement = engine.compiler().compile(text, times, options);
         return !returned.isEmpty() && statement.plan() instanceof Plan.Writing writing
                 ? new CompiledStatement(
                         new Plan.Writing(ReturningWrites.of(writing.write(), returned)),
@@ -67,6 +72,22 @@ public final class PreparedQuery {
                         statement.warnings(),
                         statement.samples())
                 : statement;
+    }
+
+    /**
+     * Says which parameters of the next executions, by index from 0, are dates or timestamps. Their values are text, but
+     * they are compared as literals of those types are.
+     */
+    public void setTimeParameters(Map<Integer, SqlType> types) {
+        if (!types.equals(times)) {
+            times = Map.copyOf(types);
+            catalogVersion = OUTDATED;
+        }
+    }
+
+    /** The plan without a look at the catalog. It may be outdated, but it has the right kind. */
+    public Plan lastPlan() {
+        return compiled.plan();
     }
 
     public Plan plan() {

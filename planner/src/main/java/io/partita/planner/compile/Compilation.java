@@ -62,7 +62,10 @@ final class Compilation {
     }
 
     CompiledStatement compile(Literals literals) {
-        ParameterSlots parameters = new ParameterSlots();
+        return compile(literals, new ParameterSlots());
+    }
+
+    CompiledStatement compile(Literals literals, ParameterSlots parameters) {
         Binding binding = new Binding(text, catalog, options, parameters, literals);
         BoundStatement bound = switch (options.dialect()) {
             case SQL -> new StatementBinder(binding).bind(statement);

@@ -1,8 +1,12 @@
 package io.partita.planner.compile;
 
 import io.partita.parser.StatementParser;
+import io.partita.planner.bind.context.Literals;
+import io.partita.planner.bind.context.ParameterSlots;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.type.SqlType;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +41,22 @@ public final class StatementCompiler {
             }
         }
         return compile(text, shape, options, version);
+    }
+
+    /** Compiles a statement of which some parameters, by index from 0, are known to be dates or timestamps. */
+    public CompiledStatement compile(String text, Map<Integer, SqlType> times, SessionOptions options) {
+        if (times.isEmpty()) {
+            return compile(text, options);
+        }
+        // No statement begins with the text of a map.
+        String key = times + text;
+        long version = catalog.version();
+        CompiledStatement compiled = cache.find(key, options, version);
+        if (compiled == null) {
+            compiled = new Compilation(text, catalog, options).compile(Literals.FIXED, new ParameterSlots(times));
+            cache.put(key, options, version, compiled);
+        }
+        return compiled;
     }
 
     private CompiledStatement compile(

@@ -1,11 +1,14 @@
 package io.partita.planner.bind.context;
 
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.type.ParameterDescription;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The parameters of one statement, and what its text says of them. */
@@ -13,6 +16,25 @@ public final class ParameterSlots {
     private static final ParameterDescription UNKNOWN = new ParameterDescription(SqlType.ANY, null, false, null);
 
     private final List<ParameterDescription> descriptions = new ArrayList<>();
+
+    private final Map<Integer, SqlType> times;
+
+    public ParameterSlots() {
+        this(Map.of());
+    }
+
+    /** @param times DATE or TIMESTAMP, for each parameter that the caller has bound as one */
+    public ParameterSlots(Map<Integer, SqlType> times) {
+        this.times = times;
+    }
+
+    /** Casts a parameter that was bound as a time, whose value is text, to its type. Returns other scalars unchanged. */
+    public Scalar typed(Scalar value) {
+        SqlType type = value instanceof Scalar.Argument argument ? times.get(argument.slot()) : null;
+        return type == null
+                ? value
+                : ScalarFunctions.CAST.of(value, new Scalar.Constant(AttributeValue.of(type.name())));
+    }
 
     /** The slot of a parameter. */
     public Scalar.Argument bind(Expression.Parameter parameter, boolean spreads) {

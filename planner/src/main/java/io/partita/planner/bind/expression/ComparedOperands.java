@@ -3,20 +3,24 @@ package io.partita.planner.bind.expression;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.StringLiteral;
+import io.partita.planner.bind.bound.BoundRelation;
 import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.expression.UntypedText;
+import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Brings the operands of a comparison, of BETWEEN or of IN to types that can be compared. The first operand is compared
- * with each of the others. Only the statement and the declared columns decide, never a sample.
+ * with each of the others. Only the statement and the declared columns decide; a sample only causes warnings.
  */
-final class ComparedOperands {
+public final class ComparedOperands {
     private final ExpressionBinder expressions;
     private final ScalarTypes types;
 
@@ -36,7 +40,31 @@ final class ComparedOperands {
         this.types = types;
     }
 
-    List<Scalar> of(List<Expression> written, List<Scalar> operands) {
+    /** Brings values and the columns of a subquery to types and spellings that can be compared. */
+    public TimeComparison.WithQuery withQuery(List<Scalar> operands, BoundRelation.Query query) {
+        List<Scalar> values = new ArrayList<>();
+        List<@Nullable UnaryOperator<Scalar>> columns = new ArrayList<>();
+        for (Scalar operand : operands) {
+            ColumnDescription column = query.columns().get(values.size());
+            TypedText own = expressions.typedText(operand);
+            TypedText other = expressions.typedText(column.table(), column.attribute());
+            values.add(own == null && other != null ? new Scalar.Call(other, List.of(operand)) : operand);
+            columns.add(own == null || own == other ? null : value -> new Scalar.Call(own, List.of(value)));
+        }
+        return expressions
+                .comparison()
+                .withQuery(
+                        values,
+                        new BoundRelation.Query(TimeComparison.outputs(query.relation(), columns), query.columns()));
+    }
+
+    public List<Scalar> of(List<Expression> written, List<Scalar> bound) {
+        boolean hasText = bound.stream()
+                .anyMatch(each ->
+                        !each.isConstant() && (types.of(each) == SqlType.ANY || types.of(each) == SqlType.STRING));
+        List<Scalar> operands = hasText
+                ? bound.stream().map(expressions.binding().parameters()::typed).toList()
+                : bound;
         List<Side> sides = IntStream.range(0, operands.size())
                 .mapToObj(place -> side(written.get(place), operands.get(place)))
                 .toList();
@@ -65,7 +93,7 @@ final class ComparedOperands {
         return compared;
     }
 
-    /** Gives a value the spelling of the column beside it. A key stays as it is, so that a join can look it up. */
+    /** Gives a value the spelling of the column beside it. A key stays as it is, so that a join can look it up.  */
     private Scalar spelt(Scalar value, Side side, Side other) {
         TypedText text = expressions.typedText(other.scalar());
         return text == null
@@ -95,6 +123,12 @@ final class ComparedOperands {
             return coercion == null
                     ? scalar
                     : coercion.of(expressions.coercion().named(side.written(), scalar));
+        }
+        AttributeType compared = other.type().stored();
+        if (side.type() == SqlType.ANY
+                && !hasFlags
+                && (compared == AttributeType.N || compared == AttributeType.BOOL)) {
+            expressions.warnOfOtherTypes(scalar, compared);
         }
         return hasFlags && ScalarTypes.certain(scalar) != SqlType.BOOLEAN ? Coercion.FLAG.of(scalar) : scalar;
     }

@@ -18,6 +18,7 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.function.FunctionLibrary;
+import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
@@ -82,7 +83,7 @@ public final class ExpressionBinder {
         return coercion;
     }
 
-    ComparedOperands compared() {
+    public ComparedOperands compared() {
         return compared;
     }
 
@@ -329,8 +330,11 @@ public final class ExpressionBinder {
     /** How the column that a scalar reads spells its text, or null if it keeps any spelling. */
     @Nullable
     TypedText typedText(Scalar scalar) {
-        String table = scope == null ? null : scope.table(scalar);
-        String attribute = scope == null ? null : scope.attribute(scalar);
+        return scope == null ? null : typedText(scope.table(scalar), scope.attribute(scalar));
+    }
+
+    @Nullable
+    TypedText typedText(@Nullable String table, @Nullable String attribute) {
         if (table == null || attribute == null) {
             return null;
         }
@@ -379,5 +383,19 @@ public final class ExpressionBinder {
                 .strip()
                 .replaceAll("\\s+", " ");
         return text.length() > LONGEST_LABEL ? text.substring(0, LONGEST_LABEL) : text;
+    }
+
+    /** Warns if an undeclared attribute is compared with a value of one type, and the sample shows it with another. */
+    void warnOfOtherTypes(Scalar compared, AttributeType type) {
+        String table = scope == null ? null : scope.table(compared);
+        String attribute = scope == null ? null : scope.attribute(compared);
+        if (table != null && attribute != null && binding.catalog().samples().showsOtherType(table, attribute, type)) {
+            binding.warnings()
+                    .add(
+                            new Warning(
+                                    Warning.OTHER_TYPE,
+                                    attribute + " is compared with a " + type.words()
+                                            + " and has values of other types, which are never equal, less or greater; convert them with TRY_CAST"));
+        }
     }
 }

@@ -264,7 +264,7 @@ public final class TimeComparison {
     }
 
     /** Applies a function to each column that has one. */
-    private static BoundRelation outputs(BoundRelation relation, List<@Nullable UnaryOperator<Scalar>> columns) {
+    static BoundRelation outputs(BoundRelation relation, List<@Nullable UnaryOperator<Scalar>> columns) {
         if (columns.stream().allMatch(Objects::isNull)) {
             return relation;
         } else if (relation instanceof BoundRelation.Block block) {

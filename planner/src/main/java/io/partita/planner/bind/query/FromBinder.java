@@ -2,6 +2,7 @@ package io.partita.planner.bind.query;
 
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.table.IndexDefinition;
+import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.BooleanLiteral;
 import io.partita.parser.syntax.Expression.NullLiteral;
 import io.partita.parser.syntax.Hint;
@@ -210,6 +211,7 @@ final class FromBinder {
         Scalar merged = scope.merged(name.text());
         Scalar ofLeft = merged == null ? column(name, left) : merged;
         Scalar ofRight = column(name, right);
+        Expression written = new Expression.PathExpression(name, List.of(), name.position());
         scope.merge(
                 name.text(),
                 switch (kind) {
@@ -217,7 +219,8 @@ final class FromBinder {
                     case FULL -> new Scalar.Call(ScalarFunctions.COALESCE, List.of(ofLeft, ofRight));
                     default -> ofLeft;
                 });
-        return new Scalar.Call(ScalarFunctions.EQUAL, expressions.comparison().operands(List.of(ofLeft, ofRight)));
+        return new Scalar.Call(
+                ScalarFunctions.EQUAL, expressions.compared().of(List.of(written, written), List.of(ofLeft, ofRight)));
     }
 
     private Scalar column(Identifier name, List<FromSource> side) {

@@ -47,7 +47,7 @@ final class SubqueryBinder {
         List<Expression> operands = row == null ? List.of(in.operand()) : row.elements();
         List<Scalar> bound = expressions.bindAll(operands);
         BoundRelation.Query query = query(in.query(), operands.size(), in.position());
-        TimeComparison.WithQuery compared = expressions.comparison().withQuery(bound, query);
+        TimeComparison.WithQuery compared = expressions.compared().withQuery(bound, query);
         Scalar field = scope.field(new BoundField.In(compared.operands(), compared.relation()), SqlType.BOOLEAN, in);
         return in.negated() ? new Scalar.Call(ScalarFunctions.NOT, List.of(field)) : field;
     }
@@ -55,7 +55,7 @@ final class SubqueryBinder {
     private Scalar quantified(Expression.Quantified quantified) {
         Scalar operand = expressions.bind(quantified.left());
         BoundRelation.Query query = query(quantified.query(), 1, quantified.position());
-        TimeComparison.WithQuery compared = expressions.comparison().withQuery(List.of(operand), query);
+        TimeComparison.WithQuery compared = expressions.compared().withQuery(List.of(operand), query);
         return scope.field(
                 new BoundField.Quantified(
                         compared.operands().get(0),

@@ -91,7 +91,7 @@ final class InsertQueryBinder {
     }
 
     private List<String> targets(List<ColumnDescription> columns, @Nullable OpenStar star) {
-        return new InsertTargets(binding.names(), put, source.query()).of(columns, star);
+        return new InsertTargets(binding, put, source.query()).of(columns, star);
     }
 
     private WritePlan ofItems(Plan.Reading query) {
@@ -129,7 +129,8 @@ final class InsertQueryBinder {
                         .toList();
         // An unknown name that the query reads is no backfill, although it also labels the target.
         attributes.stream()
-                .filter(name -> !binding.names().isUnsampled(name))
+                .filter(name -> !binding.names().isUnsampled(name)
+                        || columns.stream().noneMatch(column -> name.equals(column.attribute())))
                 .forEach(name -> scope.attribute(new Identifier(name, true, source.position()), Use.ASSIGNED));
         if (attributes.size() != columns.size()) {
             throw BindingRefusals.invalid(

@@ -4,20 +4,23 @@ import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Query;
 import io.partita.planner.bind.bound.OpenStar;
+import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.DefinitionText;
 import io.partita.planner.model.catalog.SqlTable;
-import io.partita.planner.model.names.StatementNames;
 import io.partita.planner.model.plan.WritePlan;
+import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.type.ColumnDescription;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,14 +30,14 @@ import org.jspecify.annotations.Nullable;
 final class InsertTargets {
     private static final Pattern NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_$]*");
 
-    private final StatementNames names;
+    private final Binding binding;
     private final WritePlan.Put put;
     private final SqlTable table;
     private final List<String> declared;
     private final Query query;
 
-    InsertTargets(StatementNames names, WritePlan.Put put, Query query) {
-        this.names = names;
+    InsertTargets(Binding binding, WritePlan.Put put, Query query) {
+        this.binding = binding;
         this.put = put;
         this.table = put.table();
         this.declared = table.description().definition().columns().stream()
@@ -61,6 +64,13 @@ final class InsertTargets {
                             + DefinitionText.name(table.name()) + " (a, b) SELECT …",
                     query.position());
         }
+        misplaced(fixed)
+                .ifPresent(place -> binding.warnings()
+                        .add(new Warning(
+                                Warning.UNKNOWN_NAME,
+                                "the columns of the query go by position, so \""
+                                        + fixed.get(place).label() + "\" fills \"" + declared.get(place)
+                                        + "\"; list the columns after the table to choose others")));
         List<String> attributes = new ArrayList<>();
         Iterator<String> next = declared.iterator();
         for (int i = 0; i < columns.size(); i++) {
@@ -81,7 +91,19 @@ final class InsertTargets {
         } else if (table.isSqlTable()) {
             return !fitsByPosition && (isStar || (areNames(fixed) && byName.containsAll(declared)));
         }
-        return isStar || (fixed.size() != declared.size() && areNames(fixed));
+        return isStar
+                || (areNames(fixed)
+                        && (fixed.size() != declared.size() || misplaced(fixed).isPresent()));
+    }
+
+    /** The first column that has the name of a declared column at another position. */
+    private OptionalInt misplaced(List<ColumnDescription> fixed) {
+        return IntStream.range(0, fixed.size())
+                .filter(place -> find(fixed.get(place))
+                        .map(column -> declared.indexOf(column.name()))
+                        .filter(own -> own >= 0 && own != place)
+                        .isPresent())
+                .findFirst();
     }
 
     /** Whether no label is merely the text of an expression. */
@@ -101,6 +123,6 @@ final class InsertTargets {
     }
 
     private Optional<Column> find(ColumnDescription column) {
-        return names.find(table, new Identifier(column.label(), false, query.position()));
+        return binding.names().find(table, new Identifier(column.label(), false, query.position()));
     }
 }

@@ -4,6 +4,7 @@ import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.ReadOptions;
@@ -14,6 +15,7 @@ import io.partita.planner.model.type.SqlType;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -151,6 +153,16 @@ public final class TableSamples {
                 isDue && slot.mayReadEarly(REQUEST_ITEMS + items, clock.millis())
                         ? read(table, slot, limit)
                         : types(table, slot, false));
+    }
+
+    /** Whether the present sample has an undeclared attribute with a value that is neither NULL nor of this type. */
+    public boolean showsOtherType(String table, String attribute, AttributeType type) {
+        Slot slot = slots.get(table);
+        Sample known = slot == null ? null : slot.sample;
+        return known != null
+                && EnumSet.complementOf(EnumSet.of(type, AttributeType.NULL)).stream()
+                        .anyMatch(other ->
+                                known.seen().lastSeen().containsKey(new SeenTypes.Attribute(attribute, other)));
     }
 
     /** The type of an undeclared attribute; ANY if the sample does not have it. */

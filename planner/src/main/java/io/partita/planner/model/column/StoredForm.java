@@ -14,7 +14,6 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.TextReadings;
-import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueJson;
@@ -111,20 +110,36 @@ public record StoredForm(String name, SqlType shown, Origin origin) implements S
         } else if (known != null && isTime(text) && (origin == Origin.TIME || TimeForm.isEvident(text, known))) {
             return warnedOf(TimeForm.like(text, known, name, arguments), type, arguments);
         }
-        return warnedOf(Objects.requireNonNullElse(scalar(text, type), text), type, arguments);
+        AttributeValue scalar = scalar(text, type);
+        if (scalar != null
+                && known == null
+                && type != AttributeType.B
+                && !ValueJson.of(scalar).equalsIgnoreCase(text.value())) {
+            warn(
+                    "the sample shows \"" + name + "\" as a " + type.words()
+                            + ", so text for it loses its spelling; CAST(… AS VARCHAR) keeps it",
+                    arguments);
+        }
+        return warnedOf(Objects.requireNonNullElse(scalar, text), type, arguments);
     }
 
     private AttributeValue warnedOf(AttributeValue value, AttributeType expected, Arguments arguments) {
-        Execution execution = arguments.execution();
-        if (value instanceof StringValue text && expected != AttributeType.S && execution != null) {
-            execution.warn(new Warning(
-                    Warning.OTHER_TYPE,
-                    "\"" + name + "\" is a " + expected.words() + ", and the statement stores text in it; "
+
+        if (value instanceof StringValue text && expected != AttributeType.S) {
+            warn(
+                    "\"" + name + "\" is a " + expected.words() + ", and the statement has text for it; "
                             + (expected == AttributeType.N && isTime(text)
                                     ? "UNIX_TIMESTAMP(…) gives seconds since 1970"
-                                    : "write CAST(… AS VARCHAR) if that is intended")));
+                                    : "write CAST(… AS VARCHAR) if that is intended"),
+                    arguments);
         }
         return value;
+    }
+
+    private static void warn(String message, Arguments arguments) {
+        if (arguments.execution() != null) {
+            arguments.execution().warn(new Warning(Warning.OTHER_TYPE, message));
+        }
     }
 
     private boolean isTime(StringValue text) {
@@ -155,7 +170,8 @@ public record StoredForm(String name, SqlType shown, Origin origin) implements S
 
     private static boolean resemblesJson(String text) {
         String stripped = text.strip();
-        return JsonColumnValue.outermost(stripped) != null || stripped.endsWith("}") || stripped.endsWith("]");
+        return JsonColumnValue.outermost(stripped) != null
+                || (stripped.startsWith("\"") && (stripped.endsWith("}") || stripped.endsWith("]")));
     }
 
     private @Nullable AttributeValue document(

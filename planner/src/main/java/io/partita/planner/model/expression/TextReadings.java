@@ -17,6 +17,7 @@ public final class TextReadings {
     /** No number of the data model needs more characters. */
     private static final int MAX_LENGTH = 200;
 
+    private static final int DATE_LENGTH = "2024-05-17".length();
     private static final Pattern NUMBER = Pattern.compile("[+-]?(\\d++\\.?\\d*+|\\.\\d++)([eE][+-]?\\d{1,3})?");
     private static final Pattern TIMESTAMP = Pattern.compile("\\d{4}-\\d\\d-\\d\\d[T ]\\d");
 
@@ -48,6 +49,11 @@ public final class TextReadings {
         } catch (DateTimeException noTime) {
             return null;
         }
+    }
+
+    /** Reads a timestamp, or a date as its midnight. */
+    static @Nullable Temporal time(String text) {
+        return timestamp(text.length() == DATE_LENGTH ? text + "T00:00" : text);
     }
 
     /** Reads a number, a boolean, or the JSON text of a map, a list or a set. */

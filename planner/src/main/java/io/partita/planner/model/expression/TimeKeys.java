@@ -7,6 +7,7 @@ import io.partita.planner.model.type.SqlType;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoField;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -113,6 +114,10 @@ public enum TimeKeys implements ScalarFunction {
         OffsetDateTime moment = moment(shown, arguments);
         if (isWritable(moment)) {
             keys.add(AttributeValue.of(StoredTimeText.of(moment)));
+            if (moment.get(ChronoField.NANO_OF_SECOND) == 0) {
+                // Other programs leave out a fraction of zeros.
+                keys.add(AttributeValue.of(moment.toInstant().toString()));
+            }
         }
         return keys;
     }

@@ -38,7 +38,7 @@ public enum UntypedText implements ScalarFunction {
     /** Tests whether a value is text that fits another type, too. */
     public static boolean isAmbiguous(@Nullable AttributeValue value) {
         return value instanceof StringValue text
-                && (!readings(text.value()).isEmpty() || TextReadings.timestamp(text.value()) != null);
+                && (!readings(text.value()).isEmpty() || TextReadings.time(text.value()) != null);
     }
 
     private static List<AttributeValue> readings(String text) {
@@ -88,9 +88,9 @@ public enum UntypedText implements ScalarFunction {
         return reading == null ? value : reading;
     }
 
-    /** Returns the seconds since 1970 if the value is the text of a timestamp, and otherwise null. */
+    /** Returns the seconds since 1970 if the value is the text of a date or timestamp, and otherwise null. */
     public static @Nullable BigDecimal epochSeconds(AttributeValue value, Arguments arguments) {
-        Temporal time = value instanceof StringValue text ? TextReadings.timestamp(text.value()) : null;
+        Temporal time = value instanceof StringValue text ? TextReadings.time(text.value()) : null;
         if (time == null) {
             return null;
         }
