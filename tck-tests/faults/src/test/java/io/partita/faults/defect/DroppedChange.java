@@ -4,8 +4,8 @@ import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.partitions.command.IndexCommand.TrimChanges;
 import io.partita.engine.partitions.command.Result;
-import io.partita.engine.partitions.partition.ChangeRecord;
 import io.partita.engine.partitions.partition.Replica;
+import io.partita.engine.partitions.partition.changes.ChangeRecord;
 import io.partita.engine.partitions.replication.ReplicationGroup;
 import java.util.List;
 

@@ -10,7 +10,7 @@ import io.partita.engine.consensus.ConsensusGroup;
 import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.index.maintenance.IndexMaintenance;
 import io.partita.engine.partitions.index.maintenance.IndexSource;
-import io.partita.engine.partitions.partition.ChangeLog;
+import io.partita.engine.partitions.partition.changes.ChangeLog;
 import io.partita.engine.partitions.replicaset.DemandMeter;
 import io.partita.engine.partitions.replicaset.LocalReplicaSet;
 import io.partita.engine.partitions.replicaset.ReplicaSet;

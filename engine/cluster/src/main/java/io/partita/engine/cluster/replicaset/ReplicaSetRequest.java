@@ -1,7 +1,7 @@
 package io.partita.engine.cluster.replicaset;
 
 import io.partita.engine.partitions.command.Command;
-import io.partita.engine.partitions.partition.PageRequest;
+import io.partita.engine.partitions.partition.pages.PageRequest;
 import java.util.List;
 
 /** What a process asks of the replica of a set in another one. */

@@ -20,7 +20,7 @@ import io.partita.engine.consensus.encoding.AnswerEncoding;
 import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.Keyspace;
-import io.partita.engine.partitions.partition.PageRequest;
+import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.replicaset.PartitionLoad;
 import io.partita.engine.partitions.replicaset.PartitionLoad.Demand;
 import io.partita.tck.fixtures.Seeds;

@@ -2,8 +2,8 @@ package io.partita.engine.consensus.encoding;
 
 import io.partita.engine.api.item.Item;
 import io.partita.engine.partitions.command.encoding.Envelope;
-import io.partita.engine.partitions.partition.PageRequest;
-import io.partita.engine.partitions.partition.PartialPage;
+import io.partita.engine.partitions.partition.pages.PageRequest;
+import io.partita.engine.partitions.partition.pages.PartialPage;
 import io.partita.engine.storage.item.ByteReader;
 import io.partita.engine.storage.item.ByteWriter;
 import java.util.ArrayList;

@@ -14,7 +14,7 @@ import io.partita.engine.partitions.command.ItemCommand.PutItem;
 import io.partita.engine.partitions.command.ItemCommand.UpdateItem;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.keyspace.Keyspace;
-import io.partita.engine.partitions.partition.PartialPage;
+import io.partita.engine.partitions.partition.pages.PartialPage;
 import io.partita.engine.storage.item.ItemEncoding;
 import java.lang.management.ManagementFactory;
 import java.math.BigDecimal;

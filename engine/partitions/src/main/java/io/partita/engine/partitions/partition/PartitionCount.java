@@ -6,6 +6,8 @@ import io.partita.engine.partitions.command.IndexCommand.Correction;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.keyspace.SystemKeys;
+import io.partita.engine.partitions.partition.changes.SplitRecord;
+import io.partita.engine.partitions.partition.sizes.PartitionSize;
 import io.partita.engine.storage.OrderedStore;
 import io.partita.engine.storage.item.ItemEncoding;
 import java.util.ArrayList;

@@ -23,6 +23,24 @@ import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.keyspace.SystemKeys;
 import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.metadata.ClusterStateEncoding;
+import io.partita.engine.partitions.partition.changes.ChangeLog;
+import io.partita.engine.partitions.partition.changes.SplitRecord;
+import io.partita.engine.partitions.partition.items.GlobalIndexWriter;
+import io.partita.engine.partitions.partition.items.ItemVersions;
+import io.partita.engine.partitions.partition.items.ItemWriter;
+import io.partita.engine.partitions.partition.items.PreparedItems;
+import io.partita.engine.partitions.partition.membership.ClusterWriter;
+import io.partita.engine.partitions.partition.moves.MoveWriter;
+import io.partita.engine.partitions.partition.moves.PartitionInheritance;
+import io.partita.engine.partitions.partition.pages.PartitionReader;
+import io.partita.engine.partitions.partition.sizes.ItemCollections;
+import io.partita.engine.partitions.partition.sizes.Statistics;
+import io.partita.engine.partitions.partition.staging.StagedCatalog;
+import io.partita.engine.partitions.partition.staging.StagedCluster;
+import io.partita.engine.partitions.partition.staging.StagedWrites;
+import io.partita.engine.partitions.partition.tables.CatalogWriter;
+import io.partita.engine.partitions.partition.tables.DataRemoval;
+import io.partita.engine.partitions.partition.transactions.TransactionWriter;
 import io.partita.engine.partitions.replication.StateMachine;
 import io.partita.engine.storage.OrderedStore;
 import java.nio.ByteBuffer;
@@ -116,7 +134,7 @@ public final class Replica implements StateMachine {
     }
 
     /** @param maxCollectionBytes the limit of an item collection in a table with local indexes */
-    static Replica open(OrderedStore store, int replicaSetId, long maxCollectionBytes) {
+    public static Replica open(OrderedStore store, int replicaSetId, long maxCollectionBytes) {
         return new Replica(store, replicaSetId, CatalogEncoding.read(store), maxCollectionBytes);
     }
 

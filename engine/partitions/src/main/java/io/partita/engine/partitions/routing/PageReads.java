@@ -12,7 +12,7 @@ import io.partita.engine.partitions.keyspace.CollectionRange;
 import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.Keyspace;
-import io.partita.engine.partitions.partition.PageRequest;
+import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import java.util.HashSet;
 import java.util.OptionalLong;

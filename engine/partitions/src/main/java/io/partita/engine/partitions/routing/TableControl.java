@@ -14,7 +14,7 @@ import io.partita.engine.api.validation.TableValidation;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.CatalogCommand;
-import io.partita.engine.partitions.partition.CatalogRefusals;
+import io.partita.engine.partitions.partition.staging.CatalogRefusals;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import java.time.InstantSource;
 import java.util.ArrayList;

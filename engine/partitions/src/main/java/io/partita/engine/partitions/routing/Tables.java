@@ -7,7 +7,7 @@ import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.table.TableDescription.Status;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Table;
-import io.partita.engine.partitions.partition.CatalogRefusals;
+import io.partita.engine.partitions.partition.staging.CatalogRefusals;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

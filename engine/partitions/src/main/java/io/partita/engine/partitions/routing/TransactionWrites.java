@@ -15,7 +15,7 @@ import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.command.RepeatableRequest;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.command.encoding.ItemCommandEncoding;
-import io.partita.engine.partitions.partition.WriteEffect;
+import io.partita.engine.partitions.partition.items.WriteEffect;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import io.partita.engine.partitions.transaction.Coordinator;
 import io.partita.engine.partitions.transaction.Coordinator.Part;

@@ -16,7 +16,7 @@ import io.partita.engine.partitions.command.TransactionCommand.PrepareItems;
 import io.partita.engine.partitions.command.TransactionCommand.WriteTogether;
 import io.partita.engine.partitions.command.TransactionId;
 import io.partita.engine.partitions.metadata.ClusterState;
-import io.partita.engine.partitions.partition.LedgerState;
+import io.partita.engine.partitions.partition.transactions.LedgerState;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import java.time.InstantSource;

@@ -1,7 +1,7 @@
 package io.partita.engine.partitions.transaction;
 
 import io.partita.engine.partitions.command.TransactionCommand.AdvanceLedger;
-import io.partita.engine.partitions.partition.LedgerState;
+import io.partita.engine.partitions.partition.transactions.LedgerState;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 

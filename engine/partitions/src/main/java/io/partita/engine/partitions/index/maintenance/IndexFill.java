@@ -11,7 +11,7 @@ import io.partita.engine.partitions.command.IndexCommand.FillEntries;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.SystemKeys;
-import io.partita.engine.partitions.partition.ChangeRecord;
+import io.partita.engine.partitions.partition.changes.ChangeRecord;
 import io.partita.engine.storage.OrderedStore;
 import io.partita.engine.storage.item.ItemEncoding;
 import java.util.Arrays;

@@ -11,7 +11,7 @@ import io.partita.engine.partitions.index.IndexDifference;
 import io.partita.engine.partitions.index.IndexEntry;
 import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.keyspace.Keyspace;
-import io.partita.engine.partitions.partition.ChangeRecord;
+import io.partita.engine.partitions.partition.changes.ChangeRecord;
 import io.partita.engine.storage.item.ItemEncoding;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,0 +1,263 @@
+package io.partita.engine.partitions.partition.items;
+
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.WriteResponse;
+import io.partita.engine.partitions.catalog.Index;
+import io.partita.engine.partitions.catalog.PartitionPlace;
+import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.command.ItemCommand;
+import io.partita.engine.partitions.command.Result;
+import io.partita.engine.partitions.command.TransactionId;
+import io.partita.engine.partitions.index.IndexDifference;
+import io.partita.engine.partitions.index.IndexEntry;
+import io.partita.engine.partitions.partition.changes.ChangeLog;
+import io.partita.engine.partitions.partition.changes.ChangeRecord;
+import io.partita.engine.partitions.partition.changes.DirtyKeys;
+import io.partita.engine.partitions.partition.sizes.ItemCollections;
+import io.partita.engine.partitions.partition.sizes.Statistics;
+import io.partita.engine.partitions.partition.staging.CatalogRefusals;
+import io.partita.engine.partitions.partition.staging.StagedCatalog;
+import io.partita.engine.partitions.partition.staging.StagedWrites;
+import io.partita.engine.storage.WriteBatch;
+import io.partita.engine.storage.item.ItemEncoding;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stages a write to one item with everything that belongs to it: entries of local indexes, the size of its item
+ * collection, its change record, and the statistics. Whatever can fail is done before anything is staged.
+ */
+public final class ItemWriter {
+    private final StagedCatalog catalog;
+    private final StagedWrites writes;
+    private final Statistics statistics;
+    private final ChangeLog changes;
+    private final ItemCollections collections;
+    private final PreparedItems prepared;
+    private final ItemVersions versions;
+
+    public ItemWriter(
+            StagedCatalog catalog,
+            StagedWrites writes,
+            Statistics statistics,
+            ChangeLog changes,
+            ItemCollections collections,
+            PreparedItems prepared,
+            ItemVersions versions) {
+        this.catalog = catalog;
+        this.writes = writes;
+        this.statistics = statistics;
+        this.changes = changes;
+        this.collections = collections;
+        this.prepared = prepared;
+        this.versions = versions;
+    }
+
+    /**
+     * What a write changes, with all checked that can be refused but the size of the collection.
+     *
+     * @param place null where nothing is to be written, because nothing changes
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    public record Change(
+            @Nullable PartitionPlace place,
+            byte[] storageKey,
+            @Nullable Item before,
+            @Nullable Item after,
+            boolean isCheck) {
+        /** What the write answers if the table has no local indexes. */
+        public Result.Written written() {
+            return new Result.Written(before, after, WriteResponse.NO_COLLECTION);
+        }
+    }
+
+    public Result stage(long sequence, ItemCommand command) {
+        return stage(sequence, null, change(command, false));
+    }
+
+    /**
+     * Stages a change.
+     *
+     * @param transaction of which it is a part, and which has called {@link #checkCollection}; or null
+     */
+    public Result.Written stage(long sequence, @Nullable TransactionId transaction, Change change) {
+        PartitionPlace place = change.place();
+        if (place == null) {
+            return change.written();
+        }
+        ChangeRecord stored = new ChangeRecord(sequence, change.before(), change.after(), transaction);
+        return new Result.Written(change.before(), change.after(), stage(place, change.storageKey(), stored));
+    }
+
+    /**
+     * What a write changes.
+     *
+     * @param isPart whether it is a part of a transaction
+     * @throws StoreException if the write is refused; TRANSACTION_CONFLICT if a transaction has locked the item
+     */
+    public Change change(ItemCommand command, boolean isPart) {
+        byte[] storageKey = command.storageKey();
+        PartitionPlace place = catalog.served(storageKey);
+        if (place == null || place.index() != null) {
+            throw CatalogRefusals.moved();
+        } else if (prepared.holder(storageKey) != null) {
+            throw StoreException.conflict();
+        }
+        Item before = read(storageKey);
+        boolean isCheck = command instanceof ItemCommand.CheckItem;
+        Item after = WriteEffect.after(command, place.table(), before, isPart);
+        boolean nothing = isCheck || (before == null && after == null);
+        return new Change(nothing ? null : place, storageKey, before, after, isCheck);
+    }
+
+    /** @throws StoreException ITEM_COLLECTION_SIZE_LIMIT_EXCEEDED if the change makes the item collection too large */
+    public void checkCollection(Change change) {
+        PartitionPlace place = change.place();
+        if (place != null && !place.table().localIndexes().isEmpty()) {
+            ChangeRecord stored = new ChangeRecord(0, change.before(), change.after());
+            ItemCollections.Growth growth = growth(place.table(), stored, localDifferences(place.table(), stored));
+            if (growth != null) {
+                collections.check(growth);
+            }
+        }
+    }
+
+    /** Stages what a transaction has prepared, also where its partition is about to leave; where the table is gone, nothing. */
+    public void stagePrepared(long sequence, TransactionId transaction, byte[] storageKey, @Nullable Item after) {
+        PartitionPlace place = catalog.hosted(storageKey);
+        Item before = read(storageKey);
+        if (place != null && (before != null || after != null)) {
+            stage(place, storageKey, new ChangeRecord(sequence, before, after, transaction));
+        }
+    }
+
+    /**
+     * Stages an item, or its absence, exactly as the partition's current set has it. Nothing can be refused here. That
+     * set also records the change for indexes.
+     *
+     * @param partition the id that the partition is going to have
+     */
+    public void stageArrived(Table table, int partition, byte[] storageKey, @Nullable Item after) {
+        Item before = read(storageKey);
+        if (before != null || after != null) {
+            ChangeRecord change = new ChangeRecord(0, before, after);
+            List<IndexDifference> local = localDifferences(table, change);
+            stage(new ItemLocation(table, partition, storageKey), change, local, growth(table, change, local));
+        }
+    }
+
+    /** Where an item is to lie, and which partition counts it. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record ItemLocation(Table table, int partition, byte[] storageKey) {}
+
+    /** The item as it is with what is staged. */
+    public @Nullable Item read(byte[] storageKey) {
+        byte[] bytes = writes.get(storageKey);
+        return bytes == null ? null : ItemEncoding.decode(bytes);
+    }
+
+    /** Answers the size that the item collection has from here on. */
+    private long stage(PartitionPlace place, byte[] storageKey, ChangeRecord change) {
+        Table table = place.table();
+        int partition = place.partition().id();
+        List<IndexDifference> local = localDifferences(table, change);
+        ItemCollections.Growth growth = growth(table, change, local);
+        if (growth != null && change.transaction() == null) {
+            collections.check(growth);
+        }
+        versions.written(storageKey, change.sequence());
+        stage(new ItemLocation(table, partition, storageKey), change, local, growth);
+        if (!table.globalIndexes().isEmpty()) {
+            changes.append(writes.batch(), partition, change);
+        }
+        if (place.partition().relocation() != null) {
+            DirtyKeys.stage(writes.batch(), partition, storageKey, change.sequence());
+        }
+        return growth == null ? WriteResponse.NO_COLLECTION : growth.size();
+    }
+
+    private ItemCollections.@Nullable Growth growth(Table table, ChangeRecord change, List<IndexDifference> local) {
+        return table.localIndexes().isEmpty()
+                ? null
+                : collections.grow(table.id(), partitionKey(table, change), growth(change, local));
+    }
+
+    private void stage(
+            ItemLocation place,
+            ChangeRecord change,
+            List<IndexDifference> local,
+            ItemCollections.@Nullable Growth growth) {
+        Table table = place.table();
+        int partition = place.partition();
+        byte[] encoded = change.after() == null ? null : ItemEncoding.encode(change.after());
+        WriteBatch batch = writes.batch();
+        if (encoded == null) {
+            batch.delete(place.storageKey());
+        } else {
+            batch.put(place.storageKey(), encoded);
+        }
+        statistics.add(partition, table.id(), count(change), bytes(change));
+        for (int i = 0; i < local.size(); i++) {
+            stageLocal(partition, table.localIndexes().get(i), local.get(i));
+        }
+        if (growth != null) {
+            collections.stage(growth);
+        }
+    }
+
+    private static List<IndexDifference> localDifferences(Table table, ChangeRecord change) {
+        if (table.localIndexes().isEmpty()) {
+            return List.of();
+        }
+        List<IndexDifference> differences = new ArrayList<>();
+        for (Index index : table.localIndexes()) {
+            differences.add(IndexDifference.of(index, change.before(), change.after()));
+        }
+        return differences;
+    }
+
+    private void stageLocal(int partition, Index index, IndexDifference difference) {
+        IndexEntry removed = difference.removed();
+        if (removed != null) {
+            writes.batch().delete(removed.storageKey());
+        }
+        IndexEntry put = difference.put();
+        if (put != null) {
+            writes.batch().put(put.storageKey(), ItemEncoding.encode(put.item()));
+        }
+        statistics.add(partition, index.id(), difference.entryGrowth(), difference.byteGrowth());
+    }
+
+    private static AttributeValue partitionKey(Table table, ChangeRecord change) {
+        Item item = change.after() != null ? change.after() : change.before();
+        AttributeValue value =
+                item == null ? null : item.get(table.key().partition().name());
+        if (value == null) {
+            throw new IllegalStateException("an item without its partition key");
+        }
+        return value;
+    }
+
+    private static long growth(ChangeRecord change, List<IndexDifference> local) {
+        long growth = bytes(change);
+        for (IndexDifference difference : local) {
+            growth += difference.byteGrowth();
+        }
+        return growth;
+    }
+
+    private static int count(ChangeRecord change) {
+        return (change.after() == null ? 0 : 1) - (change.before() == null ? 0 : 1);
+    }
+
+    private static long bytes(ChangeRecord change) {
+        return (long) size(change.after()) - size(change.before());
+    }
+
+    private static int size(@Nullable Item item) {
+        return item == null ? 0 : item.sizeBytes();
+    }
+}

@@ -1,0 +1,69 @@
+package io.partita.engine.partitions.partition.items;
+
+import io.partita.engine.api.item.Item;
+import io.partita.engine.partitions.command.TransactionId;
+import io.partita.engine.storage.item.ByteReader;
+import io.partita.engine.storage.item.ByteWriter;
+import io.partita.engine.storage.item.ItemEncoding;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a transaction is going to make of an item, which it has locked.
+ *
+ * <pre>
+ * time and random part of the transaction, outcome (1 byte), length and bytes of the item if it is put
+ * </pre>
+ */
+public record PreparedItem(
+        TransactionId transaction,
+        Outcome outcome,
+        @Nullable Item after) {
+    private static final int ROOM = 32;
+
+    /** What becomes of the item if the transaction commits. */
+    public enum Outcome {
+        /** It stays as it is: only its condition mattered. */
+        KEPT(0),
+        PUT(1),
+        DELETED(2);
+
+        private final int code;
+
+        Outcome(int code) {
+            this.code = code;
+        }
+
+        static @Nullable Outcome of(int code) {
+            return Arrays.stream(values())
+                    .filter(outcome -> outcome.code == code)
+                    .findAny()
+                    .orElse(null);
+        }
+    }
+
+    byte[] encode() {
+        byte[] item = after == null ? new byte[0] : ItemEncoding.encode(after);
+        ByteWriter writer = new ByteWriter(ROOM + item.length);
+        writer.writeSigned(transaction.millis());
+        writer.writeSigned(transaction.random());
+        writer.writeByte(outcome.code);
+        if (after != null) {
+            writer.writeBytes(item);
+        }
+        return writer.toByteArray();
+    }
+
+    static PreparedItem decode(byte[] row) {
+        ByteReader reader = new ByteReader(row, 0, row.length, "A prepared item");
+        TransactionId id = new TransactionId(reader.readSignedLong(), reader.readSignedLong());
+        int code = reader.readByte();
+        Outcome outcome = Outcome.of(code);
+        if (outcome == null) {
+            throw reader.corrupt("its outcome is " + code);
+        }
+        Item after = outcome == Outcome.PUT ? ItemEncoding.decode(reader.readBytes()) : null;
+        reader.checkEnd();
+        return new PreparedItem(id, outcome, after);
+    }
+}

@@ -1,0 +1,52 @@
+package io.partita.engine.partitions.partition.items;
+
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.expression.Condition;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.validation.ItemValidation;
+import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.command.ItemCommand;
+import org.jspecify.annotations.Nullable;
+
+/** What a write makes of the item that it finds. */
+public final class WriteEffect {
+    private WriteEffect() {}
+
+    /**
+     * The item after the write, or null if there is none then. A check leaves the item as it is.
+     *
+     * @param before null if there is no item
+     * @param isPart whether the write is a part of a transaction, which the service refuses in other words if an update gives an
+     *     index key another type
+     * @throws StoreException CONDITIONAL_CHECK_FAILED, or VALIDATION if the item does not allow the update
+     */
+    public static @Nullable Item after(ItemCommand command, Table table, @Nullable Item before, boolean isPart) {
+        checkCondition(command, before);
+        if (command instanceof ItemCommand.PutItem put) {
+            return put.item();
+        } else if (command instanceof ItemCommand.UpdateItem update) {
+            return updated(update, table, before, isPart);
+        }
+        return command instanceof ItemCommand.CheckItem ? before : null;
+    }
+
+    private static void checkCondition(ItemCommand command, @Nullable Item before) {
+        Condition condition = command.condition();
+        if (condition != null && !condition.test(before == null ? Item.EMPTY : before)) {
+            throw StoreException.conditionFailed(command.returnItemOnFailure() ? before : null);
+        }
+    }
+
+    private static @Nullable Item updated(
+            ItemCommand.UpdateItem update, Table table, @Nullable Item before, boolean isPart) {
+        if (before == null && !update.update().creates()) {
+            return null;
+        }
+        Item after = update.update().applyTo(before == null ? table.key().itemOf(update.key()) : before);
+        if (isPart) {
+            ItemValidation.checkIndexKeyTypes(table.definition(), after);
+        }
+        ItemValidation.checkUpdated(table.definition(), after);
+        return after;
+    }
+}

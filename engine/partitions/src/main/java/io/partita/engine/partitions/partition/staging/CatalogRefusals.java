@@ -1,0 +1,126 @@
+package io.partita.engine.partitions.partition.staging;
+
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.partitions.catalog.Partition;
+import io.partita.engine.partitions.catalog.Table;
+
+/** Refusals of commands on tables and indexes. Those that the service has too use its words. */
+public final class CatalogRefusals {
+    private CatalogRefusals() {}
+
+    /** Of an item operation. */
+    public static StoreException noTable() {
+        return new StoreException(ErrorCode.RESOURCE_NOT_FOUND, "Requested resource not found");
+    }
+
+    /** Of an operation on the table itself. */
+    public static StoreException noTable(String table) {
+        return new StoreException(
+                ErrorCode.RESOURCE_NOT_FOUND, "Requested resource not found: Table: " + table + " not found");
+    }
+
+    /** Of what is not hosted here. */
+    public static StoreException moved() {
+        return new StoreException(ErrorCode.MOVED, "The partition is not here");
+    }
+
+    /** Of a change of the catalog where it is not kept, or of a copy where it is. */
+    public static StoreException wrongSet(int replicaSetId) {
+        return StoreException.validation(
+                replicaSetId == 0
+                        ? "Replica set 0 keeps the catalog and takes no copies of tables"
+                        : "Replica set " + replicaSetId + " has copies of tables; they are changed in set 0");
+    }
+
+    /** For a sender that relies on an older state of the cluster. */
+    public static StoreException takesNoPartitions(int replicaSetId) {
+        return new StoreException(
+                ErrorCode.RESOURCE_IN_USE,
+                "Replica set " + replicaSetId + " takes no partitions; it is being ended, or unknown");
+    }
+
+    public static StoreException noPartition(int partition) {
+        return new StoreException(
+                ErrorCode.RESOURCE_NOT_FOUND,
+                "There is no partition " + partition + "; its table or index may have been dropped");
+    }
+
+    /** For a move that relies on an older catalog. */
+    public static StoreException elsewhere(Partition partition, int expected) {
+        return new StoreException(
+                ErrorCode.RESOURCE_IN_USE,
+                "Partition " + partition.id() + " is in replica set " + partition.replicaSetId() + ", not in "
+                        + expected);
+    }
+
+    /** Of a split that leaves one half without a hash. */
+    public static StoreException splitOutside(Partition partition, long hash) {
+        return StoreException.validation("Partition " + partition.id() + ", which has the hashes from "
+                + Long.toHexString(partition.range().first()) + " to "
+                + Long.toHexString(partition.range().last()) + ", cannot be split at " + Long.toHexString(hash));
+    }
+
+    /** For a change that relies on an older catalog. */
+    public static StoreException tableChanged(Table table, long version) {
+        return new StoreException(
+                ErrorCode.RESOURCE_IN_USE,
+                "Table " + table.name() + " has been changed since version " + version + "; it has version "
+                        + table.version());
+    }
+
+    public static StoreException moving(int partition) {
+        return new StoreException(
+                ErrorCode.RESOURCE_IN_USE, "Partition " + partition + " is being moved to another replica set");
+    }
+
+    /** For a sender whose attempt has been replaced by another. */
+    public static StoreException otherAttempt(int partition, long attempt, long current) {
+        return new StoreException(
+                ErrorCode.RESOURCE_IN_USE,
+                "Partition " + partition + " is being sent in attempt " + current + ", not " + attempt);
+    }
+
+    /** For a step of a move that relies on an older catalog. */
+    public static StoreException otherMove(int partition, long version) {
+        return new StoreException(
+                ErrorCode.RESOURCE_IN_USE,
+                "Partition " + partition + " is no longer being moved as it was at version " + version);
+    }
+
+    /**
+     * For a new index while a partition of its table is changing sets: the old set can no longer fill it, and the new
+     * one cannot yet.
+     */
+    public static StoreException changingHands(String table) {
+        return new StoreException(
+                ErrorCode.MOVED,
+                "A partition of table " + table + " is moving to another replica set; try again in a second");
+    }
+
+    public static StoreException tableExists(String table) {
+        return new StoreException(ErrorCode.RESOURCE_IN_USE, "Table already exists: " + table);
+    }
+
+    public static StoreException tableProtected() {
+        return StoreException.validation("Resource cannot be deleted as it is currently protected against deletion."
+                + " Disable deletion protection first.");
+    }
+
+    public static StoreException noIndex(String table, String index) {
+        return new StoreException(
+                ErrorCode.RESOURCE_NOT_FOUND,
+                "Requested resource not found: Index: " + index + " of table " + table + " not found");
+    }
+
+    public static StoreException indexExists(String index) {
+        return StoreException.validation("Attempting to create an index which already exists: " + index);
+    }
+
+    public static StoreException indexBusy(String table) {
+        return new StoreException(
+                ErrorCode.LIMIT_EXCEEDED,
+                "Subscriber limit exceeded: Only 1 online index can be created or deleted simultaneously per table;"
+                        + " an index of table " + table + " is being created");
+    }
+}
