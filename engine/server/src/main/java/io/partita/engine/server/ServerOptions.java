@@ -38,59 +38,82 @@ public record ServerOptions(
     /** Whose the resources of a server are if nothing else is said. */
     public static final String ACCOUNT = "000000000000";
 
-    /** Plain HTTP at an address, for who is authenticated. */
+    /** Returns the default options: plain HTTP at the address. */
     public static ServerOptions of(InetSocketAddress address, Authentication authentication) {
-        return new ServerOptions(
-                address,
-                null,
-                HttpLimits.DEFAULT,
-                "us-east-1",
-                ACCOUNT,
-                authentication,
-                Observer.NONE,
-                Delays.NONE,
-                List::of,
-                authentication == Authentication.NONE ? AllowedOrigins.LOCAL : AllowedOrigins.ALL);
+        return builder(address, authentication).build();
     }
 
-    public ServerOptions withCertificates(@Nullable Certificates newCertificates) {
-        return new ServerOptions(
-                address, newCertificates, limits, region, account, authentication, observer, delays, routers, origins);
+    public static Builder builder(InetSocketAddress address, Authentication authentication) {
+        return new Builder(address, authentication);
     }
 
-    public ServerOptions withLimits(HttpLimits newLimits) {
-        return new ServerOptions(
-                address, certificates, newLimits, region, account, authentication, observer, delays, routers, origins);
+    /** A server without authentication accepts only local web pages by default. */
+    public static AllowedOrigins defaultOrigins(Authentication authentication) {
+        return authentication == Authentication.NONE ? AllowedOrigins.LOCAL : AllowedOrigins.ALL;
     }
 
-    public ServerOptions withRegion(String newRegion) {
-        return new ServerOptions(
-                address, certificates, limits, newRegion, account, authentication, observer, delays, routers, origins);
-    }
+    /** Collects the options that differ from the defaults. */
+    public static final class Builder {
+        private final InetSocketAddress address;
+        private final Authentication authentication;
+        private @Nullable Certificates certificates;
+        private HttpLimits limits = HttpLimits.DEFAULT;
+        private String region = "us-east-1";
+        private String account = ACCOUNT;
+        private Observer observer = Observer.NONE;
+        private Delays delays = Delays.NONE;
+        private Supplier<List<RouterAddress>> routers = List::of;
+        private AllowedOrigins origins;
 
-    /** Says whose the resources are: twelve digits. */
-    public ServerOptions withAccount(String newAccount) {
-        return new ServerOptions(
-                address, certificates, limits, region, newAccount, authentication, observer, delays, routers, origins);
-    }
+        private Builder(InetSocketAddress address, Authentication authentication) {
+            this.address = address;
+            this.authentication = authentication;
+            this.origins = defaultOrigins(authentication);
+        }
 
-    public ServerOptions withObserver(Observer newObserver) {
-        return new ServerOptions(
-                address, certificates, limits, region, account, authentication, newObserver, delays, routers, origins);
-    }
+        public Builder certificates(@Nullable Certificates certificates) {
+            this.certificates = certificates;
+            return this;
+        }
 
-    public ServerOptions withDelays(Delays newDelays) {
-        return new ServerOptions(
-                address, certificates, limits, region, account, authentication, observer, newDelays, routers, origins);
-    }
+        public Builder limits(HttpLimits limits) {
+            this.limits = limits;
+            return this;
+        }
 
-    public ServerOptions withRouters(Supplier<List<RouterAddress>> newRouters) {
-        return new ServerOptions(
-                address, certificates, limits, region, account, authentication, observer, delays, newRouters, origins);
-    }
+        public Builder region(String region) {
+            this.region = region;
+            return this;
+        }
 
-    public ServerOptions withOrigins(AllowedOrigins newOrigins) {
-        return new ServerOptions(
-                address, certificates, limits, region, account, authentication, observer, delays, routers, newOrigins);
+        public Builder account(String account) {
+            this.account = account;
+            return this;
+        }
+
+        public Builder observer(Observer observer) {
+            this.observer = observer;
+            return this;
+        }
+
+        public Builder delays(Delays delays) {
+            this.delays = delays;
+            return this;
+        }
+
+        public Builder routers(Supplier<List<RouterAddress>> routers) {
+            this.routers = routers;
+            return this;
+        }
+
+        public Builder origins(AllowedOrigins origins) {
+            this.origins = origins;
+            return this;
+        }
+
+        public ServerOptions build() {
+            return new ServerOptions(
+                    address, certificates, limits, region, account, authentication, observer, delays, routers, origins);
+        }
     }
 }

@@ -62,7 +62,9 @@ class CrossOriginTest {
 
     @Test
     void otherPagesCanBeAllowed() throws Exception {
-        ServerOptions options = OPEN.withOrigins(new AllowedOrigins(Set.of("https://Example.com")));
+        ServerOptions options = ServerOptions.builder(OPEN.address(), Authentication.NONE)
+                .origins(new AllowedOrigins(Set.of("https://Example.com")))
+                .build();
         try (ItemStore store = new EmbeddedItemStoreProvider().open(new StoreLocation.Memory());
                 PartitaServer server = PartitaServer.open(store, options)) {
             assertThat(send(server, "OPTIONS", "https://example.com")).isEqualTo("200 [*]");

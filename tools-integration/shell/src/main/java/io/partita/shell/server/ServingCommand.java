@@ -236,15 +236,17 @@ abstract class ServingCommand implements Callable<Integer> {
         FirstUser firstUser = new FirstUser(TerminalOutput.isTerminal());
         Authentication authentication = users.isWithoutAuthentication() ? Authentication.NONE : signed(firstUser);
         InetSocketAddress address = new InetSocketAddress(host, port);
-        ServerOptions options = ServerOptions.of(address, authentication)
-                .withRegion(region)
-                .withAccount(account)
-                .withCertificates(certificates.open())
-                .withLimits(HttpLimits.DEFAULT.withConnections(maxConnections))
-                .withDelays(new Delays(tableDelay, tableDelay, tableDelay))
-                .withObserver(observer)
-                .withRouters(this::routers);
-        PartitaServer started = PartitaServer.open(store, options.withOrigins(users.originsOr(options.origins())));
+        ServerOptions options = ServerOptions.builder(address, authentication)
+                .region(region)
+                .account(account)
+                .certificates(certificates.open())
+                .limits(HttpLimits.DEFAULT.withConnections(maxConnections))
+                .delays(new Delays(tableDelay, tableDelay, tableDelay))
+                .observer(observer)
+                .routers(this::routers)
+                .origins(users.originsOr(ServerOptions.defaultOrigins(authentication)))
+                .build();
+        PartitaServer started = PartitaServer.open(store, options);
         opened.push(started);
         server = started;
         greet(output, started.address(), firstUser);

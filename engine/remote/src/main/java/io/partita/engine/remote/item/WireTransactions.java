@@ -51,39 +51,39 @@ final class WireTransactions {
     }
 
     private static Put put(WriteRequest.Put put) {
-        ExpressionWriter expressions = new ExpressionWriter();
+        WireExpressions expressions = WireExpressions.of(put);
         return Put.builder()
                 .tableName(put.table())
                 .item(WireValues.of(put.item()))
-                .conditionExpression(expressions.condition(put.options().condition()))
+                .conditionExpression(expressions.condition())
                 .expressionAttributeNames(expressions.names())
                 .expressionAttributeValues(expressions.values())
-                .returnValuesOnConditionCheckFailure(WireWrites.returnedOnFailure(put.options()))
+                .returnValuesOnConditionCheckFailure(expressions.onFailure())
                 .build();
     }
 
     private static Update update(WriteRequest.UpdateItem update, Shape shape) {
-        ExpressionWriter expressions = new ExpressionWriter();
+        WireExpressions expressions = WireExpressions.of(update);
         return Update.builder()
                 .tableName(update.table())
                 .key(KeyNames.judged(shape.key(), update.key()))
-                .updateExpression(expressions.update(update.update()))
-                .conditionExpression(expressions.condition(update.options().condition()))
+                .updateExpression(expressions.update())
+                .conditionExpression(expressions.condition())
                 .expressionAttributeNames(expressions.names())
                 .expressionAttributeValues(expressions.values())
-                .returnValuesOnConditionCheckFailure(WireWrites.returnedOnFailure(update.options()))
+                .returnValuesOnConditionCheckFailure(expressions.onFailure())
                 .build();
     }
 
     private static Delete delete(WriteRequest.Delete delete, Shape shape) {
-        ExpressionWriter expressions = new ExpressionWriter();
+        WireExpressions expressions = WireExpressions.of(delete);
         return Delete.builder()
                 .tableName(delete.table())
                 .key(KeyNames.judged(shape.key(), delete.key()))
-                .conditionExpression(expressions.condition(delete.options().condition()))
+                .conditionExpression(expressions.condition())
                 .expressionAttributeNames(expressions.names())
                 .expressionAttributeValues(expressions.values())
-                .returnValuesOnConditionCheckFailure(WireWrites.returnedOnFailure(delete.options()))
+                .returnValuesOnConditionCheckFailure(expressions.onFailure())
                 .build();
     }
 
@@ -101,7 +101,7 @@ final class WireTransactions {
                 .conditionExpression(condition)
                 .expressionAttributeNames(expressions.names())
                 .expressionAttributeValues(expressions.values())
-                .returnValuesOnConditionCheckFailure(WireWrites.returnedOnFailure(check.options()))
+                .returnValuesOnConditionCheckFailure(WireExpressions.onFailure(check))
                 .build();
     }
 

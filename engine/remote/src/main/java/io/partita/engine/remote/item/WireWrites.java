@@ -3,7 +3,6 @@ package io.partita.engine.remote.item;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
-import io.partita.engine.remote.expression.ExpressionWriter;
 import io.partita.engine.remote.table.KnownKeys.Shape;
 import io.partita.engine.remote.value.KeyNames;
 import io.partita.engine.remote.value.WireValues;
@@ -12,7 +11,6 @@ import software.amazon.awssdk.services.dynamodb.model.DeleteItemRequest;
 import software.amazon.awssdk.services.dynamodb.model.PutItemRequest;
 import software.amazon.awssdk.services.dynamodb.model.ReturnConsumedCapacity;
 import software.amazon.awssdk.services.dynamodb.model.ReturnValue;
-import software.amazon.awssdk.services.dynamodb.model.ReturnValuesOnConditionCheckFailure;
 import software.amazon.awssdk.services.dynamodb.model.UpdateItemRequest;
 
 /** Writes as the requests that the protocol has for them. */
@@ -20,47 +18,44 @@ final class WireWrites {
     private WireWrites() {}
 
     static PutItemRequest put(WriteRequest.Put put) {
-        WriteOptions options = put.options();
-        ExpressionWriter expressions = new ExpressionWriter();
+        WireExpressions expressions = WireExpressions.of(put);
         return PutItemRequest.builder()
                 .tableName(put.table())
                 .item(WireValues.of(put.item()))
-                .conditionExpression(expressions.condition(options.condition()))
+                .conditionExpression(expressions.condition())
                 .expressionAttributeNames(expressions.names())
                 .expressionAttributeValues(expressions.values())
-                .returnValues(returned(options))
-                .returnValuesOnConditionCheckFailure(returnedOnFailure(options))
+                .returnValues(returned(put.options()))
+                .returnValuesOnConditionCheckFailure(expressions.onFailure())
                 .returnConsumedCapacity(ReturnConsumedCapacity.INDEXES)
                 .build();
     }
 
     static DeleteItemRequest delete(WriteRequest.Delete delete, Shape shape) {
-        WriteOptions options = delete.options();
-        ExpressionWriter expressions = new ExpressionWriter();
+        WireExpressions expressions = WireExpressions.of(delete);
         return DeleteItemRequest.builder()
                 .tableName(delete.table())
                 .key(KeyNames.of(shape.key(), delete.key()))
-                .conditionExpression(expressions.condition(options.condition()))
+                .conditionExpression(expressions.condition())
                 .expressionAttributeNames(expressions.names())
                 .expressionAttributeValues(expressions.values())
-                .returnValues(returned(options))
-                .returnValuesOnConditionCheckFailure(returnedOnFailure(options))
+                .returnValues(returned(delete.options()))
+                .returnValuesOnConditionCheckFailure(expressions.onFailure())
                 .returnConsumedCapacity(ReturnConsumedCapacity.INDEXES)
                 .build();
     }
 
     static UpdateItemRequest update(WriteRequest.UpdateItem update, Shape shape) {
-        WriteOptions options = update.options();
-        ExpressionWriter expressions = new ExpressionWriter();
+        WireExpressions expressions = WireExpressions.of(update);
         return UpdateItemRequest.builder()
                 .tableName(update.table())
                 .key(KeyNames.of(shape.key(), update.key()))
-                .updateExpression(expressions.update(update.update()))
-                .conditionExpression(expressions.condition(options.condition()))
+                .updateExpression(expressions.update())
+                .conditionExpression(expressions.condition())
                 .expressionAttributeNames(expressions.names())
                 .expressionAttributeValues(expressions.values())
-                .returnValues(returned(options))
-                .returnValuesOnConditionCheckFailure(returnedOnFailure(options))
+                .returnValues(returned(update.options()))
+                .returnValuesOnConditionCheckFailure(expressions.onFailure())
                 .returnConsumedCapacity(ReturnConsumedCapacity.INDEXES)
                 .build();
     }
@@ -78,9 +73,5 @@ final class WireWrites {
             case ALL_NEW -> ReturnValue.ALL_NEW;
             case UPDATED_NEW -> ReturnValue.UPDATED_NEW;
         };
-    }
-
-    static @Nullable ReturnValuesOnConditionCheckFailure returnedOnFailure(WriteOptions options) {
-        return options.returnItemOnFailure() ? ReturnValuesOnConditionCheckFailure.ALL_OLD : null;
     }
 }

@@ -64,9 +64,10 @@ final class SeveralRoutersTest {
             InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
             this.server = PartitaServer.open(
                     behind,
-                    ServerOptions.of(anyPort, Authentication.NONE)
-                            .withObserver(exchange -> answers.incrementAndGet())
-                            .withRouters(this::told));
+                    ServerOptions.builder(anyPort, Authentication.NONE)
+                            .observer(exchange -> answers.incrementAndGet())
+                            .routers(this::told)
+                            .build());
             places.add(place());
         }
 

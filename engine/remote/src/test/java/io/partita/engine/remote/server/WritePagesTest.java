@@ -69,8 +69,9 @@ final class WritePagesTest {
         try (ItemStore behind = new EmbeddedItemStoreProvider().open(new StoreLocation.Memory());
                 PartitaServer server = PartitaServer.open(
                         behind,
-                        ServerOptions.of(ANY_PORT, Authentication.NONE)
-                                .withObserver(exchange -> asked.add(exchange.operation())));
+                        ServerOptions.builder(ANY_PORT, Authentication.NONE)
+                                .observer(exchange -> asked.add(exchange.operation()))
+                                .build());
                 ItemStore store = store(server.address())) {
             behind.createTable(TableDefinition.of("things", Samples.PK));
             assertThat(codes(store.writeEach(writes(1_100))))
