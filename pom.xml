@@ -4,7 +4,7 @@
 
   <groupId>io.partita</groupId>
   <artifactId>partita</artifactId>
-  <version>0.1.0</version>
+  <version>0.3.0</version>
   <packaging>pom</packaging>
   <name>Partita</name>
   <description>SQL and JDBC for DynamoDB-style storage: driver, query layer and engine.</description>
@@ -106,6 +106,7 @@
     <jar-plugin.version>3.4.2</jar-plugin.version>
     <plexus-compiler.version>2.15.0</plexus-compiler.version>
     <shade-plugin.version>3.6.2</shade-plugin.version>
+    <source-plugin.version>3.3.1</source-plugin.version>
     <spotless.version>3.11.0</spotless.version>
     <surefire.version>3.5.4</surefire.version>
   </properties>
@@ -581,6 +582,16 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>${jar-plugin.version}</version>
+          <configuration>
+            <archive>
+              <manifest>
+                <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+              </manifest>
+              <manifestEntries>
+                <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
+              </manifestEntries>
+            </archive>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -618,6 +629,18 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-source-plugin</artifactId>
+        <version>${source-plugin.version}</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>jar-no-fork</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.partita</groupId>
     <artifactId>partita</artifactId>
-    <version>0.1.0</version>
+    <version>0.3.0</version>
     <relativePath>../pom.xml</relativePath>
   </parent>
 
@@ -13,6 +13,7 @@
   <name>Partita: JDBC driver, self-contained</name>
 
   <properties>
+    <module.name>io.partita.jdbc</module.name>
     <all.jar.directory>${project.basedir}/../jdbc-driver/target</all.jar.directory>
   </properties>
 
@@ -83,6 +84,18 @@
           <!-- A second build must not begin with the classes of the first. -->
           <forceCreation>true</forceCreation>
         </configuration>
+        <executions>
+          <execution>
+            <id>sources</id>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classifier>sources</classifier>
+              <classesDirectory>${project.build.directory}/sources</classesDirectory>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -183,6 +196,7 @@
                 </relocation>
               </relocations>
               <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer"/>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
                   <resource>META-INF/LICENSE</resource>
@@ -214,7 +228,6 @@
                     <exclude>VersionInfo.java</exclude>
                     <exclude>mime.types</exclude>
                     <exclude>mozilla/**</exclude>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>google/protobuf/**/*.proto</exclude>
                     <exclude>module-info.class</exclude>
                     <!-- Annotations, which nothing reads at run time. -->
@@ -257,6 +270,9 @@
               <shadedClassifierName>all</shadedClassifierName>
               <outputDirectory>${all.jar.directory}</outputDirectory>
               <createDependencyReducedPom>false</createDependencyReducedPom>
+              <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer"/>
+              </transformers>
               <artifactSet>
                 <includes>
                   <include>org.rocksdb:rocksdbjni</include>
@@ -295,6 +311,22 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <version>${dependency-plugin.version}</version>
         <executions>
+          <execution>
+            <!-- This module has no sources of its own, so it collects those of the modules that it bundles. -->
+            <id>sources</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>unpack-dependencies</goal>
+            </goals>
+            <configuration>
+              <classifier>sources</classifier>
+              <includeGroupIds>io.partita</includeGroupIds>
+              <includeScope>runtime</includeScope>
+              <includes>**/*.java</includes>
+              <overWriteReleases>true</overWriteReleases>
+              <outputDirectory>${project.build.directory}/sources</outputDirectory>
+            </configuration>
+          </execution>
           <execution>
             <!-- Input of a test: versions that applications bring, and that our code cannot run with. -->
             <id>neighbours</id>

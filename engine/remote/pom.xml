@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.partita</groupId>
     <artifactId>partita</artifactId>
-    <version>0.1.0</version>
+    <version>0.3.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -92,6 +92,7 @@
   </dependencies>
 
   <properties>
+    <module.name>io.partita.engine.remote</module.name>
     <!-- These tests mostly wait, and many modules wait for them. -->
     <forkCount>2</forkCount>
     <!-- The other implementation needs Node.js: -Pdynalite. -->

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.partita</groupId>
     <artifactId>partita</artifactId>
-    <version>0.1.0</version>
+    <version>0.3.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -13,6 +13,7 @@
   <name>Partita: examples with frameworks</name>
 
   <properties>
+    <module.name>io.partita.examples.frameworks</module.name>
     <spring.version>${spring-of-boot.version}</spring.version>
   </properties>
 

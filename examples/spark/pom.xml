@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.partita</groupId>
     <artifactId>partita</artifactId>
-    <version>0.1.0</version>
+    <version>0.3.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -13,6 +13,7 @@
   <name>Partita: example with Spark</name>
 
   <properties>
+    <module.name>io.partita.examples.spark</module.name>
     <netty.version>${netty-of-spark.version}</netty.version>
   </properties>
 

@@ -5,12 +5,16 @@
   <parent>
     <groupId>io.partita</groupId>
     <artifactId>partita</artifactId>
-    <version>0.1.0</version>
+    <version>0.3.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>partita-tck-architecture</artifactId>
   <name>Partita: rules of the house</name>
+
+  <properties>
+    <module.name>io.partita.tck.architecture</module.name>
+  </properties>
 
   <dependencies>
     <dependency>

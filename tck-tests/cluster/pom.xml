@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.partita</groupId>
     <artifactId>partita</artifactId>
-    <version>0.1.0</version>
+    <version>0.3.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -13,6 +13,7 @@
   <name>Partita: cluster tests</name>
 
   <properties>
+    <module.name>io.partita.tck.cluster</module.name>
     <!-- Nodes that come and go take a minute: with the profile cluster. -->
     <excluded.cluster>cluster</excluded.cluster>
   </properties>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.partita</groupId>
     <artifactId>partita</artifactId>
-    <version>0.1.0</version>
+    <version>0.3.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -13,6 +13,7 @@
   <name>Partita: faults</name>
 
   <properties>
+    <module.name>io.partita.tck.faults</module.name>
     <!-- How many worlds the simulation goes through, and from which seed on; one alone is replayed with -Dpartita.seed=N. -->
     <simulation.seeds>80</simulation.seeds>
     <simulation.first>1</simulation.first>
@@ -70,6 +71,12 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>short-cluster</id>
+      <properties>
+        <excluded.cluster>extended</excluded.cluster>
+      </properties>
+    </profile>
     <profile>
       <id>cluster</id>
       <properties>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.partita</groupId>
     <artifactId>partita</artifactId>
-    <version>0.1.0</version>
+    <version>0.3.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -13,6 +13,7 @@
   <name>Partita: protocol tests</name>
 
   <properties>
+    <module.name>io.partita.tck.protocol</module.name>
     <aws-sdk-javascript.version>3.1189.0</aws-sdk-javascript.version>
     <!-- Debian's own, because that is where its package python3-boto3 goes. -->
     <clients.python>/usr/bin/python3</clients.python>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.partita</groupId>
     <artifactId>partita</artifactId>
-    <version>0.1.0</version>
+    <version>0.3.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -13,6 +13,7 @@
   <name>Partita: golden SQL tests</name>
 
   <properties>
+    <module.name>io.partita.tck.sql</module.name>
     <!-- The other implementation needs Node.js: -Pdynalite. -->
     <!-- Tags of tests that a profile of the same name takes in. -->
     <excluded.dynalite>dynalite</excluded.dynalite>
@@ -85,6 +86,12 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>short-cluster</id>
+      <properties>
+        <excluded.cluster>none</excluded.cluster>
+      </properties>
+    </profile>
     <profile>
       <id>dynalite</id>
       <properties>

@@ -5,12 +5,16 @@
   <parent>
     <groupId>io.partita</groupId>
     <artifactId>partita</artifactId>
-    <version>0.1.0</version>
+    <version>0.3.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>partita-flyway</artifactId>
   <name>Partita: plugin for Flyway</name>
+
+  <properties>
+    <module.name>io.partita.tools.flyway</module.name>
+  </properties>
 
   <dependencies>
     <dependency>

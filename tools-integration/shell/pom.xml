@@ -5,12 +5,16 @@
   <parent>
     <groupId>io.partita</groupId>
     <artifactId>partita</artifactId>
-    <version>0.1.0</version>
+    <version>0.3.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>partita-shell</artifactId>
   <name>Partita: shell</name>
+
+  <properties>
+    <module.name>io.partita.shell</module.name>
+  </properties>
 
   <dependencies>
     <dependency>
@@ -120,7 +124,6 @@
                     <exclude>META-INF/*.SF</exclude>
                     <exclude>META-INF/*.DSA</exclude>
                     <exclude>META-INF/*.RSA</exclude>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
                   </excludes>
                 </filter>
               </filters>

@@ -18,6 +18,7 @@ import java.sql.Driver;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Properties;
+import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -41,6 +42,26 @@ class AllJarIT {
                     .filteredOn(name -> name.endsWith(".class"))
                     .allSatisfy(name -> assertThat(name).matches("(io/partita|org/rocksdb)/.*"))
                     .noneMatch(name -> name.endsWith("module-info.class") || name.endsWith("/Driver.class"));
+        }
+    }
+
+    @Test
+    void manifestsNameVersionAndModule() throws IOException {
+        for (Path file : List.of(MAVEN_JAR, ALL_JAR)) {
+            try (JarFile jar = new JarFile(file.toFile())) {
+                Attributes manifest = jar.getManifest().getMainAttributes();
+                assertThat(MAVEN_JAR)
+                        .hasFileName("partita-jdbc-" + manifest.getValue("Implementation-Version") + ".jar");
+                assertThat(manifest.getValue("Automatic-Module-Name")).isEqualTo("io.partita.jdbc");
+            }
+        }
+    }
+
+    @Test
+    void sourcesIncludeTheBundledModules() throws IOException {
+        try (JarFile jar = new JarFile(MAVEN_JAR.toString().replaceFirst("[.]jar$", "-sources.jar"))) {
+            assertThat(names(jar))
+                    .contains("io/partita/jdbc/PartitaDriver.java", "io/partita/engine/api/ItemStore.java");
         }
     }
 
@@ -162,7 +183,7 @@ class AllJarIT {
     }
 
     private static String key(EndpointServer server) {
-        return "?silenceTimeout=60&user=" + server.key().id() + "&password="
+        return "?user=" + server.key().id() + "&password="
                 + URLEncoder.encode(server.key().secret(), StandardCharsets.UTF_8);
     }
 
