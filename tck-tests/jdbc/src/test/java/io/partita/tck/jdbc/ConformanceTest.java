@@ -80,7 +80,7 @@ class ConformanceTest {
                 store,
                 ServerOptions.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Authentication.NONE));
         opened.push(server);
-        return all("jdbc:partita://127.0.0.1:" + server.address().getPort(), "&silenceTimeout=60");
+        return all("jdbc:partita://127.0.0.1:" + server.address().getPort());
     }
 
     @Test
@@ -105,8 +105,8 @@ class ConformanceTest {
                 .toList();
     }
 
-    private Stream<DynamicTest> all(String address, String... more) throws SQLException {
-        String url = address + PROPERTIES + String.join("", more);
+    private Stream<DynamicTest> all(String address) throws SQLException {
+        String url = address + PROPERTIES;
         // Keeps the store open between the checks.
         opened.push(DriverManager.getConnection(url));
         Section.createTables(url);

@@ -22,6 +22,7 @@ final class Attempt {
     private final CallEffect effect;
     private final long begin;
     private final long patienceNanos;
+    private final long silenceGraceNanos;
     private volatile @Nullable Abortable request;
     private volatile @Nullable Ending ending;
     private volatile @Nullable RuntimeException reason;
@@ -30,11 +31,13 @@ final class Attempt {
     /** Only for {@link #look}: how long it had waited when it was first found stopped. */
     private long stoppedAfter = -1;
 
-    Attempt(NodeClient node, CallEffect effect, long patienceNanos) {
+    /** @param silenceGraceNanos how long the attempt continues even if its node misses heartbeats */
+    Attempt(NodeClient node, CallEffect effect, long patienceNanos, long silenceGraceNanos) {
         this.node = node;
         this.effect = effect;
         this.begin = node.liveness().now();
         this.patienceNanos = patienceNanos;
+        this.silenceGraceNanos = silenceGraceNanos;
     }
 
     /** The attempt that this thread is making; the SDK has no other way to pass it to the HTTP client. */
@@ -84,7 +87,14 @@ final class Attempt {
         }
     }
 
-    void end(Ending why) {
+    /** Ends the attempt because its node has missed a heartbeat, unless the grace period still runs. */
+    void onSilence() {
+        if (node.liveness().now() - begin >= silenceGraceNanos) {
+            end(Ending.SILENT);
+        }
+    }
+
+    private void end(Ending why) {
         ending = why;
         Abortable open = request;
         if (open != null) {

@@ -66,6 +66,11 @@ final class NodeDiscovery implements AutoCloseable {
         this.nanoTime = nanoTime;
     }
 
+    /** Returns how long a heartbeat may take. */
+    Duration silence() {
+        return cluster.silence();
+    }
+
     /** Somebody begins to wait for a node. */
     void asked() {
         if (!beating.get()) {

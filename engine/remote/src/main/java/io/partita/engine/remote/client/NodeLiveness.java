@@ -1,6 +1,5 @@
 package io.partita.engine.remote.client;
 
-import io.partita.engine.remote.error.FailedAttempt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -87,11 +86,11 @@ final class NodeLiveness {
         return lastSign - time >= 0;
     }
 
-    /** Nobody waits any longer. */
+    /** Records a missed heartbeat, and tells the waiting attempts. */
     void giveUp() {
         suspect = true;
         givenUpAt = now();
-        underWay.forEach(attempt -> attempt.end(FailedAttempt.Ending.SILENT));
+        underWay.forEach(Attempt::onSilence);
     }
 
     boolean wasGivenUpSince(long time) {

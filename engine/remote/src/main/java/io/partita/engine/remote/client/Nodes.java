@@ -37,6 +37,9 @@ public final class Nodes implements AutoCloseable {
 
     private static final int MOST_DOUBLINGS = 6;
 
+    /** The first contact waits this many silence timeouts for nodes that are still loading classes, or are busy. */
+    private static final int FIRST_CONTACT_SILENCES = 10;
+
     /** A node that refuses later than this has made attempts of its own. */
     private static final Duration PROMPT_REFUSAL = Duration.ofSeconds(1);
 
@@ -88,7 +91,13 @@ public final class Nodes implements AutoCloseable {
      *     not answered it; UNAVAILABLE if no node was reached, this is closed, or the {@link CallLimit} ends the call
      */
     public <T> T call(CallEffect effect, String resource, Function<DynamoDbClient, T> call) {
-        return new RetriedCall(new RetryBudgets.Scope(resource, effect)).make(call);
+        return new RetriedCall(new RetryBudgets.Scope(resource, effect), Duration.ZERO).make(call);
+    }
+
+    /** Makes a read of the first contact. If nodes are silent and no other answers, it asks again and waits longer. */
+    public <T> T firstContact(Function<DynamoDbClient, T> call) {
+        Duration grace = discovery == null ? Duration.ZERO : discovery.silence().multipliedBy(FIRST_CONTACT_SILENCES);
+        return new RetriedCall(new RetryBudgets.Scope("", CallEffect.READ), grace).make(call);
     }
 
     /** The resource of a request on several tables. */
@@ -107,13 +116,18 @@ public final class Nodes implements AutoCloseable {
         private final long begin = nanoTime.getAsLong();
         private final List<NodeClient> nodes = neighbourhood.order();
         private final Set<NodeClient> tried = new HashSet<>();
+        private final Duration grace;
         private int round = 1;
+        private boolean metSilence;
+        private boolean inGrace;
 
         /** A node's own word on why the cluster cannot answer; it says more than that the next node is gone. */
         private @Nullable StoreException refusal;
 
-        RetriedCall(RetryBudgets.Scope scope) {
+        /** @param grace the length of one extra round that tolerates silence, or zero for no such round */
+        RetriedCall(RetryBudgets.Scope scope, Duration grace) {
             this.scope = scope;
+            this.grace = grace;
         }
 
         <T> T make(Function<DynamoDbClient, T> call) {
@@ -127,7 +141,8 @@ public final class Nodes implements AutoCloseable {
                 Attempt attempt = new Attempt(
                         node,
                         scope.effect(),
-                        Math.min(nanosLeft(), patience.request().toNanos() / shares));
+                        Math.min(nanosLeft(), patience.request().toNanos() / shares),
+                        inGrace ? grace.toNanos() / shares : 0);
                 try {
                     T answer = attempts.make(attempt, call);
                     node.liveness().beat();
@@ -173,12 +188,18 @@ public final class Nodes implements AutoCloseable {
             }
             checkOpen();
             tried.add(node);
+            metSilence |= kind == FailedAttempt.Kind.SILENT;
             // The watch probes nodes in parallel, so several silent ones cost one wait.
             nodes.stream()
-                    .filter(other -> other.liveness().wasGivenUpSince(begin - RECENT_SILENCE.toNanos()))
+                    .filter(other -> !inGrace && other.liveness().wasGivenUpSince(begin - RECENT_SILENCE.toNanos()))
                     .forEach(tried::add);
             boolean isThrottled = kind == FailedAttempt.Kind.THROTTLED;
             if (!isThrottled && tried.size() < nodes.size() && nanosLeft() > 0) {
+                return;
+            }
+            if (!isThrottled && mayBeginGrace()) {
+                inGrace = true;
+                tried.clear();
                 return;
             }
             long longest = (isThrottled ? FIRST_THROTTLED_PAUSE : FIRST_PAUSE).toNanos()
@@ -191,8 +212,13 @@ public final class Nodes implements AutoCloseable {
             tried.clear();
         }
 
+        private boolean mayBeginGrace() {
+            return metSilence && !inGrace && !grace.isZero() && refusal == null && nanosLeft() > 0;
+        }
+
         private boolean mayRetry(FailedAttempt.Kind kind) {
             return kind != FailedAttempt.Kind.SILENT
+                    && !inGrace
                     && (refusal == null || nanoTime.getAsLong() - begin < PROMPT_REFUSAL.toNanos())
                     && budgets.takeRetry(scope);
         }

@@ -4,7 +4,6 @@ import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.BatchWriteRequest;
-import io.partita.engine.remote.client.CallEffect;
 import io.partita.engine.remote.client.Nodes;
 import io.partita.engine.remote.error.ServiceErrors;
 import java.util.Map;
@@ -97,8 +96,7 @@ public final class EndpointProbe implements Supplier<Capabilities> {
 
     private Greeting greet() {
         try {
-            ListTablesResponse tables =
-                    nodes.call(CallEffect.READ, client -> client.listTables(request -> request.limit(1)));
+            ListTablesResponse tables = nodes.firstContact(client -> client.listTables(request -> request.limit(1)));
             return new Greeting(
                     product(tables.sdkHttpResponse()),
                     tables.tableNames().isEmpty() ? null : tables.tableNames().get(0));
@@ -118,16 +116,14 @@ public final class EndpointProbe implements Supplier<Capabilities> {
     private boolean keepsTags(@Nullable String table) {
         String arn = table == null ? null : arn(table);
         // Of a table that is not there, an endpoint with tags says so, or that it is not ours to see.
-        return refusal(() -> nodes.call(
-                        CallEffect.READ,
-                        client ->
-                                client.listTagsOfResource(request -> request.resourceArn(arn == null ? NO_ARN : arn))))
+        return refusal(() -> nodes.firstContact(client ->
+                        client.listTagsOfResource(request -> request.resourceArn(arn == null ? NO_ARN : arn))))
                 != ErrorCode.NOT_SUPPORTED;
     }
 
     private @Nullable String arn(String table) {
         try {
-            return nodes.call(CallEffect.READ, client -> client.describeTable(request -> request.tableName(table)))
+            return nodes.firstContact(client -> client.describeTable(request -> request.tableName(table)))
                     .table()
                     .tableArn();
         } catch (StoreException notOurs) {
@@ -143,8 +139,8 @@ public final class EndpointProbe implements Supplier<Capabilities> {
                         .key(Map.of("k", AttributeValue.fromS("k")))
                         .build())
                 .build();
-        return refusal(() -> nodes.call(
-                        CallEffect.READ, client -> client.transactGetItems(request -> request.transactItems(read))))
+        return refusal(() ->
+                        nodes.firstContact(client -> client.transactGetItems(request -> request.transactItems(read))))
                 != ErrorCode.NOT_SUPPORTED;
     }
 

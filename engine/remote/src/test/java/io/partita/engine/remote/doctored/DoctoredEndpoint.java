@@ -33,6 +33,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -46,6 +47,7 @@ public final class DoctoredEndpoint implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final PartitaServer server;
     private volatile Function<Request, Answer> doctor = this::forward;
+    private volatile Supplier<Answer> heartbeats = () -> Answer.json("");
 
     /** A request, with the value of its X-Amz-Target. */
     public record Request(String target, String body) {
@@ -80,6 +82,11 @@ public final class DoctoredEndpoint implements AutoCloseable {
     /** Hands every later request of the protocol to this function, from several threads. Heartbeats are answered. */
     public void doctor(Function<Request, Answer> newDoctor) {
         doctor = newDoctor;
+    }
+
+    /** Replaces the answer to later heartbeats. */
+    public void heartbeats(Supplier<Answer> answers) {
+        heartbeats = answers;
     }
 
     /** Listens on one more port, as another node would, and returns {@code HOST:PORT}. */
@@ -124,7 +131,7 @@ public final class DoctoredEndpoint implements AutoCloseable {
             do {
                 Message message = read(link);
                 String target = header(message.head(), "X-Amz-Target", "");
-                answer = target.isEmpty() ? Answer.json("") : doctor.apply(new Request(target, message.body()));
+                answer = target.isEmpty() ? heartbeats.get() : doctor.apply(new Request(target, message.body()));
                 answer.writeTo(link.out());
             } while (!answer.breaksOff());
         } catch (IOException | UncheckedIOException closed) {
