@@ -61,6 +61,13 @@ final class ReplicaStore implements AutoCloseable {
         return new ReplicaStore(directory, replicaSetId, budget, onDamage, number);
     }
 
+    /** Returns the directory of the current store, or null if there is none yet. */
+    static @Nullable Path current(Path directory) {
+        Path pointer = directory.resolve(POINTER);
+        String current = DurableText.read(pointer);
+        return current == null ? null : directory.resolve(PREFIX + number(pointer, current));
+    }
+
     private static int number(Path pointer, String text) {
         if (!text.matches(PREFIX + "\\d{1,9}")) {
             throw GroupFailures.foreign(pointer, "does not name a store");

@@ -1,6 +1,8 @@
 package io.partita.shell.cluster;
 
 import io.partita.engine.api.error.ControlCharacters;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.cluster.node.StoppedNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -75,7 +77,7 @@ public final class DemoCommand implements Callable<Integer> {
                         "partita-stop"));
         try {
             start(directory, output);
-        } catch (IOException failure) {
+        } catch (IOException | StoreException failure) {
             PrintWriter errors = specification.commandLine().getErr();
             errors.println(ControlCharacters.escapedLines("partita: " + failure.getMessage()));
             errors.flush();
@@ -88,8 +90,11 @@ public final class DemoCommand implements Callable<Integer> {
 
     private void start(Path directory, PrintWriter output) throws IOException, InterruptedException {
         boolean hasPort = specification.commandLine().getParseResult().hasMatchedOption("--port");
+        DemoPorts.recover(directory, NODES);
+        // Killed nodes may not have stored their ports. Release 0.1.0 took the usual ones, even with --port.
+        boolean isNew = !new StoppedNode(directory.resolve(NODES.get(0))).hasJoinedCluster();
         List<Integer> internal =
-                DemoPorts.of(directory, NODES.size(), hasPort ? port + NODES.size() : DemoPorts.USUAL_FIRST);
+                DemoPorts.of(directory, NODES.size(), hasPort && isNew ? port + NODES.size() : DemoPorts.USUAL_FIRST);
         for (int i = 0; i < NODES.size(); i++) {
             DemoNode node = new DemoNode(NODES.get(i), port + i, internal, i, directory);
             nodes.add(node);

@@ -1,5 +1,6 @@
 package io.partita.shell.cluster;
 
+import io.partita.engine.cluster.node.StoppedNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -7,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The ports at which the nodes of a demonstration reach each other. Nodes know each other by their addresses, so the file
@@ -48,6 +50,20 @@ final class DemoPorts {
             }
         }
         return ports;
+    }
+
+    /** Writes the missing file for an existing cluster, such as one of release 0.1.0, from the data of its nodes. */
+    static void recover(Path directory, List<String> nodes) throws IOException {
+        if (Files.exists(directory.resolve(FILE))) {
+            return;
+        }
+        for (String node : nodes) {
+            Map<String, Integer> known = new StoppedNode(directory.resolve(node)).knownPorts();
+            if (known.keySet().containsAll(nodes)) {
+                keep(directory, nodes.stream().map(known::get).toList());
+                return;
+            }
+        }
     }
 
     private static List<Integer> read(Path file) throws IOException {

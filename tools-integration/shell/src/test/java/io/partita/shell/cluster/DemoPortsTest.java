@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The nodes of a demonstration find each other again. */
 class DemoPortsTest {
@@ -23,6 +26,20 @@ class DemoPortsTest {
         List<Integer> kept = ports.subList(1, 4);
         DemoPorts.keep(directory, kept);
         assertThat(DemoPorts.of(directory, 3, DemoPorts.USUAL_FIRST)).isEqualTo(kept);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"demo.tgz, 7100", "0.2.0/cluster.tgz, 8223"})
+    void areRecoveredFromTheDataOfReleases(String archive, int first) throws Exception {
+        String file = "../../tck-tests/architecture/src/test/resources/released/" + archive;
+        assertThat(new ProcessBuilder("tar", "-xzf", file, "-C", directory.toString())
+                        .start()
+                        .waitFor())
+                .isZero();
+        DemoPorts.recover(directory.resolve("clu"), List.of("a", "b", "c"));
+        assertThat(Files.readAllLines(directory.resolve("clu/PORTS")))
+                .map(Integer::valueOf)
+                .containsExactly(first, first + 3, first + 6);
     }
 
     @Test

@@ -111,6 +111,10 @@ final class NodeDirectory {
         }
     }
 
+    static Path clusterFile(Path path) {
+        return path.resolve(CLUSTER);
+    }
+
     boolean hasSet(int replicaSetId) {
         return disk.exists(set(replicaSetId));
     }
@@ -122,6 +126,10 @@ final class NodeDirectory {
 
     /** Where the member of a group keeps what it has. */
     Path set(int id) {
+        return set(path, id);
+    }
+
+    static Path set(Path path, int id) {
         return path.resolve("sets").resolve(String.valueOf(id));
     }
 }
