@@ -4,6 +4,7 @@ import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.messaging.Messenger;
+import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.metadata.ReplicaDamage;
 import io.partita.engine.storage.item.ByteReader;
 import java.time.Duration;
@@ -88,17 +89,24 @@ public final class ClusterClient {
         });
     }
 
-    /** Whether another process knows the commands of transactions. */
-    public Pending<Boolean> knowsTransactions(HostAndPort to) {
-        return ask(to, new ClusterRequest.KnowsTransactions())
-                .map(answer -> true)
+    /** Asks another process for the highest {@link FeatureLevel} that it supports. */
+    public Pending<Integer> supportedLevel(HostAndPort to) {
+        return ask(to, new ClusterRequest.SupportedLevel())
+                .map(ClusterClient::level)
                 .recover(failure -> {
                     // A node reports a request that it does not know as damaged.
                     if (failure.code() == ErrorCode.CORRUPTION) {
-                        return false;
+                        return FeatureLevel.INITIAL;
                     }
                     throw failure;
                 });
+    }
+
+    /** Release 0.2.0 sends an empty answer, and ignores the content of the answers that it receives. */
+    private static int level(byte[] answer) {
+        return answer.length == 0
+                ? FeatureLevel.TRANSACTIONS
+                : new ByteReader(answer, 0, answer.length, "A feature level").readVariableInt();
     }
 
     private Pending<byte[]> ask(HostAndPort to, ClusterRequest request) {

@@ -5,12 +5,13 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.cluster.discovery.ClusterRequest.Applied;
 import io.partita.engine.cluster.discovery.ClusterRequest.ChangeMembers;
-import io.partita.engine.cluster.discovery.ClusterRequest.KnowsTransactions;
 import io.partita.engine.cluster.discovery.ClusterRequest.Measurement;
 import io.partita.engine.cluster.discovery.ClusterRequest.Replicas;
 import io.partita.engine.cluster.discovery.ClusterRequest.Report;
+import io.partita.engine.cluster.discovery.ClusterRequest.SupportedLevel;
 import io.partita.engine.consensus.encoding.AnswerEncoding;
 import io.partita.engine.messaging.MessageHandler;
+import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.storage.item.ByteWriter;
 import java.util.Set;
 
@@ -66,8 +67,10 @@ public final class ClusterHandler implements MessageHandler {
             return writer.toByteArray();
         } else if (request instanceof Replicas) {
             return ReplicaStatuses.encode(source.replicas());
-        } else if (request instanceof KnowsTransactions) {
-            return new byte[0];
+        } else if (request instanceof SupportedLevel) {
+            ByteWriter writer = new ByteWriter(Integer.BYTES);
+            writer.writeVariable(FeatureLevel.CURRENT);
+            return writer.toByteArray();
         }
         throw new IllegalStateException("a request without an answer: " + request);
     }

@@ -40,6 +40,6 @@ sealed interface ClusterRequest {
     /** How all replicas of the process are. */
     record Replicas() implements ClusterRequest {}
 
-    /** Whether the process knows the commands of transactions. One of release 0.1.0 does not know this request. */
-    record KnowsTransactions() implements ClusterRequest {}
+    /** Asks for the highest feature level of the process. Release 0.1.0 does not know this request. */
+    record SupportedLevel() implements ClusterRequest {}
 }

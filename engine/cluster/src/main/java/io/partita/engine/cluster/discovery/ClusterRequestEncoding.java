@@ -3,10 +3,10 @@ package io.partita.engine.cluster.discovery;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.cluster.discovery.ClusterRequest.Applied;
 import io.partita.engine.cluster.discovery.ClusterRequest.ChangeMembers;
-import io.partita.engine.cluster.discovery.ClusterRequest.KnowsTransactions;
 import io.partita.engine.cluster.discovery.ClusterRequest.Measurement;
 import io.partita.engine.cluster.discovery.ClusterRequest.Replicas;
 import io.partita.engine.cluster.discovery.ClusterRequest.Report;
+import io.partita.engine.cluster.discovery.ClusterRequest.SupportedLevel;
 import io.partita.engine.partitions.metadata.ReplicaDamage;
 import io.partita.engine.storage.item.ByteReader;
 import io.partita.engine.storage.item.ByteWriter;
@@ -25,7 +25,7 @@ import java.util.List;
  * applied   id of the set
  * replicas  nothing
  * measured  id of the set, index of the entry
- * knows     nothing
+ * level     nothing
  * </pre>
  */
 final class ClusterRequestEncoding {
@@ -36,7 +36,7 @@ final class ClusterRequestEncoding {
     private static final int APPLIED = FIRST_KIND + 2;
     private static final int REPLICAS = FIRST_KIND + 3;
     private static final int MEASUREMENT = FIRST_KIND + 4;
-    private static final int KNOWS_TRANSACTIONS = FIRST_KIND + 5;
+    private static final int SUPPORTED_LEVEL = FIRST_KIND + 5;
     private static final int ROOM = 64;
 
     private ClusterRequestEncoding() {}
@@ -78,8 +78,8 @@ final class ClusterRequestEncoding {
             writer.writeByte(MEASUREMENT);
             writer.writeVariable(measurement.replicaSetId());
             writer.writeVariable(measurement.index());
-        } else if (request instanceof KnowsTransactions) {
-            writer.writeByte(KNOWS_TRANSACTIONS);
+        } else if (request instanceof SupportedLevel) {
+            writer.writeByte(SUPPORTED_LEVEL);
         }
         return writer.toByteArray();
     }
@@ -113,7 +113,7 @@ final class ClusterRequestEncoding {
             case APPLIED -> new Applied(reader.readVariableInt());
             case REPLICAS -> new Replicas();
             case MEASUREMENT -> new Measurement(reader.readVariableInt(), reader.readVariableLong());
-            case KNOWS_TRANSACTIONS -> new KnowsTransactions();
+            case SUPPORTED_LEVEL -> new SupportedLevel();
             default -> throw reader.corrupt("no request is of the kind " + kind);
         };
     }

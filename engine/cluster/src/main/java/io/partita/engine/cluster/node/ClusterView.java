@@ -13,6 +13,7 @@ import io.partita.engine.consensus.ConsensusGroup;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.metadata.ClusterState;
+import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
 import io.partita.engine.partitions.routing.CatalogSource;
 import java.time.Duration;
@@ -151,8 +152,8 @@ final class ClusterView implements CatalogSource, Metadata {
      * @throws StoreException UNAVAILABLE if a node does not know them
      */
     void awaitTransactions() {
-        for (int attempt = 1; !state().transactions(); attempt++) {
-            if (refreshedState().transactions()) {
+        for (int attempt = 1; featureLevel() < FeatureLevel.TRANSACTIONS; attempt++) {
+            if (refreshedState().featureLevel() >= FeatureLevel.TRANSACTIONS) {
                 return;
             } else if (attempt == TRANSACTION_ATTEMPTS) {
                 throw new StoreException(
@@ -239,7 +240,7 @@ final class ClusterView implements CatalogSource, Metadata {
     }
 
     @Override
-    public boolean hasOlderNodes() {
-        return !state().transactions();
+    public int featureLevel() {
+        return state().featureLevel();
     }
 }

@@ -7,18 +7,19 @@ import io.partita.engine.cluster.discovery.ClusterClient;
 import io.partita.engine.partitions.command.MetadataCommand;
 import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.ClusterState;
+import io.partita.engine.partitions.metadata.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Allows transactions when every node that stores data knows their commands: a replica of release 0.1.0 stops at a
+ * Raises the feature level of the cluster when all storage nodes support a higher one. A replica would stop at a
  * command that it does not know.
  */
-final class TransactionPermission {
+final class FeatureUpgrade {
     private final ClusterView view;
     private final ClusterClient client;
 
-    TransactionPermission(ClusterView view, ClusterClient client) {
+    FeatureUpgrade(ClusterView view, ClusterClient client) {
         this.view = view;
         this.client = client;
     }
@@ -27,19 +28,22 @@ final class TransactionPermission {
     void step() {
         ClusterState state = view.state();
         boolean isFormed = state.set(ClusterState.METADATA_SET_ID) != null;
-        if (!state.transactions() && isFormed && view.leads() && allKnow(state)) {
-            view.change(new MetadataCommand.AllowTransactions());
+        if (state.featureLevel() < FeatureLevel.CURRENT && isFormed && view.leads()) {
+            int level = commonLevel(state);
+            if (level > state.featureLevel()) {
+                view.change(new MetadataCommand.RaiseFeatureLevel(level));
+            }
         }
     }
 
-    private boolean allKnow(ClusterState state) {
-        List<Pending<Boolean>> answers = new ArrayList<>();
+    private int commonLevel(ClusterState state) {
+        List<Pending<Integer>> answers = new ArrayList<>();
         for (ClusterNode node : state.nodes()) {
             if (node.state() != ClusterNode.State.LEFT && node.registration().stores()) {
-                answers.add(client.knowsTransactions(
+                answers.add(client.supportedLevel(
                         HostAndPort.parse(node.registration().messages())));
             }
         }
-        return answers.stream().allMatch(view::await);
+        return answers.stream().map(view::await).reduce(FeatureLevel.CURRENT, Math::min);
     }
 }

@@ -275,7 +275,7 @@ public final class NodeProcess implements AutoCloseable {
             }
         });
         scheduler.repeat("cluster maintenance", OFTEN, this::administer);
-        scheduler.repeat("allowing transactions", OFTEN, new TransactionPermission(view, client)::step);
+        scheduler.repeat("raising the feature level", OFTEN, new FeatureUpgrade(view, client)::step);
         scheduler.repeat("handing over leadership", SELDOM, balance::step);
         scheduler.repeat("replica maintenance", TENDING, hosted::tend);
         scheduler.repeat("scrubbing", LIFE, scrubbing::step);

@@ -4,17 +4,18 @@ import io.partita.engine.api.item.Item;
 import io.partita.engine.partitions.command.MetadataCommand;
 import io.partita.engine.partitions.command.MetadataCommand.AddTask;
 import io.partita.engine.partitions.command.MetadataCommand.AdvanceTask;
-import io.partita.engine.partitions.command.MetadataCommand.AllowTransactions;
 import io.partita.engine.partitions.command.MetadataCommand.ChangeNode;
 import io.partita.engine.partitions.command.MetadataCommand.ChangeSet;
 import io.partita.engine.partitions.command.MetadataCommand.CreateSet;
 import io.partita.engine.partitions.command.MetadataCommand.FinishTask;
 import io.partita.engine.partitions.command.MetadataCommand.FoundCluster;
+import io.partita.engine.partitions.command.MetadataCommand.RaiseFeatureLevel;
 import io.partita.engine.partitions.command.MetadataCommand.RegisterNode;
 import io.partita.engine.partitions.command.encoding.Envelope;
 import io.partita.engine.partitions.metadata.ClusterIdentity;
 import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.ClusterStateEncoding;
+import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
 import io.partita.engine.storage.item.ByteReader;
 import io.partita.engine.storage.item.ByteWriter;
@@ -36,13 +37,14 @@ final class MetadataCommandEncoding {
     private static final int ADVANCE_TASK = 86;
     private static final int FINISH_TASK = 87;
     private static final int ALLOW_TRANSACTIONS = 88;
+    private static final int RAISE_FEATURE_LEVEL = 89;
 
     private static final int ROOM = 256;
 
     private MetadataCommandEncoding() {}
 
     static boolean hasKind(int kind) {
-        return kind >= FOUND_CLUSTER && kind <= ALLOW_TRANSACTIONS;
+        return kind >= FOUND_CLUSTER && kind <= RAISE_FEATURE_LEVEL;
     }
 
     static ByteWriter write(MetadataCommand command) {
@@ -77,6 +79,8 @@ final class MetadataCommandEncoding {
         } else if (command instanceof FinishTask finish) {
             writer.writeSigned(finish.id());
             writer.writeSigned(finish.version());
+        } else if (command instanceof RaiseFeatureLevel raise && kind(raise) == RAISE_FEATURE_LEVEL) {
+            writer.writeSigned(raise.level());
         }
         return writer;
     }
@@ -107,8 +111,9 @@ final class MetadataCommandEncoding {
             return ADVANCE_TASK;
         } else if (command instanceof FinishTask) {
             return FINISH_TASK;
-        } else if (command instanceof AllowTransactions) {
-            return ALLOW_TRANSACTIONS;
+        } else if (command instanceof RaiseFeatureLevel raise) {
+            // Release 0.2.0 reads only the kind without a number.
+            return raise.level() == FeatureLevel.TRANSACTIONS ? ALLOW_TRANSACTIONS : RAISE_FEATURE_LEVEL;
         }
         throw new IllegalStateException("a change of the cluster without an encoding: " + command);
     }
@@ -139,7 +144,8 @@ final class MetadataCommandEncoding {
                 new AdvanceTask(
                         reader.readSignedLong(), reader.readSignedInt(), reader.readString(), reader.readSignedLong());
             case FINISH_TASK -> new FinishTask(reader.readSignedLong(), reader.readSignedLong());
-            case ALLOW_TRANSACTIONS -> new AllowTransactions();
+            case ALLOW_TRANSACTIONS -> new RaiseFeatureLevel(FeatureLevel.TRANSACTIONS);
+            case RAISE_FEATURE_LEVEL -> new RaiseFeatureLevel(reader.readSignedInt());
             default -> throw reader.corrupt("no change of the cluster is of the kind " + kind);
         };
     }

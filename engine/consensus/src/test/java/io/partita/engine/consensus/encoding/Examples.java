@@ -153,7 +153,8 @@ final class Examples {
                 new MeasureRows(new byte[] {0x10, 0, 0, 0, 3}, 1 << 20),
                 new MetadataCommand.AdvanceTask(6, 2, "waits for set 3", 14),
                 new MetadataCommand.FinishTask(6, 15),
-                new MetadataCommand.AllowTransactions(),
+                new MetadataCommand.RaiseFeatureLevel(2),
+                new MetadataCommand.RaiseFeatureLevel(3),
                 new ItemCommand.DeleteItem(
                         new byte[] {1}, Condition.equal(new Operand.Size(Path.of("a")), AttributeValue.of(1)), false),
                 new ApplyChanges(ROUTE, new HashRange(1L << 62, -2), MUTATIONS),

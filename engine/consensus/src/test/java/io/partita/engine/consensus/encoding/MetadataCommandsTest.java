@@ -21,7 +21,6 @@ import io.partita.engine.partitions.command.MetadataCommand.FoundCluster;
 import io.partita.engine.partitions.command.MetadataCommand.RegisterNode;
 import io.partita.engine.partitions.metadata.ClusterIdentity;
 import io.partita.engine.partitions.metadata.ClusterNode;
-import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.metadata.ClusterStateEncoding;
 import io.partita.engine.partitions.metadata.NodeRegistration;
 import io.partita.engine.partitions.metadata.NodeRegistration.Role;
@@ -226,17 +225,20 @@ final class MetadataCommandsTest {
     }
 
     @Test
-    void transactionsStayAllowed() {
-        assertThat(replica.cluster().transactions()).isFalse();
-        apply(new MetadataCommand.AllowTransactions());
+    void theFeatureLevelIsStoredAndNeverFalls() {
+        assertThat(replica.cluster().featureLevel()).isOne();
+        for (int level = 2; level <= 3; level++) {
+            apply(new MetadataCommand.RaiseFeatureLevel(level));
+            assertThat(ClusterStateEncoding.decode(ClusterStateEncoding.encode(replica.cluster()))
+                            .featureLevel())
+                    .isEqualTo(level);
+        }
         apply(new AddTask(1, new Work.RetireSet(3)));
-        ClusterState state = replica.cluster();
-        assertThat(state.transactions()).isTrue();
-        assertThat(ClusterStateEncoding.decode(ClusterStateEncoding.encode(state))
-                        .transactions())
-                .isTrue();
-        apply(new MetadataCommand.AllowTransactions());
-        assertThat(replica.cluster().version()).isEqualTo(state.version());
+        long version = replica.cluster().version();
+        apply(new MetadataCommand.RaiseFeatureLevel(3));
+        apply(new MetadataCommand.RaiseFeatureLevel(2));
+        assertThat(replica.cluster().featureLevel()).isEqualTo(3);
+        assertThat(replica.cluster().version()).isEqualTo(version);
     }
 
     @Test

@@ -84,6 +84,6 @@ public sealed interface MetadataCommand extends Command {
      */
     record FinishTask(long id, long version) implements MetadataCommand {}
 
-    /** Allows transactions, whose commands nodes of release 0.1.0 do not know. Only for when each node has said that it does. */
-    record AllowTransactions() implements MetadataCommand {}
+    /** Raises the feature level of the cluster. Every storage node must have reported that it supports the level. */
+    record RaiseFeatureLevel(int level) implements MetadataCommand {}
 }

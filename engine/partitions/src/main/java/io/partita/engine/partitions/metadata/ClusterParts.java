@@ -26,8 +26,12 @@ final class ClusterParts {
         document.put("version", AttributeValue.of(header.version()));
         document.put("nextSet", AttributeValue.of(header.nextReplicaSetId()));
         document.put("nextTask", AttributeValue.of(header.nextTask()));
-        if (header.transactions()) {
+        // Replicas compare their rows, so the first two levels are stored exactly as their releases store them.
+        if (header.featureLevel() >= FeatureLevel.TRANSACTIONS) {
             document.put("transactions", AttributeValue.of(true));
+        }
+        if (header.featureLevel() > FeatureLevel.TRANSACTIONS) {
+            document.put("featureLevel", AttributeValue.of(header.featureLevel()));
         }
         return document;
     }
@@ -38,7 +42,14 @@ final class ClusterParts {
                 document.number("version"),
                 document.integer("nextSet"),
                 document.number("nextTask"),
-                document.has("transactions"));
+                featureLevel(document));
+    }
+
+    private static int featureLevel(StoredMap header) {
+        if (header.has("featureLevel")) {
+            return header.integer("featureLevel");
+        }
+        return header.has("transactions") ? FeatureLevel.TRANSACTIONS : FeatureLevel.INITIAL;
     }
 
     static Map<String, AttributeValue> encode(NodeRegistration registration) {

@@ -18,8 +18,8 @@ public final class ClusterState {
     public static final int METADATA_SET_ID = 0;
 
     /** Of a store that is not (yet) of a cluster. */
-    public static final ClusterState EMPTY =
-            new ClusterState(new Header(null, 0, 0, 1, false), new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+    public static final ClusterState EMPTY = new ClusterState(
+            new Header(null, 0, 0, 1, FeatureLevel.INITIAL), new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
 
     private final Header header;
     private final NavigableMap<String, ClusterNode> nodes;
@@ -43,16 +43,12 @@ public final class ClusterState {
      * @param version how many changes there were
      * @param nextReplicaSetId the id that the next set gets
      * @param nextTask the id that the next task gets
-     * @param transactions whether all nodes know the commands of transactions
+     * @param featureLevel the level that all storage nodes support
      */
     record Header(
-            @Nullable ClusterIdentity identity,
-            long version,
-            int nextReplicaSetId,
-            long nextTask,
-            boolean transactions) {
+            @Nullable ClusterIdentity identity, long version, int nextReplicaSetId, long nextTask, int featureLevel) {
         Header next() {
-            return new Header(identity, version + 1, nextReplicaSetId, nextTask, transactions);
+            return new Header(identity, version + 1, nextReplicaSetId, nextTask, featureLevel);
         }
     }
 
@@ -80,9 +76,9 @@ public final class ClusterState {
         return header.nextTask();
     }
 
-    /** Whether transactions can be used: each node that stores data knows their commands. Once true, it stays so. */
-    public boolean transactions() {
-        return header.transactions();
+    /** Returns the {@link FeatureLevel} that all storage nodes support. It never falls. */
+    public int featureLevel() {
+        return header.featureLevel();
     }
 
     /** All nodes, those that have left among them, in the order of their ids. */
@@ -153,17 +149,16 @@ public final class ClusterState {
     public ClusterState withIdentity(ClusterIdentity identity) {
         Header next = header.next();
         return new ClusterState(
-                new Header(identity, next.version(), next.nextReplicaSetId(), next.nextTask(), next.transactions()),
+                new Header(identity, next.version(), next.nextReplicaSetId(), next.nextTask(), next.featureLevel()),
                 nodes,
                 sets,
                 tasks);
     }
 
-    /** With transactions, because all nodes know them. */
-    public ClusterState withTransactions() {
+    public ClusterState withFeatureLevel(int level) {
         Header next = header.next();
         return new ClusterState(
-                new Header(next.identity(), next.version(), next.nextReplicaSetId(), next.nextTask(), true),
+                new Header(next.identity(), next.version(), next.nextReplicaSetId(), next.nextTask(), level),
                 nodes,
                 sets,
                 tasks);
@@ -184,7 +179,7 @@ public final class ClusterState {
         all.put(id, new ReplicaSetMembers(id, members, state, next.version()));
         int nextReplicaSetId = Math.max(header.nextReplicaSetId(), id + 1);
         return new ClusterState(
-                new Header(next.identity(), next.version(), nextReplicaSetId, next.nextTask(), next.transactions()),
+                new Header(next.identity(), next.version(), nextReplicaSetId, next.nextTask(), next.featureLevel()),
                 nodes,
                 all,
                 tasks);
@@ -197,7 +192,7 @@ public final class ClusterState {
         all.put(id, new Task(id, work, step, note, next.version()));
         long nextTask = Math.max(header.nextTask(), id + 1);
         return new ClusterState(
-                new Header(next.identity(), next.version(), next.nextReplicaSetId(), nextTask, next.transactions()),
+                new Header(next.identity(), next.version(), next.nextReplicaSetId(), nextTask, next.featureLevel()),
                 nodes,
                 sets,
                 all);

@@ -1,6 +1,7 @@
 package io.partita.engine.partitions.routing;
 
 import io.partita.engine.partitions.catalog.Catalog;
+import io.partita.engine.partitions.metadata.FeatureLevel;
 
 /** Where a router has its catalog from. What it knows may be behind what holds. Safe for any number of threads. */
 @FunctionalInterface
@@ -30,8 +31,8 @@ public interface CatalogSource {
         return attempts < 2;
     }
 
-    /** Whether a node of release 0.1.0 may still store data; quick. Requests are then put in {@link OlderRelease its terms}. */
-    default boolean hasOlderNodes() {
-        return false;
+    /** Returns the {@link FeatureLevel} that commands may use, without blocking. */
+    default int featureLevel() {
+        return FeatureLevel.CURRENT;
     }
 }

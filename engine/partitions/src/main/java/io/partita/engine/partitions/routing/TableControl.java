@@ -14,6 +14,7 @@ import io.partita.engine.api.validation.TableValidation;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.CatalogCommand;
+import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import java.time.InstantSource;
@@ -86,8 +87,9 @@ public final class TableControl {
 
     private void configure(TableUpdate.Configure configure) {
         TableDefinition now = describe(configure.table()).definition();
-        TableSettings settings =
-                catalog.hasOlderNodes() ? OlderRelease.settings(configure.settings()) : configure.settings();
+        TableSettings settings = catalog.featureLevel() < FeatureLevel.TRANSACTIONS
+                ? OlderRelease.settings(configure.settings())
+                : configure.settings();
         changes.make(new CatalogCommand.RedefineTable(configure.table(), now.withSettings(settings)));
     }
 

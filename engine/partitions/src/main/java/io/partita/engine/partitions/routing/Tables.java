@@ -7,6 +7,7 @@ import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.table.TableDescription.Status;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +47,9 @@ final class Tables {
     /** A checked condition as all replicas understand it. */
     @Nullable
     Condition understood(@Nullable Condition condition) {
-        return condition != null && source.hasOlderNodes() ? OlderRelease.condition(condition) : condition;
+        return condition != null && source.featureLevel() < FeatureLevel.TRANSACTIONS
+                ? OlderRelease.condition(condition)
+                : condition;
     }
 
     /** What has moved has to be looked for again, which takes waiting. */

@@ -18,6 +18,7 @@ import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Placement;
 import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.command.encoding.ItemCommandEncoding;
+import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.storage.item.ByteReader;
 import io.partita.engine.storage.open.OrderedStores;
@@ -32,17 +33,17 @@ final class OlderReleaseTest {
     private static final Item EMOJI = Item.of(
             Map.of(Samples.PK.partition().name(), AttributeValue.of("a"), "s", AttributeValue.of("\uD83D\uDE00")));
 
-    private record Cluster(Catalog catalog, boolean hasOlderNodes) implements CatalogSource {}
+    private record Cluster(Catalog catalog, int featureLevel) implements CatalogSource {}
 
     /** Whether a replica that reads the command from its log finds that the emoji has this size. */
-    private static boolean hasSize(int size, boolean hasOlderNodes) {
+    private static boolean hasSize(int size, int featureLevel) {
         Replica replica = Replica.open(OrderedStores.inMemory(), 0);
         replica.stage(
                 1,
                 new CatalogCommand.CreateTable(
                         TableDefinition.of("notes", Samples.PK), Instant.EPOCH, 1, new Placement(List.of(1))));
         replica.commit(1, false);
-        Tables tables = new Tables(new Cluster(replica.catalog(), hasOlderNodes));
+        Tables tables = new Tables(new Cluster(replica.catalog(), featureLevel));
         Condition condition =
                 new Condition.And(List.of(Condition.equal(new Operand.Size(Path.of("s")), AttributeValue.of(size))));
         WriteRequest put = new WriteRequest.Put("notes", EMOJI, new WriteOptions(condition, ReturnValues.NONE, false));
@@ -57,8 +58,8 @@ final class OlderReleaseTest {
 
     @Test
     void stringsAreCountedInCodePointsUntilAllNodesAreUpgraded() {
-        assertThat(hasSize(1, true)).isTrue();
-        assertThat(hasSize(2, false)).isTrue();
+        assertThat(hasSize(1, FeatureLevel.INITIAL)).isTrue();
+        assertThat(hasSize(2, FeatureLevel.TRANSACTIONS)).isTrue();
     }
 
     @Test

@@ -55,8 +55,8 @@ public final class ClusterWriter {
             return createSet(state, create);
         } else if (command instanceof MetadataCommand.ChangeSet change) {
             return changeSet(state, change);
-        } else if (command instanceof MetadataCommand.AllowTransactions) {
-            return state.transactions() ? state : state.withTransactions();
+        } else if (command instanceof MetadataCommand.RaiseFeatureLevel raise) {
+            return state.featureLevel() >= raise.level() ? state : state.withFeatureLevel(raise.level());
         }
         return TaskWriter.next(state, command);
     }

@@ -1,0 +1,18 @@
+package io.partita.engine.partitions.metadata;
+
+/**
+ * Numbers the sets of commands that replicas can apply. A cluster rises to the lowest level of its storage nodes, and
+ * never falls. A release that adds a command, or changes the meaning of one, adds a level.
+ */
+public final class FeatureLevel {
+    /** The level of release 0.1.0, at which every cluster starts. */
+    public static final int INITIAL = 1;
+
+    /** Release 0.2.0 adds transactions, string sizes in UTF-16 code units, and the times of throughput changes. */
+    public static final int TRANSACTIONS = 2;
+
+    /** The highest level that this program supports. */
+    public static final int CURRENT = TRANSACTIONS;
+
+    private FeatureLevel() {}
+}
