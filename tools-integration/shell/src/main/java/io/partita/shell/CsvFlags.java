@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParseResult;
@@ -88,10 +89,11 @@ final class CsvFlags {
      * How to read the file.
      *
      * @param declared types that the table demands; a type on the command line goes before
+     * @param attributes the names that the table already has
      * @param arguments tell whether the separator was named, or has only its default
      * @throws IllegalArgumentException if the options make no sense
      */
-    CsvOptions options(Map<String, ColumnType> declared, ParseResult arguments) {
+    CsvOptions options(Map<String, ColumnType> declared, Set<String> attributes, ParseResult arguments) {
         Map<String, ColumnType> known = new HashMap<>(declared);
         ColumnType otherwise = ColumnType.AUTO;
         for (String type : types) {
@@ -108,7 +110,7 @@ final class CsvFlags {
                 .forEach(column -> known.put(name(column), type(column)));
         List<String> names = columns.stream().map(CsvFlags::name).toList();
         char sign = arguments.hasMatchedOption("--separator") ? separatorSign() : CsvOptions.ANY_SEPARATOR;
-        return new CsvOptions(sign, !headless, names, known, otherwise, nullText, decimals(), rawText);
+        return new CsvOptions(sign, !headless, names, known, otherwise, nullText, decimals(), rawText, attributes);
     }
 
     private char separatorSign() {

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
@@ -134,6 +135,10 @@ final class ExportCommand implements Callable<Integer> {
     private void export(Connection connection, OutputStream target, FileForm form) throws IOException, SQLException {
         String title = "exporting " + (subject.table == null ? "rows" : subject.table);
         Progress progress = Progress.onErrors(title);
+        if (form == FileForm.CSV && isCalledTsv()) {
+            progress.note(
+                    "the export separates fields with commas, not with tabs as tsv suggests; name the file *.csv");
+        }
         PrintWriter writer =
                 new PrintWriter(new BufferedWriter(new OutputStreamWriter(target, StandardCharsets.UTF_8)));
         Exporter exporter = new Exporter(connection, writer, progress, rawText);
@@ -146,5 +151,10 @@ final class ExportCommand implements Callable<Integer> {
             writer.flush();
             progress.end(rows);
         }
+    }
+
+    private boolean isCalledTsv() {
+        return SourceFile.uncompressedName(output).toLowerCase(Locale.ROOT).endsWith(".tsv")
+                || specification.findOption("--format").stringValues().stream().anyMatch("tsv"::equalsIgnoreCase);
     }
 }

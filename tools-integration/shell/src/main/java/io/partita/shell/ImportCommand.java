@@ -22,6 +22,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -84,10 +85,10 @@ final class ImportCommand implements Callable<Integer> {
                     + " Default: the type that a JSON file has; string for CSV.")
     private @Nullable String key;
 
-    @ArgGroup(exclusive = false, heading = "%nSay how to read the file, where the detection is wrong:%n")
+    @ArgGroup(exclusive = false, heading = "%nFile format (detected by default):%n")
     private CsvFlags csv = new CsvFlags();
 
-    @ArgGroup(exclusive = false, heading = "%nSay how to write:%n")
+    @ArgGroup(exclusive = false, heading = "%nWrites:%n")
     private Writing writing = new Writing();
 
     @Mixin
@@ -132,13 +133,13 @@ final class ImportCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         ImportOptions options = usable(() -> writing.options(table));
         NewTable newTable = newTable();
-        CsvOptions given = usable(() -> csvOptions(Map.of()));
+        CsvOptions given = usable(() -> csvOptions(Map.of(), Set.of()));
         DatabaseAddress address = database.address(url);
         try (Connection connection = database.open(address)) {
             Optional<TableKey> found = TableKey.of(connection, table);
             TableKey tableKey = tableKey(found, newTable);
             try (SourceFile source = SourceFile.open(file, System.in);
-                    KeySample records = new KeySample(records(source, tableKey))) {
+                    KeySample records = new KeySample(records(source, tableKey, given))) {
                 if (found.isEmpty() && newTable != null) {
                     newTable.withTypes(given::type).withTypes(records::choose).create(connection);
                 } else {
@@ -178,8 +179,8 @@ final class ImportCommand implements Callable<Integer> {
         return found.orElseGet(newTable::key);
     }
 
-    private RecordSource records(SourceFile source, TableKey tableKey) throws IOException {
-        CsvOptions options = csvOptions(tableKey.types());
+    private RecordSource records(SourceFile source, TableKey tableKey, CsvOptions given) throws IOException {
+        CsvOptions options = csvOptions(tableKey.types(), tableKey.names());
         RecordSource records = Records.open(
                 source.content(),
                 file,
@@ -189,6 +190,7 @@ final class ImportCommand implements Callable<Integer> {
                 new Destination(table, tableKey.required()));
         if (records instanceof CsvRecords table) {
             table.requireColumns(tableKey.attributes());
+            table.noteUnusedTypes(given.types().keySet());
         } else if (options.rawText()) {
             records.close();
             throw wrong("--raw-text is for CSV only; leave it out");
@@ -196,8 +198,8 @@ final class ImportCommand implements Callable<Integer> {
         return records;
     }
 
-    private CsvOptions csvOptions(Map<String, ColumnType> declared) {
-        return csv.options(declared, specification.commandLine().getParseResult());
+    private CsvOptions csvOptions(Map<String, ColumnType> declared, Set<String> attributes) {
+        return csv.options(declared, attributes, specification.commandLine().getParseResult());
     }
 
     private <T> T usable(Supplier<T> option) {

@@ -10,22 +10,20 @@ import picocli.CommandLine.IHelpSectionRenderer;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** The options of a command, by what people do with them: its own first, then groups that commands share, then help. */
+/** The options of a command, by subject: its own first, then groups that commands share, then help. */
 final class OptionGroups implements IHelpSectionRenderer {
     private record Group(String title, List<String> options) {}
 
-    private static final Group CLUSTER_CERTIFICATES = new Group(
-            "Encrypt connections between nodes:",
-            List.of("--cluster-certificate", "--cluster-key", "--cluster-authority"));
+    private static final Group CLUSTER_CERTIFICATES =
+            new Group("TLS between nodes:", List.of("--cluster-certificate", "--cluster-key", "--cluster-authority"));
 
     private static final List<Group> SERVING = List.of(
-            new Group(
-                    "Say what to run:",
-                    List.of("--data", "--memory", "--node-id", "--zone", "--cluster", "--roles", "--config")),
-            new Group("Find the other nodes:", List.of("--listen", "--advertise", "--join")),
+            new Group("Storage:", List.of("--data", "--memory")),
+            new Group("Node:", List.of("--node-id", "--zone", "--cluster", "--roles", "--config")),
+            new Group("Node addresses:", List.of("--listen", "--advertise", "--join")),
             CLUSTER_CERTIFICATES,
             new Group(
-                    "Let clients connect:",
+                    "Client connections:",
                     List.of(
                             "--port",
                             "--host",
@@ -35,9 +33,9 @@ final class OptionGroups implements IHelpSectionRenderer {
                             "--max-connections",
                             "--region",
                             "--account")),
-            new Group("Check who they are:", List.of("--no-auth", "--credentials", "--key-file", "--allow-origin")),
+            new Group("Authentication:", List.of("--no-auth", "--credentials", "--key-file", "--allow-origin")),
             new Group(
-                    "Spread and protect the data:",
+                    "Partitions and replicas:",
                     List.of(
                             "--partitions",
                             "--split-size",
@@ -45,15 +43,15 @@ final class OptionGroups implements IHelpSectionRenderer {
                             "--move-rate",
                             "--replace-after",
                             "--scrub-every")),
-            new Group("Speed up strongly consistent reads:", List.of("--lease-reads", "--clock-drift")),
-            new Group("Watch it:", List.of("--management-port", "--request-log", "--json-log")),
-            new Group("Test programs against it:", List.of("--table-delay")));
+            new Group("Lease reads:", List.of("--lease-reads", "--clock-drift")),
+            new Group("Monitoring:", List.of("--management-port", "--request-log", "--json-log")),
+            new Group("Testing:", List.of("--table-delay")));
 
     private static final List<Group> CLUSTER =
-            List.of(new Group("Reach the cluster:", List.of("--at", "--cluster")), CLUSTER_CERTIFICATES);
+            List.of(new Group("Connection:", List.of("--at", "--cluster")), CLUSTER_CERTIFICATES);
 
     private static final List<Group> CREDENTIALS =
-            List.of(new Group("Find the users of a server:", List.of("--data", "--credentials", "--key-file")));
+            List.of(new Group("Credentials:", List.of("--data", "--credentials", "--key-file")));
 
     /** The groups of a command and of the commands in it, by the name of the command. */
     private static final Map<String, List<Group>> BY_COMMAND =
@@ -92,7 +90,7 @@ final class OptionGroups implements IHelpSectionRenderer {
             own.removeAll(options);
             text.append(section(help, group.title(), options));
         }
-        return section(help, "", own) + text.append(section(help, "Get help:", general));
+        return section(help, "", own) + text.append(section(help, "Help:", general));
     }
 
     private static String section(Help help, String title, List<OptionSpec> options) {

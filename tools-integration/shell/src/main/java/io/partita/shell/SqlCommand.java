@@ -62,17 +62,18 @@ final class SqlCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "DATABASE",
+            defaultValue = DatabaseOptions.DEFAULT_URL,
             description = "The path of a directory, //HOST:PORT of a server, or a JDBC URL."
                     + " Default: a new database in memory.")
-    private @Nullable String argument;
+    private String argument;
 
     @Option(names = "--url", paramLabel = "DATABASE", description = "The database, as import and export name it.")
     private @Nullable String url;
 
-    @ArgGroup(exclusive = false, heading = "%nSay what to run, instead of typing it:%n")
+    @ArgGroup(exclusive = false, heading = "%nInput:%n")
     private Script script = new Script();
 
-    @ArgGroup(exclusive = false, heading = "%nSay how to show it:%n")
+    @ArgGroup(exclusive = false, heading = "%nOutput:%n")
     private Display display = new Display();
 
     @Mixin
@@ -148,14 +149,12 @@ final class SqlCommand implements Callable<Integer> {
     }
 
     private String databaseName() {
-        if (argument == null) {
-            return url == null ? DatabaseOptions.DEFAULT_URL : url;
-        } else if (url != null) {
+        if (url != null && specification.commandLine().getParseResult().hasMatchedPositional(0)) {
             throw new ParameterException(
                     specification.commandLine(),
                     "name the database once, as an argument or with --url; a statement needs -e");
         }
-        return argument;
+        return url == null ? argument : url;
     }
 
     private int runScripts(Connection connection) throws IOException {

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -46,6 +47,46 @@ class ImportExportTest {
                 .containsExactlyInAnyOrder(
                         "{\"id\":1,\"name\":\"Ann, \\\"A\\\"\",\"age\":33,\"zip\":\"01234\"}",
                         "{\"id\":2,\"name\":\"Bob\",\"zip\":null}");
+    }
+
+    @Test
+    void matchesHeadersWithSampledAttributes() throws Exception {
+        execute("CREATE TABLE people (id STRING PARTITION KEY)");
+        execute("INSERT INTO people VALUE {'id': 'a', 'name': 'Ann'}");
+        assertThat(importPeople("id,NAME\nb,Bob\n")).contains("column NAME is name in the table");
+        assertThat(importPeople("id,NAME\nc,1\n", "--types=NAME:text")).doesNotContain("no effect");
+        assertThat(importPeople("id,NAME\nd,2\n", "--types=name:text")).doesNotContain("no effect");
+        importPeople("ID,NAME,age\ne,Eve,3\n", "--columns=ID,NAME");
+        assertThat(items("people")).hasSize(5).allMatch(item -> item.contains("\"name\":\""));
+        assertThat(importPeople("id,NAME,Name\nf,x,y\n")).doesNotContain("in the table");
+    }
+
+    @Test
+    void namesTypesOfColumnsThatTheFileLacks() throws Exception {
+        execute("CREATE TABLE people (id STRING PARTITION KEY, age NUMBER, city STRING)");
+        assertThat(importPeople("id,zip\na,1\n", "--types=zpi:text,age:number"))
+                .contains("no effect on \"zpi\"", "no effect on \"age\"", "[id, zip]")
+                .doesNotContain("city");
+    }
+
+    @Test
+    void saysThatTsvGetsCommas() {
+        for (String name : List.of("a.tsv", "a.TSV.gz", "a.csv")) {
+            CommandRun run = CommandRun.of("export", "--url", url, "--query=SELECT 1", "-o", directory.resolve(name));
+            assertThat(run.errors().contains("with commas")).as(name).isEqualTo(!name.equals("a.csv"));
+        }
+        CommandRun run =
+                CommandRun.of("export", "--url", url, "--query=SELECT 1", "--format=tsv", "-o", directory.resolve("b"));
+        assertThat(run.errors()).contains("with commas");
+    }
+
+    private String importPeople(String text, String... options) throws Exception {
+        List<Object> arguments =
+                new ArrayList<>(List.of("import", write("people.csv", text), "--url", url, "--table=people"));
+        arguments.addAll(List.of(options));
+        CommandRun run = CommandRun.of(arguments.toArray());
+        assertThat(run.code()).as(run.errors()).isZero();
+        return run.errors();
     }
 
     @Test

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The columns of a CSV file: named by its header, and typed by a sample of its records. */
 final class CsvColumns {
+    private final List<String> written;
     private final List<String> names;
     private final CsvOptions options;
     private final CsvDialect dialect;
@@ -32,8 +33,9 @@ final class CsvColumns {
      */
     CsvColumns(List<String> names, CsvOptions options, CsvDialect dialect, Collection<CsvRecord> sample)
             throws IOException {
-        this.names = known(names, options.types().keySet());
+        this.written = names;
         this.options = options;
+        this.names = names.stream().map(this::spelled).toList();
         this.dialect = dialect;
         nameColumns(sample);
         for (CsvRecord record : sample) {
@@ -44,19 +46,28 @@ final class CsvColumns {
         settle();
     }
 
-    /** The names, spelled as the table has them where only the case differs. */
-    private List<String> known(List<String> written, Set<String> known) {
-        List<String> spelled = new ArrayList<>();
-        for (String name : written) {
-            List<String> alike = known.stream()
-                    .filter(other -> other.equalsIgnoreCase(name) && !written.contains(other))
-                    .toList();
-            if (alike.size() == 1 && !known.contains(name)) {
-                notes.add("column " + name + " is " + alike.get(0) + " in the table");
-            }
-            spelled.add(alike.size() == 1 && !known.contains(name) ? alike.get(0) : name);
+    /** Returns the table's spelling of a name, if only the case differs and the match is unambiguous. */
+    private String spelled(String name) {
+        Set<String> known = options.attributes().stream().anyMatch(name::equalsIgnoreCase)
+                ? options.attributes()
+                : options.types().keySet();
+        List<String> alike = known.stream().filter(name::equalsIgnoreCase).toList();
+        if (alike.size() > 1) {
+            // A declared column takes precedence over sampled attributes.
+            alike = alike.stream().filter(options.types()::containsKey).toList();
         }
-        return spelled;
+        if (alike.size() != 1
+                || alike.contains(name)
+                || written.stream().filter(name::equalsIgnoreCase).count() > 1) {
+            return name;
+        }
+        notes.add("column " + name + " is " + alike.get(0) + " in the table");
+        return alike.get(0);
+    }
+
+    /** Whether the file has the column, in its own spelling or in that of the table. */
+    boolean has(String name) {
+        return written.contains(name) || names.contains(name);
     }
 
     private void nameColumns(Collection<CsvRecord> sample) throws IOException {
@@ -74,11 +85,12 @@ final class CsvColumns {
             if (!seen.add(name)) {
                 throw new IOException("the header names the column \"" + name + "\" twice");
             }
-            boolean isRead = wanted.isEmpty() || wanted.contains(name);
-            columns.add(isRead ? new CsvColumn(name, options.type(name), dialect) : null);
+            boolean isRead = wanted.isEmpty() || wanted.contains(name) || wanted.contains(written.get(i));
+            ColumnType type = options.type(options.types().containsKey(written.get(i)) ? written.get(i) : name);
+            columns.add(isRead ? new CsvColumn(name, type, dialect) : null);
         }
         for (String name : wanted) {
-            if (!seen.contains(name)) {
+            if (name.isEmpty() || !has(name)) {
                 throw new IOException("the file has no column \"" + name + "\"; it has " + names);
             }
         }

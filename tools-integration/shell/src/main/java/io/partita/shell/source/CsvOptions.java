@@ -2,6 +2,7 @@ package io.partita.shell.source;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param nullText what stands for NULL if it is not in quotes
  * @param decimals how numbers are written; null to find it out
  * @param rawText whether text keeps the apostrophe that escapes a formula
+ * @param attributes the names that the table already has, declared or sampled
  */
 public record CsvOptions(
         char separator,
@@ -24,7 +26,8 @@ public record CsvOptions(
         ColumnType otherwise,
         String nullText,
         @Nullable DecimalStyle decimals,
-        boolean rawText) {
+        boolean rawText,
+        Set<String> attributes) {
     /** What stands for NULL in the files that an export writes. */
     public static final String NULL_TEXT = "\\N";
 
@@ -37,6 +40,7 @@ public record CsvOptions(
     public CsvOptions {
         columns = List.copyOf(columns);
         types = Map.copyOf(types);
+        attributes = Set.copyOf(attributes);
         if (!header && columns.isEmpty()) {
             throw new IllegalArgumentException("a file without a header needs column names: --columns");
         }
@@ -50,7 +54,7 @@ public record CsvOptions(
             Map<String, ColumnType> types,
             ColumnType otherwise,
             String nullText) {
-        this(separator, header, columns, types, otherwise, nullText, null, false);
+        this(separator, header, columns, types, otherwise, nullText, null, false, Set.of());
     }
 
     /** Returns the type that is given for a column, or AUTO. */

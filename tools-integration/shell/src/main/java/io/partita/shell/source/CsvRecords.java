@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -188,6 +189,15 @@ public final class CsvRecords implements RecordSource {
     @Override
     public List<String> notes() {
         return Stream.concat(notes.stream(), columns.notes().stream()).toList();
+    }
+
+    /** Adds a note for each column of {@code --types} that the file lacks. */
+    public void noteUnusedTypes(Set<String> typed) {
+        typed.stream()
+                .filter(name -> !columns.has(name))
+                .sorted()
+                .forEach(name -> notes.add("--types has no effect on \"" + name
+                        + "\": the file has no such column; the import reads " + columns.read()));
     }
 
     /**

@@ -107,7 +107,8 @@ public record NewTable(String table, List<KeyColumn> keys) {
                 names,
                 keys.stream()
                         .collect(Collectors.toMap(KeyColumn::name, KeyColumn::typeOrText, (first, second) -> first)),
-                names);
+                names,
+                Set.copyOf(names));
     }
 
     /**

@@ -9,10 +9,12 @@ import java.sql.SQLException;
 import java.sql.Types;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -21,8 +23,10 @@ import java.util.TreeMap;
  * @param attributes of the primary key, partition key first
  * @param types of all key attributes, those of indexes among them, and of the columns that are declared
  * @param required the attributes of the primary key that have no default and are no identity
+ * @param names the names of all attributes, declared or sampled
  */
-public record TableKey(List<String> attributes, Map<String, ColumnType> types, List<String> required) {
+public record TableKey(
+        List<String> attributes, Map<String, ColumnType> types, List<String> required, Set<String> names) {
     /** What the metadata remarks of columns that nobody has declared. */
     private static final String SAMPLED = "seen in a sample";
 
@@ -30,6 +34,7 @@ public record TableKey(List<String> attributes, Map<String, ColumnType> types, L
         attributes = List.copyOf(attributes);
         types = Map.copyOf(types);
         required = List.copyOf(required);
+        names = Set.copyOf(names);
     }
 
     /** The key of a table, or nothing if there is no such table. */
@@ -50,8 +55,10 @@ public record TableKey(List<String> attributes, Map<String, ColumnType> types, L
             throws SQLException {
         List<String> required = new ArrayList<>(keys);
         Map<String, ColumnType> types = new HashMap<>();
+        Set<String> names = new HashSet<>();
         try (ResultSet rows = metadata.getColumns(null, null, NamePattern.of(table, metadata), "%")) {
             while (rows.next()) {
+                names.add(rows.getString("COLUMN_NAME"));
                 if (rows.getString("COLUMN_DEF") != null || "YES".equals(rows.getString("IS_AUTOINCREMENT"))) {
                     required.remove(rows.getString("COLUMN_NAME"));
                 }
@@ -63,7 +70,7 @@ public record TableKey(List<String> attributes, Map<String, ColumnType> types, L
                 }
             }
         }
-        return new TableKey(keys, types, required);
+        return new TableKey(keys, types, required, names);
     }
 
     /** Dates and times are texts, which the table itself checks. Maps, lists and sets tell themselves by name only. */

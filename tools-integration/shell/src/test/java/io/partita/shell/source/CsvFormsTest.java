@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -207,7 +208,8 @@ class CsvFormsTest {
                 ColumnType.AUTO,
                 CsvOptions.NULL_TEXT,
                 style,
-                false);
+                false,
+                Set.of());
     }
 
     private static CsvOptions separator(char separator) {
