@@ -2,6 +2,7 @@ package io.partita.tck.compatibility;
 
 import io.partita.shell.PartitaCommand;
 import io.partita.shell.session.ShellCommand;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import picocli.CommandLine;
@@ -49,9 +50,22 @@ final class CommandLines {
         if (argument.arity().max() > 0) {
             all.add(written + "=VALUE");
         }
+        String standard = defaultOf(argument);
+        if (!standard.isEmpty()) {
+            all.add(written + ", by default " + standard);
+        }
         if (argument.completionCandidates() != null) {
             argument.completionCandidates().forEach(candidate -> all.add(written + "=" + candidate));
         }
+    }
+
+    /** Returns the default from the annotation or from the initial value of the field, or an empty string. */
+    private static String defaultOf(ArgSpec argument) {
+        if (argument.defaultValue() != null) {
+            return argument.defaultValue();
+        }
+        boolean takesOneValue = argument.arity().max() > 0 && !argument.isMultiValue();
+        return takesOneValue && !argument.required() ? Objects.toString(argument.initialValue(), "") : "";
     }
 
     /** Of a group, one has to be given: another one in it asks for no more. */

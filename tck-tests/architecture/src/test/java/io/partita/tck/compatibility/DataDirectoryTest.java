@@ -87,4 +87,38 @@ class DataDirectoryTest {
             cluster.checkMetrics();
         }
     }
+
+    @Test
+    void ofOneProcessOfTheSecondRelease() throws Exception {
+        Released.unpack("0.2.0/file.tgz", directory);
+        checkAnswers("jdbc:partita:file:" + directory.resolve("file"));
+    }
+
+    /** Its data is still in the write-ahead log. The key was made for this test alone. */
+    @Test
+    void ofAServerOfTheSecondRelease() throws Exception {
+        Released.unpack("0.2.0/server.tgz", directory);
+        try (PartitaProcess server =
+                PartitaProcess.start(directory, List.of(), "server", "--data=" + directory.resolve("srv"))) {
+            server.awaitReady();
+            try (Connection connection = DriverManager.getConnection(
+                    server.url(), "PTKA2QCUPA5BC2T7YPGP", "QaWRGSmocd+QCOzBYBo45Wm4lW1fnKu0WhPMToTw")) {
+                ReleasedAnswers.check("0.2.0/answers.txt", connection);
+            }
+        }
+    }
+
+    @Test
+    void ofAClusterOfTheSecondRelease() throws Exception {
+        try (ReleasedCluster cluster = new ReleasedCluster(directory)) {
+            cluster.startAt("0.2.0/cluster.tgz", List.of(8223, 8226, 8229));
+            checkAnswers(cluster.url());
+        }
+    }
+
+    private static void checkAnswers(String url) throws Exception {
+        try (Connection connection = DriverManager.getConnection(url)) {
+            ReleasedAnswers.check("0.2.0/answers.txt", connection);
+        }
+    }
 }

@@ -1,5 +1,7 @@
 package io.partita.tck.compatibility;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -13,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The nodes of a cluster that a release has written. They know each other as {@code node-a}, {@code node-b} and
+ * The nodes of a cluster that a release has written. Those of 0.1.0 know each other as {@code node-a}, {@code node-b} and
  * {@code node-c}, each with ports of its own, so these names are given an address of this machine at which the ports are free.
  */
 final class ReleasedCluster implements AutoCloseable {
@@ -36,19 +38,40 @@ final class ReleasedCluster implements AutoCloseable {
         String address = freeAddress();
         Path hosts = Files.writeString(
                 directory.resolve("hosts"), "127.0.0.1 localhost\n" + address + " node-a node-b node-c\n");
-        String join = IntStream.range(0, NAMES.size())
+        List<Integer> ports =
+                IntStream.range(0, NAMES.size()).mapToObj(ReleasedCluster::port).toList();
+        List<String> advertised = IntStream.range(0, NAMES.size())
                 .mapToObj(ReleasedCluster::address)
-                .collect(Collectors.joining(","));
+                .toList();
+        startNodes(address, ports, advertised, List.of("-Djdk.net.hosts.file=" + hosts));
+    }
+
+    /** Starts nodes that know each other at fixed ports of 127.0.0.1. Skips the test if another program has one. */
+    void startAt(String archive, List<Integer> ports) throws IOException, InterruptedException {
+        assumeTrue(
+                areFree("127.0.0.1", ports.stream().flatMapToInt(port -> IntStream.range(port, port + PORTS))),
+                "the nodes of " + archive + " need the ports " + ports + " and the one after each");
+        Released.unpack(archive, directory);
+        startNodes(
+                "127.0.0.1",
+                ports,
+                ports.stream().map(port -> "127.0.0.1:" + port).toList(),
+                List.of());
+    }
+
+    private void startNodes(String address, List<Integer> ports, List<String> advertised, List<String> javaOptions)
+            throws IOException, InterruptedException {
+        String join = String.join(",", advertised);
         for (int i = 0; i < NAMES.size(); i++) {
             nodes.add(PartitaProcess.start(
                     directory,
-                    List.of("-Djdk.net.hosts.file=" + hosts),
+                    javaOptions,
                     "node",
                     "--data=" + directory.resolve("clu").resolve(NAMES.get(i)),
                     "--node-id=" + NAMES.get(i),
                     "--zone=zone-" + (i + 1),
-                    "--listen=" + address + ":" + port(i),
-                    "--advertise=" + address(i),
+                    "--listen=" + address + ":" + ports.get(i),
+                    "--advertise=" + advertised.get(i),
                     "--join=" + join,
                     "--no-auth"));
         }
@@ -81,7 +104,11 @@ final class ReleasedCluster implements AutoCloseable {
     }
 
     private static boolean areFree(String address) {
-        return IntStream.range(FIRST_PORT, FIRST_PORT + NAMES.size() * PORTS).allMatch(port -> {
+        return areFree(address, IntStream.range(FIRST_PORT, FIRST_PORT + NAMES.size() * PORTS));
+    }
+
+    private static boolean areFree(String address, IntStream ports) {
+        return ports.allMatch(port -> {
             try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getByName(address))) {
                 return socket.isBound();
             } catch (IOException taken) {

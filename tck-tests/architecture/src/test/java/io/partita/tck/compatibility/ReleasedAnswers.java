@@ -1,0 +1,66 @@
+package io.partita.tck.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.StringJoiner;
+
+/**
+ * Compares the answers of statements with those that a release gave. Each line of a file is {@code STATEMENT --> ANSWER}.
+ * Commas separate columns and semicolons rows; {@code #1} is an update count, and {@code !22001} an SQLSTATE.
+ */
+final class ReleasedAnswers {
+    private static final String ARROW = " --> ";
+
+    private ReleasedAnswers() {}
+
+    /** Runs the statements in order. Recording completes lines without an answer, and never changes an answer. */
+    static void check(String file, Connection connection) throws IOException {
+        List<String> released = new ArrayList<>();
+        List<String> changed = new ArrayList<>();
+        for (String line : Files.readAllLines(Released.file(file))) {
+            String sql = line.split(ARROW, 2)[0];
+            String answer = answer(connection, sql);
+            String expected = Released.RECORD && line.equals(sql) ? sql + ARROW + answer : line;
+            released.add(expected);
+            if (!expected.equals(sql + ARROW + answer)) {
+                changed.add(line + ", but now " + answer);
+            }
+        }
+        if (Released.RECORD) {
+            Files.write(Released.file(file), released);
+        }
+        assertThat(changed)
+                .as(
+                        "Changed answers of %s. Edit a line only to correct a wrong result, and add it to the changelog",
+                        file)
+                .isEmpty();
+    }
+
+    private static String answer(Connection connection, String sql) {
+        try (Statement statement = connection.createStatement()) {
+            return statement.execute(sql) ? text(statement.getResultSet()) : "#" + statement.getUpdateCount();
+        } catch (SQLException failure) {
+            return "!" + failure.getSQLState();
+        }
+    }
+
+    private static String text(ResultSet result) throws SQLException {
+        StringJoiner rows = new StringJoiner(";");
+        while (result.next()) {
+            StringJoiner row = new StringJoiner(",");
+            for (int i = 1; i <= result.getMetaData().getColumnCount(); i++) {
+                row.add(result.getString(i));
+            }
+            rows.add(row.toString());
+        }
+        return rows.toString();
+    }
+}
