@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What the driver says when two of three processes are frozen, and when they are gone. It prints how soon. */
 @Tag("cluster")
+@Tag("extended")
 class NoMajorityTest {
     private static final String INSERT = "UPSERT INTO things VALUE {'id': 'a'}";
 

@@ -68,6 +68,7 @@ class ProcessFaultsTest {
      * has to stay away as long as a lease lasts, so nobody is killed here.
      */
     @Test
+    @Tag("extended")
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void leasesShowNothingOldAfterAPause() throws Exception {
         long seed = Seeds.fresh();

@@ -1,6 +1,7 @@
 package io.partita.faults.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.faults.processes.Request.Outcome;
@@ -28,6 +29,7 @@ class RollingRestartTest {
     private Path directory;
 
     @Test
+    @Tag("extended")
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void nobodyNotices() throws Exception {
         try (ProcessCluster cluster = new ProcessCluster(directory, 3)) {
@@ -35,24 +37,46 @@ class RollingRestartTest {
         }
     }
 
-    /** Needs the program of release 0.1.0: {@code -Dreleased.jar=PATH}. */
+    /** Needs the program of release 0.1.0: {@code -Dfirst.release.jar=PATH}. */
     @Test
-    @EnabledIfSystemProperty(named = "released.jar", matches = ".+")
+    @EnabledIfSystemProperty(named = "first.release.jar", matches = ".+")
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void transactionsBeginWhenTheLastNodeIsUpgraded() throws Exception {
         try (ProcessCluster cluster = new ProcessCluster(directory, 3)) {
-            for (int node = 0; node < cluster.size(); node++) {
-                cluster.node(node).install(System.getProperty("released.jar"));
-            }
+            install(cluster, System.getProperty("first.release.jar"));
             restartAll(
                     cluster,
                     () -> assertThatThrownBy(() -> commitTwoItems(cluster))
                             .hasMessageContaining("has no transactions"));
             commitTwoItems(cluster);
-            try (TransactionLoad transactions = new TransactionLoad(cluster, 1)) {
-                transactions.awaitAnswers(WRITES);
-                transactions.check();
-            }
+            checkTransactions(cluster);
+        }
+    }
+
+    /** Needs the program of the last release: {@code -Dreleased.jar=PATH}. */
+    @Test
+    @EnabledIfSystemProperty(named = "released.jar", matches = ".+")
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void upgradesFromTheLastRelease() throws Exception {
+        try (ProcessCluster cluster = new ProcessCluster(directory, 3)) {
+            install(cluster, System.getProperty("released.jar"));
+            restartAll(
+                    cluster,
+                    () -> assertThatCode(() -> checkTransactions(cluster)).doesNotThrowAnyException());
+            commitTwoItems(cluster);
+        }
+    }
+
+    private static void install(ProcessCluster cluster, String jar) {
+        for (int node = 0; node < cluster.size(); node++) {
+            cluster.node(node).install(jar);
+        }
+    }
+
+    private static void checkTransactions(ProcessCluster cluster) throws Exception {
+        try (TransactionLoad transactions = new TransactionLoad(cluster, 1)) {
+            transactions.awaitAnswers(WRITES);
+            transactions.check();
         }
     }
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Processes that say everything to each other over mutual TLS, and one that another authority has let in. */
 @Tag("cluster")
+@Tag("extended")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class SecuredProcessesTest {
     @TempDir

@@ -7,6 +7,7 @@ import io.partita.tck.fixtures.Seeds;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Worlds in which nothing is wrong but what must be expected. */
 final class SimulationTest {
@@ -49,6 +50,14 @@ final class SimulationTest {
                         "loss of what was not committed",
                         "snapshot",
                         "stop of a coordinator");
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "simulation.fresh", matches = "[0-9]+")
+    void freshSeeds() {
+        for (int i = 0; i < Integer.getInteger("simulation.fresh"); i++) {
+            World.live(Seeds.fresh(), Defect.NONE);
+        }
     }
 
     @Test
