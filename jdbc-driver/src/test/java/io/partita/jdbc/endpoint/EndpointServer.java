@@ -43,11 +43,11 @@ public final class EndpointServer implements AutoCloseable {
         store = new EmbeddedItemStoreProvider().open(new StoreLocation.Memory());
         server = PartitaServer.open(
                 store,
-                ServerOptions.of(
+                ServerOptions.builder(
                                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                                 new SignedAuthentication(
                                         LiveIdentities.open(file, "000000000000"), InstantSource.system(), null))
-                        .withCertificates(certificates));
+                        .certificates(certificates).build());
     }
 
     /** {@code HOST:PORT}. */

@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A Partita server in this process, over a store in memory. */
 final class ServerHome implements Home {
-    /** On a busy machine, a server that has just started needs more than the default to answer. */
-    static final String PATIENT = "?silenceTimeout=60";
+    
 
     private @Nullable ItemStore store;
     private @Nullable PartitaServer server;
@@ -28,7 +27,7 @@ final class ServerHome implements Home {
         try {
             PartitaServer started = PartitaServer.open(opened, ServerOptions.of(anyPort, Authentication.NONE));
             server = started;
-            return "jdbc:partita://127.0.0.1:" + started.address().getPort() + PATIENT;
+            return "jdbc:partita://127.0.0.1:" + started.address().getPort() ;
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
