@@ -5,20 +5,25 @@ import io.partita.jdbc.error.Printable;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.metadata.ClientInfoName;
-import io.partita.jdbc.refusal.RefusingConnection;
+import io.partita.jdbc.refusal.SelfWrapper;
 import io.partita.jdbc.statement.ResultKind;
+import java.sql.CallableStatement;
 import java.sql.ClientInfoStatus;
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLClientInfoException;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLWarning;
+import java.sql.SQLXML;
+import java.sql.Struct;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** What a connection keeps for those who set it: most of it has one value that makes sense, and says so. */
-abstract class ConnectionState extends RefusingConnection {
+/** The settings and warnings of a connection, and its refusals of stored procedures and of the types that a store lacks. */
+abstract class ConnectionState implements Connection, SelfWrapper {
     /** Most programs never clear the warnings of a connection. */
     private static final int MAX_WARNINGS = 100;
 
@@ -250,5 +255,36 @@ abstract class ConnectionState extends RefusingConnection {
         Properties copy = new Properties();
         copy.putAll(clientInfo);
         return copy;
+    }
+
+    @Override
+    public final CallableStatement prepareCall(@Nullable String sql) throws SQLException {
+        throw procedures();
+    }
+
+    @Override
+    public final CallableStatement prepareCall(@Nullable String sql, int type, int concurrency) throws SQLException {
+        throw procedures();
+    }
+
+    @Override
+    public final CallableStatement prepareCall(@Nullable String sql, int type, int concurrency, int holdability)
+            throws SQLException {
+        throw procedures();
+    }
+
+    @Override
+    public final SQLXML createSQLXML() throws SQLException {
+        throw SqlErrors.unsupported("SQLXML (setString binds its text)");
+    }
+
+    @Override
+    public final Struct createStruct(@Nullable String typeName, @Nullable Object @Nullable [] attributes)
+            throws SQLException {
+        throw SqlErrors.unsupported("createStruct: bind a Map with setObject instead; createStruct");
+    }
+
+    private static SQLFeatureNotSupportedException procedures() {
+        return SqlErrors.unsupported("prepareCall: there are no stored procedures; prepareCall");
     }
 }

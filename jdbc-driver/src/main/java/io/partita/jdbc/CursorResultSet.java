@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The result of a statement, or a listing. */
 final class CursorResultSet extends ResultSetPosition implements EditedTable.StoredRow {
-    private final @Nullable StatementResults statement;
+    private final @Nullable SessionStatement statement;
     private final ResultColumns columns;
     private final TypeLookup<ColumnDescription> types;
     private @Nullable RowEditor editor;
@@ -43,7 +43,7 @@ final class CursorResultSet extends ResultSetPosition implements EditedTable.Sto
     private int maxFieldSize;
 
     private CursorResultSet(
-            @Nullable StatementResults statement,
+            @Nullable SessionStatement statement,
             ResultRows rows,
             ResultColumns columns,
             TypeLookup<ColumnDescription> types) {
@@ -55,7 +55,7 @@ final class CursorResultSet extends ResultSetPosition implements EditedTable.Sto
 
     /** The result of an execution, of the kind that the statement was asked for if the plan allows it. */
     static CursorResultSet open(
-            StatementResults statement, Plan plan, RowCursor cursor, ResultColumns columns, Execution execution)
+            SessionStatement statement, Plan plan, RowCursor cursor, ResultColumns columns, Execution execution)
             throws SQLException {
         ResultKind kind = statement.resultKind();
         StreamedRows streamed = new StreamedRows(cursor, execution.maxRows());
@@ -80,7 +80,7 @@ final class CursorResultSet extends ResultSetPosition implements EditedTable.Sto
     }
 
     /** Read-only rows of a statement. Their metadata outlives the connection, with the planned types. */
-    static CursorResultSet of(StatementResults statement, ResultRows rows, ResultColumns columns) {
+    static CursorResultSet of(SessionStatement statement, ResultRows rows, ResultColumns columns) {
         return new CursorResultSet(
                 statement,
                 rows,

@@ -4,7 +4,7 @@ import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.metadata.Listing;
 import io.partita.jdbc.metadata.ListingColumns;
-import io.partita.jdbc.refusal.Unwrappable;
+import io.partita.jdbc.refusal.SelfWrapper;
 import io.partita.jdbc.value.JdbcType;
 import io.partita.jdbc.value.StoredValues;
 import io.partita.planner.model.type.SqlType;
@@ -22,7 +22,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A list or set as JDBC's array. Elements keep their own types, so that the base type says only what all of them are. */
-final class ElementArray extends Unwrappable implements Array {
+final class ElementArray implements Array, SelfWrapper {
     private final SqlType declared;
     private @Nullable List<@Nullable Object> elements;
 

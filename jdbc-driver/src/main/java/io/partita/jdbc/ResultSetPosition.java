@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import java.util.concurrent.locks.ReentrantLock;
 
 /** The moves of a result set, and where it stands. */
-abstract class ResultSetPosition extends ResultSetUpdaters {
+abstract class ResultSetPosition extends ResultSetValues {
     private final ResultRows rows;
     private final ReentrantLock lock;
 
@@ -128,7 +128,7 @@ abstract class ResultSetPosition extends ResultSetUpdaters {
     @Override
     public final int getRow() throws SQLException {
         requireOpen();
-        return StatementResults.asInt(rows.row());
+        return SessionStatement.asInt(rows.row());
     }
 
     @Override

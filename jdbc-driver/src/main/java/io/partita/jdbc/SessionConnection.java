@@ -46,7 +46,7 @@ final class SessionConnection extends TransactedConnection {
     private final LongSupplier nanoClock;
     private final AtomicBoolean closed = new AtomicBoolean();
     // Weak, because a statement that its user forgot has nothing left to close.
-    private final Set<StatementResults> statements =
+    private final Set<SessionStatement> statements =
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
     private volatile ConnectionSettings settings;
     private volatile SessionOptions options;
@@ -120,7 +120,7 @@ final class SessionConnection extends TransactedConnection {
         }
     }
 
-    void forget(StatementResults statement) {
+    void forget(SessionStatement statement) {
         statements.remove(statement);
     }
 
@@ -185,7 +185,7 @@ final class SessionConnection extends TransactedConnection {
         return prepareStatement(sql, ResultKind.DEFAULT, KeyColumns.of(keyColumns));
     }
 
-    private <S extends StatementResults> S remembered(S statement) {
+    private <S extends SessionStatement> S remembered(S statement) {
         statements.add(statement);
         return statement;
     }
@@ -285,7 +285,7 @@ final class SessionConnection extends TransactedConnection {
         }
         if (closed.compareAndSet(false, true)) {
             network().abort();
-            open().forEach(StatementResults::stop);
+            open().forEach(SessionStatement::stop);
             executor.execute(() -> {
                 try {
                     release();
@@ -298,7 +298,7 @@ final class SessionConnection extends TransactedConnection {
 
     private void release() throws SQLException {
         SQLException failure = null;
-        for (StatementResults statement : open()) {
+        for (SessionStatement statement : open()) {
             try {
                 statement.close();
             } catch (SQLException notClosed) {
@@ -316,7 +316,7 @@ final class SessionConnection extends TransactedConnection {
         }
     }
 
-    private List<StatementResults> open() {
+    private List<SessionStatement> open() {
         synchronized (statements) {
             return List.copyOf(statements);
         }

@@ -2,25 +2,53 @@ package io.partita.jdbc;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.jdbc.error.SqlErrors;
+import io.partita.jdbc.error.SqlState;
+import io.partita.jdbc.metadata.DescribedTypes;
+import io.partita.jdbc.metadata.Listing;
+import io.partita.jdbc.metadata.ListingColumns;
+import io.partita.jdbc.metadata.ResultColumns;
+import io.partita.jdbc.result.GeneratedKeys;
 import io.partita.jdbc.statement.Batch;
 import io.partita.jdbc.statement.BatchCounts;
 import io.partita.jdbc.statement.KeyColumns;
 import io.partita.jdbc.statement.KeyedQuery;
 import io.partita.jdbc.statement.Quoting;
 import io.partita.jdbc.statement.ResultKind;
+import io.partita.jdbc.statement.StatementKind;
+import io.partita.jdbc.statement.StatementSettings;
+import io.partita.jdbc.statement.Warnings;
 import io.partita.planner.PreparedQuery;
+import io.partita.planner.execute.Outcome;
+import io.partita.planner.execute.RowCursor;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
+import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A statement whose text comes with each execution. */
-class SessionStatement extends StatementResults {
+/**
+ * A statement, with one execution and one result at a time. One lock orders executing, reading and closing; cancelling
+ * does not take it.
+ */
+class SessionStatement extends StatementSettings implements PartitaStatement {
+    private final SessionConnection connection;
+    private final ReentrantLock lock = new ReentrantLock();
+    private volatile @Nullable Execution execution;
+    private volatile boolean closed;
+    private volatile boolean closesOnCompletion;
+    private @Nullable CursorResultSet results;
+    private @Nullable ResultColumns columns;
+    private @Nullable Batch batch;
+    private @Nullable GeneratedKeys keys;
+    private long updateCount = -1;
     private static final List<@Nullable AttributeValue> NO_PARAMETERS = List.of();
     private static final int MAX_BATCHED_CHARS = 4 << 20;
 
@@ -28,7 +56,358 @@ class SessionStatement extends StatementResults {
     private List<@Nullable AttributeValue> lastParameters = NO_PARAMETERS;
 
     SessionStatement(SessionConnection connection, ResultKind kind) {
-        super(connection, kind);
+        super(connection.settings(), kind);
+        this.connection = connection;
+    }
+
+    @Override
+    public final SessionConnection getConnection() throws SQLException {
+        requireOpen();
+        return connection;
+    }
+
+    final SessionConnection session() {
+        return connection;
+    }
+
+    final ReentrantLock lock() {
+        return lock;
+    }
+
+    final Batch batch() {
+        if (batch == null) {
+            batch = new Batch(connection.options().maxIntermediateBytes());
+        }
+        return batch;
+    }
+
+    /** The entries so far, which the caller closes; the statement begins a new batch. */
+    final Batch takeBatch() {
+        Batch taken = batch();
+        batch = null;
+        return taken;
+    }
+
+    /** What one execution does. */
+    @FunctionalInterface
+    interface Step<T> {
+        T run(Execution begun) throws SQLException;
+    }
+
+    /** Begins an execution, whose time-out and cancellation cover the whole step: preparing asks the store too. */
+    final <T> T executing(Step<T> step) throws SQLException {
+        try {
+            lock.lock();
+            try {
+                Execution begun = connection.network().apply(this::begin);
+                return begun.apply(() -> step.run(begun));
+            } finally {
+                lock.unlock();
+            }
+        } catch (SQLException failure) {
+            throw afterFailure(failure);
+        }
+    }
+
+    /** Ends what a failure leaves behind: the workers of an interrupted thread, or a connection that has timed out. */
+    final SQLException afterFailure(SQLException failure) {
+        if (Thread.currentThread().isInterrupted()) {
+            stop();
+        }
+        return connection.afterFailure(failure);
+    }
+
+    /** Executes a statement that must return rows. */
+    final ResultSet rows(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution begun)
+            throws SQLException {
+        if (!StatementKind.of(query).returnsRows()) {
+            throw SqlErrors.of(
+                    SqlState.WRONG_KIND_OF_RESULT,
+                    "the statement returns no rows; execute it with execute or executeUpdate");
+        }
+        run(query, false, parameters, begun);
+        if (results == null) {
+            throw SqlErrors.of(SqlState.WRONG_KIND_OF_RESULT, "the statement returned no rows");
+        }
+        return results;
+    }
+
+    /** Executes a statement that must return a count. */
+    final long count(KeyedQuery query, List<@Nullable AttributeValue> parameters, Execution begun) throws SQLException {
+        run(query.forCount(), true, parameters, begun);
+        return updateCount;
+    }
+
+    /** Executes a statement; whether its result is rows. */
+    final boolean run(KeyedQuery query, List<@Nullable AttributeValue> parameters, Execution begun)
+            throws SQLException {
+        boolean returnsKeys =
+                query.returning() != null && !StatementKind.of(query.query()).returnsRows();
+        run(returnsKeys ? query.forCount() : query.query(), returnsKeys, parameters, begun);
+        return results != null;
+    }
+
+    /** Executes a statement that must return a count once for each list of parameters. */
+    final long[] countEach(KeyedQuery query, Batch parameters, Execution begun) throws SQLException {
+        BatchCounts counts = new BatchCounts(parameters.size());
+        if (parameters.size() > 0) {
+            executeParts(query, parameters, begun, counts);
+        }
+        return counts.finish();
+    }
+
+    /** What concerns the statement itself fails all executions that are left. */
+    private void executeParts(KeyedQuery keyed, Batch parameters, Execution begun, BatchCounts counts) {
+        try {
+            PreparedQuery query = keyed.forCount();
+            connection.requireMayWrite(query);
+            while (parameters.hasNextPart()) {
+                begun.checkRunning();
+                connection
+                        .transactions()
+                        .executeEach(query, parameters.nextPart(), begun)
+                        .forEach(result -> counts.add(result, this::addKeys));
+            }
+        } catch (SQLException refusal) {
+            counts.stopped(refusal);
+        } catch (RuntimeException failure) {
+            counts.stopped(SqlErrors.of(failure));
+        } catch (StackOverflowError tooDeep) {
+            counts.stopped(SqlErrors.of(tooDeep));
+        }
+    }
+
+    /** Ends what was executed before, and begins anew. */
+    private Execution begin() throws SQLException {
+        requireOpen();
+        dropResults();
+
+        keys = null;
+        Execution begun =
+                newExecution(connection.options(), connection.settings().timeZone(), connection.nanoClock());
+        execution = begun;
+        return begun;
+    }
+
+    private void run(
+            PreparedQuery query, boolean rowsAreKeys, List<@Nullable AttributeValue> parameters, Execution begun)
+            throws SQLException {
+        connection.requireMayWrite(query);
+        try {
+
+            Outcome outcome = connection.transactions().execute(query, parameters, begun);
+            if (rowsAreKeys && outcome instanceof Outcome.Rows rows) {
+                updateCount = addKeys(rows.cursor());
+            } else if (outcome instanceof Outcome.Rows rows) {
+                results = open(query.lastPlan(), rows.cursor(), begun);
+            } else {
+                updateCount = outcome instanceof Outcome.Count count ? count.items() : 0;
+            }
+        } catch (RuntimeException failure) {
+            throw SqlErrors.of(failure);
+        } catch (StackOverflowError tooDeep) {
+            throw SqlErrors.of(tooDeep);
+        }
+    }
+
+    private long addKeys(RowCursor rows) {
+        if (keys == null) {
+            keys = new GeneratedKeys(connection.options().maxIntermediateBytes());
+        }
+        return keys.add(rows);
+    }
+
+    /** Asks for types, which may read a sample, under the time-out of this statement. */
+    final <T extends @Nullable Object> T describe(boolean nativeDocuments, Function<DescribedTypes, T> question)
+            throws SQLException {
+        return connection.within(timeoutSeconds(), () -> {
+            try {
+                return question.apply(new DescribedTypes(connection.engine().catalog(), nativeDocuments));
+            } catch (RuntimeException failure) {
+                throw SqlErrors.of(failure);
+            }
+        });
+    }
+
+    private CursorResultSet open(Plan plan, RowCursor cursor, Execution begun) throws SQLException {
+        try {
+            ResultColumns known = columns;
+            // The same plan describes its columns with the same list, so they are looked at once.
+            if (known == null || !known.isOf(cursor.columns(), connection.nativeDocuments(), begun.timeZone())) {
+                known = new ResultColumns(cursor.columns(), connection.nativeDocuments(), begun.timeZone());
+                columns = known;
+            }
+            return CursorResultSet.open(this, plan, cursor, known, begun);
+        } catch (SQLException | RuntimeException failure) {
+            cursor.close();
+            throw failure;
+        }
+    }
+
+    private void dropResults() throws SQLException {
+        CursorResultSet dropped = results;
+        results = null;
+        updateCount = -1;
+        if (dropped != null) {
+            dropped.end();
+        }
+    }
+
+    @Override
+    public final @Nullable ResultSet getResultSet() throws SQLException {
+        requireOpen();
+        return results;
+    }
+
+    @Override
+    public final long getLargeUpdateCount() throws SQLException {
+        requireOpen();
+        return updateCount;
+    }
+
+    @Override
+    public final int getUpdateCount() throws SQLException {
+        return asInt(getLargeUpdateCount());
+    }
+
+    static int asInt(long count) {
+        return (int) Math.min(count, Integer.MAX_VALUE);
+    }
+
+    @Override
+    public final boolean getMoreResults() throws SQLException {
+        return getMoreResults(Statement.CLOSE_CURRENT_RESULT);
+    }
+
+    /** A statement has one result, so there is never another; the current one is closed. */
+    @Override
+    public final boolean getMoreResults(int current) throws SQLException {
+        requireOpen();
+        if (current == Statement.KEEP_CURRENT_RESULT) {
+            throw SqlErrors.unsupported("keeping a result open beside the next");
+        } else if (current != Statement.CLOSE_CURRENT_RESULT && current != Statement.CLOSE_ALL_RESULTS) {
+            throw SqlErrors.of(SqlState.INVALID_VALUE, current + " does not say what happens to results");
+        }
+        lock.lock();
+        try {
+            dropResults();
+            return false;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public final ResultSet getGeneratedKeys() throws SQLException {
+        requireOpen();
+        if (keys == null) {
+            return CursorResultSet.listed(Listing.empty(ListingColumns.GENERATED_KEYS));
+        }
+        return CursorResultSet.of(
+                this,
+                keys.rows(),
+                new ResultColumns(
+                        keys.columns(),
+                        connection.nativeDocuments(),
+                        connection.settings().timeZone()));
+    }
+
+    @Override
+    public final ConsumedUnits consumed() throws SQLException {
+        requireOpen();
+        Execution last = execution;
+        Execution.Tally tally = last == null ? Execution.Tally.NOTHING : last.tally();
+        return new ConsumedUnits(
+                tally.consumed().readUnits(),
+                tally.consumed().writeUnits(),
+                tally.requests(),
+                tally.itemsRead(),
+                tally.itemsReturned());
+    }
+
+    @Override
+    public final @Nullable SQLWarning getWarnings() throws SQLException {
+        requireOpen();
+        Execution last = execution;
+        return last == null ? null : Warnings.chain(last.warnings());
+    }
+
+    @Override
+    public final void clearWarnings() throws SQLException {
+        requireOpen();
+        Execution last = execution;
+        if (last != null) {
+            last.clearWarnings();
+        }
+    }
+
+    /** Stops what is executed or read, also while it waits for an endpoint; what is executed later is not touched. */
+    @Override
+    public final void cancel() throws SQLException {
+        requireOpen();
+        stop();
+    }
+
+    final void stop() {
+        Execution current = execution;
+        if (current != null) {
+            current.cancel();
+        }
+    }
+
+    /** Closes the statement and its result; what another thread executes is cancelled first. */
+    @Override
+    public final void close() throws SQLException {
+        if (closed) {
+            return;
+        }
+        if (!lock.isHeldByCurrentThread()) {
+            stop();
+        }
+        lock.lock();
+        try {
+            closed = true;
+            keys = null;
+            connection.forget(this);
+            if (batch != null) {
+                takeBatch().close();
+            }
+            dropResults();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public final boolean isClosed() {
+        return closed || connection.isClosed();
+    }
+
+    @Override
+    public final void closeOnCompletion() throws SQLException {
+        requireOpen();
+        closesOnCompletion = true;
+    }
+
+    @Override
+    public final boolean isCloseOnCompletion() throws SQLException {
+        requireOpen();
+        return closesOnCompletion;
+    }
+
+    /** Called by a result set that its user has closed. */
+    final void resultClosed(CursorResultSet closedResults) throws SQLException {
+        if (closesOnCompletion && closedResults == results) {
+            close();
+        }
+    }
+
+    @Override
+    public final void requireOpen() throws SQLException {
+        connection.requireOpen();
+        if (closed) {
+            throw SqlErrors.of(SqlState.OBJECT_CLOSED, "the statement is closed");
+        }
     }
 
     /** Refuses SQL text if the statement has its own. */
@@ -145,7 +524,7 @@ class SessionStatement extends StatementResults {
     @Override
     public final int[] executeBatch() throws SQLException {
         return Arrays.stream(executeLargeBatch())
-                .mapToInt(StatementResults::asInt)
+                .mapToInt(SessionStatement::asInt)
                 .toArray();
     }
 

@@ -62,7 +62,8 @@ final class SessionTransactions {
     /** Executes a statement in the transaction, or by itself if there is none. */
     Outcome execute(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution)
             throws SQLException {
-        Plan plan = query.plan();
+        // A definition that no longer binds must fail before it commits the transaction.
+        Plan plan = isDefinition(query.lastPlan()) ? query.plan() : query.lastPlan();
         if (plan instanceof Plan.Transacting step) {
             execute(step, execution);
             return new Outcome.Done();

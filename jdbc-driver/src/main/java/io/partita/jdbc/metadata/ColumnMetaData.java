@@ -2,7 +2,7 @@ package io.partita.jdbc.metadata;
 
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
-import io.partita.jdbc.refusal.Unwrappable;
+import io.partita.jdbc.refusal.SelfWrapper;
 import io.partita.jdbc.value.JdbcType;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
@@ -11,7 +11,7 @@ import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /** What there is to say of the columns of a result. */
-public final class ColumnMetaData extends Unwrappable implements ResultSetMetaData {
+public final class ColumnMetaData implements ResultSetMetaData, SelfWrapper {
     private final ResultColumns columns;
     private final TypeLookup<ColumnDescription> lookup;
     private final @Nullable JdbcType[] types;

@@ -5,7 +5,7 @@ import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /** Listings of what a store never has: each without rows, and with the columns that JDBC prescribes. */
-public abstract class EmptyListings extends ResultFlags {
+public abstract class EmptyListings extends FixedMetaData {
 
     /**
      * Checks that the connection is open.

@@ -2,7 +2,7 @@ package io.partita.jdbc.metadata;
 
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
-import io.partita.jdbc.refusal.Unwrappable;
+import io.partita.jdbc.refusal.SelfWrapper;
 import io.partita.jdbc.value.JdbcType;
 import io.partita.planner.model.type.ParameterDescription;
 import java.sql.ParameterMetaData;
@@ -10,7 +10,7 @@ import java.sql.SQLException;
 import java.util.List;
 
 /** What there is to say of the parameters of a statement; of one that may be anything, that it is text. */
-public final class QueryParameterMetaData extends Unwrappable implements ParameterMetaData {
+public final class QueryParameterMetaData implements ParameterMetaData, SelfWrapper {
     private final List<ParameterDescription> parameters;
     private final TypeLookup<ParameterDescription> types;
 

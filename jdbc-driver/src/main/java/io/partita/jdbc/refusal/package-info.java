@@ -1,8 +1,7 @@
 /**
- * What the driver refuses: for each JDBC interface the methods that have no meaning here, each an
- * SQLFeatureNotSupportedException. What these classes leave abstract works.
+ * JDBC's wrapper methods, which refuse every type that an object does not implement itself.
  *
- * <p>Start at {@link io.partita.jdbc.refusal.Unwrappable}.
+ * <p>Start at {@link io.partita.jdbc.refusal.SelfWrapper}.
  */
 @NullMarked
 package io.partita.jdbc.refusal;

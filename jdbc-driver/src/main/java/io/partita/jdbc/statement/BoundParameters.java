@@ -7,10 +7,18 @@ import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.value.DocumentText;
 import io.partita.planner.model.type.ParameterDescription;
+import io.partita.planner.model.type.SqlType;
 import java.sql.SQLException;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.temporal.ChronoField;
+import java.time.temporal.TemporalAccessor;
 import java.util.Arrays;
+import java.util.Calendar;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The values that the parameters of a statement have so far. */
@@ -23,6 +31,7 @@ public final class BoundParameters {
     private final List<ParameterDescription> descriptions;
     private final @Nullable AttributeValue[] values;
     private final boolean[] given;
+    private Map<Integer, SqlType> times = Map.of();
 
     public BoundParameters(List<ParameterDescription> descriptions) {
         this.descriptions = descriptions;
@@ -35,9 +44,10 @@ public final class BoundParameters {
      *
      * @param index from 1
      * @param value null for SQL NULL
+     * @param source the object that the value was made of, if that may be a date or timestamp
      * @throws SQLException 07009 if there is no such parameter
      */
-    public void set(int index, @Nullable AttributeValue value) throws SQLException {
+    public void set(int index, @Nullable AttributeValue value, @Nullable Object source) throws SQLException {
         if (index < 1 || index > values.length) {
             throw SqlErrors.of(
                     SqlState.NO_SUCH_INDEX,
@@ -49,6 +59,36 @@ public final class BoundParameters {
                 ? DocumentText.read(text, descriptions.get(index - 1).type())
                 : value;
         given[index - 1] = true;
+        if (value != null && (source != null || !times.isEmpty())) {
+            noteTime(index - 1, source);
+        }
+    }
+
+    /** Only a parameter beside text or an undeclared attribute needs its own type. */
+    private void noteTime(int position, @Nullable Object source) {
+        SqlType expected = descriptions.get(position).type();
+        SqlType type = expected == SqlType.ANY || expected == SqlType.STRING ? timeType(source) : null;
+        if (type != times.get(position)) {
+            Map<Integer, SqlType> changed = new HashMap<>(times);
+            changed.compute(position, (key, before) -> type);
+            times = Map.copyOf(changed);
+        }
+    }
+
+    private static @Nullable SqlType timeType(@Nullable Object source) {
+        if (source instanceof java.sql.Date || source instanceof LocalDate) {
+            return SqlType.DATE;
+        }
+        boolean isTimestamp = source instanceof TemporalAccessor time
+                ? time instanceof LocalDateTime || time.isSupported(ChronoField.INSTANT_SECONDS)
+                : source instanceof Calendar
+                        || (source instanceof java.util.Date && !(source instanceof java.sql.Time));
+        return isTimestamp ? SqlType.TIMESTAMP : null;
+    }
+
+    /** The parameters, by index from 0, that were last bound as dates or timestamps. */
+    public Map<Integer, SqlType> times() {
+        return times;
     }
 
     public void clear() {

@@ -5,8 +5,10 @@ import io.partita.jdbc.error.SqlState;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.type.SqlType;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,5 +47,13 @@ public record KeyedQuery(PreparedQuery query, @Nullable PreparedQuery returning)
                     "the statement returns rows; execute it with execute or executeQuery");
         }
         return query;
+    }
+
+    /** Tells both forms of the statement which parameters are dates or timestamps. */
+    public void setTimeParameters(Map<Integer, SqlType> times) {
+        query.setTimeParameters(times);
+        if (returning != null) {
+            returning.setTimeParameters(times);
+        }
     }
 }

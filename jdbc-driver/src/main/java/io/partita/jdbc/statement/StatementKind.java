@@ -26,7 +26,7 @@ public enum StatementKind {
 
     public static StatementKind of(PreparedQuery query) throws SQLException {
         try {
-            return of(query.plan());
+            return of(query.lastPlan());
         } catch (RuntimeException failure) {
             throw SqlErrors.of(failure);
         }

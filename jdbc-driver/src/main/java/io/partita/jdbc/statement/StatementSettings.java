@@ -4,7 +4,7 @@ import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.open.ConnectionProperty;
 import io.partita.jdbc.open.ConnectionSettings;
-import io.partita.jdbc.refusal.Unwrappable;
+import io.partita.jdbc.refusal.SelfWrapper;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Execution.Deadline;
 import io.partita.planner.model.session.SessionOptions;
@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The limits and hints of a statement. */
-public abstract class StatementSettings extends Unwrappable implements Statement {
+public abstract class StatementSettings implements Statement, SelfWrapper {
     private final ResultKind resultKind;
     private int maxFieldSize;
     private long maxRows;

@@ -94,4 +94,14 @@ class HouseTest {
 
         assertThat(byName.values()).filteredOn(types -> types.size() > 1).isEmpty();
     }
+
+    @Test
+    void theDriverHasNoLongChainsOfSuperclasses() {
+        assertThat(house.that(House.PARTITA.in(House.Module.DRIVER)))
+                .filteredOn(type -> type.getClassHierarchy().stream()
+                                .filter(each -> each.getName().startsWith("io.partita"))
+                                .count()
+                        > 3)
+                .isEmpty();
+    }
 }

@@ -24,7 +24,7 @@ final class ShellExample {
                     + "|dynamodb://[a-z]|\\b(HOST|PORT|PROCESS|DIR|PATH|NAME|FILE)\\b");
 
     /** Lines by which a reader makes the command; here it is there already. */
-    private static final Pattern DEFINITION = Pattern.compile("(jar=|partita\\(\\)|alias partita=).*");
+    private static final Pattern DEFINITION = Pattern.compile("(jar=|partita\\(\\)).*");
 
     private static final String DOCUMENT = "<<'END'";
     private static final Pattern WORD = Pattern.compile("(\\S+).*", Pattern.DOTALL);
