@@ -16,6 +16,8 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -28,25 +30,29 @@ class FunctionTableTest {
     @Test
     void thePageHasTheTableOfTheLibrary() throws IOException {
         String page = Files.readString(PAGE);
-        String table = table();
-
-        assertThat(page).as("paste this into " + PAGE + ":\n" + table).contains(table);
+        for (List<String> lines : linesByTheme().values()) {
+            String table = BEGIN + "\n|---|---|---|\n" + String.join("\n", lines) + "\n\n";
+            assertThat(page).as("paste this into %s:%n%s", PAGE, table).contains(table);
+        }
     }
 
-    private static String table() {
-        List<String> lines = new ArrayList<>();
-        lines.add(BEGIN);
-        lines.add("|---|---|---|");
+    private static Map<String, List<String>> linesByTheme() {
+        Map<String, List<String>> lines = new TreeMap<>();
         for (NamedFunction function : FunctionLibrary.all()) {
-            lines.add(line(function.signature().text(), function.description(), String.join(", ", function.aliases())));
+            lines.computeIfAbsent(function.theme().name(), theme -> new ArrayList<>())
+                    .add(line(
+                            function.signature().text(),
+                            function.description(),
+                            String.join(", ", function.aliases())));
         }
         for (ListedFunction function : ListedFunction.all()) {
             if (FunctionLibrary.find(function.name()) == null) {
                 String signature = function.name() + "(" + function.arguments() + ") " + function.result();
-                lines.add(line(signature, function.theme() + ": " + function.description(), ""));
+                lines.computeIfAbsent(function.theme(), theme -> new ArrayList<>())
+                        .add(line(signature, function.description(), ""));
             }
         }
-        return String.join("\n", lines) + "\n";
+        return lines;
     }
 
     private static String line(String signature, String description, String aliases) {

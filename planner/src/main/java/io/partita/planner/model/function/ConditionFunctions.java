@@ -24,7 +24,7 @@ final class ConditionFunctions {
                     "IF"),
             free(
                     "DECODE(value ANY, candidate ANY, result ANY, ...) ANY",
-                    "the result behind the first candidate that equals the value, NULL equal to NULL, or else the last"
+                    "the result after the first candidate that equals the value, NULL equal to NULL, or else the last"
                             + " alone",
                     Choices::decode),
             free(

@@ -53,7 +53,10 @@ final class DocumentFunctions {
                     "strings and numbers of it with a separator between them",
                     Elements::joined,
                     "ARRAY_TO_STRING"),
-            strict("ARRAY_CONCAT(list LIST, other LIST) LIST", "one behind the other", Elements::concatenated),
+            strict(
+                    "ARRAY_CONCAT(list LIST, other LIST) LIST",
+                    "the concatenation of the lists",
+                    Elements::concatenated),
             strict(
                     "ELEMENT_AT(value LIST|MAP, place NUMBER|STRING) ANY",
                     "an element by its place from 1, or from the end if negative; an entry by its name",

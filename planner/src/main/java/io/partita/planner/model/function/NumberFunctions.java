@@ -16,17 +16,20 @@ final class NumberFunctions {
             exact("SIGN", "-1, 0 or 1", number -> BigDecimal.valueOf(number.signum())),
             exact(
                     "CEILING",
-                    "the next integer above",
+                    "the least integer that is not less than the number",
                     number -> Rounding.toInteger(number, RoundingMode.CEILING),
                     "CEIL"),
-            exact("FLOOR", "the next integer below", number -> Rounding.toInteger(number, RoundingMode.FLOOR)),
+            exact(
+                    "FLOOR",
+                    "the greatest integer that is not greater than the number",
+                    number -> Rounding.toInteger(number, RoundingMode.FLOOR)),
             strict(
                     "ROUND(number NUMBER [, digits NUMBER]) NUMBER",
-                    "to so many digits behind the point (0), half away from zero",
+                    "the number rounded half away from zero to digits decimal places (default 0)",
                     in -> Rounding.round(in, RoundingMode.HALF_UP)),
             strict(
                     "TRUNCATE(number NUMBER [, digits NUMBER]) NUMBER",
-                    "cut off behind so many digits behind the point (0)",
+                    "the number rounded toward zero to digits decimal places (default 0)",
                     in -> Rounding.round(in, RoundingMode.DOWN),
                     "TRUNC"),
             NamedFunction.operator(
@@ -36,7 +39,7 @@ final class NumberFunctions {
                     ScalarFunctions.REMAINDER),
             strict(
                     "DIV(dividend NUMBER, divisor NUMBER) NUMBER",
-                    "the quotient cut off at the point",
+                    "the quotient rounded toward zero",
                     Rounding::quotient),
             exact("SQRT", "the square root", Roots::squareRoot),
             exact("CBRT", "the cube root", number -> Curves.value("CBRT", number, Math::cbrt)),
@@ -57,9 +60,9 @@ final class NumberFunctions {
             curve("COS", "the cosine", Math::cos),
             curve("TAN", "the tangent", Math::tan),
             curve("COT", "the cotangent", number -> 1 / Math.tan(number)),
-            curve("ASIN", "the angle of a sine", Math::asin),
-            curve("ACOS", "the angle of a cosine", Math::acos),
-            curve("ATAN", "the angle of a tangent", Math::atan),
+            curve("ASIN", "the arc sine, in radians", Math::asin),
+            curve("ACOS", "the arc cosine, in radians", Math::acos),
+            curve("ATAN", "the arc tangent, in radians", Math::atan),
             strict("ATAN2(y NUMBER, x NUMBER) NUMBER", "the angle of a point", Curves::angle),
             curve("DEGREES", "an angle in degrees", Math::toDegrees),
             curve("RADIANS", "an angle in radians", Math::toRadians),

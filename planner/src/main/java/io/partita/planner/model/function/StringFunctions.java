@@ -11,12 +11,12 @@ final class StringFunctions {
     static final List<NamedFunction> ALL = List.of(
             strict(
                     "UPPER(text STRING) STRING",
-                    "in capitals",
+                    "the text in upper case",
                     in -> CodePoints.of(in.text(0).toUpperCase(Locale.ROOT)),
                     "UCASE"),
             strict(
                     "LOWER(text STRING) STRING",
-                    "in small letters",
+                    "the text in lower case",
                     in -> CodePoints.of(in.text(0).toLowerCase(Locale.ROOT)),
                     "LCASE"),
             strict(
@@ -25,7 +25,7 @@ final class StringFunctions {
                     in -> CodePoints.of(Letters.capitalized(in.text(0)))),
             strict(
                     "CHAR_LENGTH(text STRING) BIGINT",
-                    "how many characters",
+                    "the number of characters",
                     in -> AttributeValue.of(CodePoints.length(in.text(0))),
                     "CHARACTER_LENGTH",
                     "LENGTH",
@@ -75,34 +75,34 @@ final class StringFunctions {
                     Slices::part),
             strict(
                     "TRIM(text STRING [, characters STRING]) STRING",
-                    "without spaces (or these characters) around it, also TRIM(BOTH characters FROM text)",
+                    "the text without outer spaces; for other characters write BTRIM or TRIM(BOTH characters FROM text)",
                     in -> Trims.trim(in, true, true),
                     "BTRIM"),
             strict(
                     "LTRIM(text STRING [, characters STRING]) STRING",
-                    "without spaces (or these characters) before it",
+                    "the text without leading spaces, or these characters",
                     in -> Trims.trim(in, true, false)),
             strict(
                     "RTRIM(text STRING [, characters STRING]) STRING",
-                    "without spaces (or these characters) behind it",
+                    "the text without trailing spaces, or these characters",
                     in -> Trims.trim(in, false, true)),
             strict(
                     "LPAD(text STRING, length NUMBER [, fill STRING]) STRING",
-                    "filled up before it, or cut off, to a length",
+                    "the text padded on the left, or truncated, to the length",
                     in -> Padding.pad(in, true)),
             strict(
                     "RPAD(text STRING, length NUMBER [, fill STRING]) STRING",
-                    "filled up behind it, or cut off, to a length",
+                    "the text padded on the right, or truncated, to the length",
                     in -> Padding.pad(in, false)),
             strict(
                     "REPEAT(text STRING, times NUMBER) STRING",
-                    "again and again",
+                    "the text repeated that many times",
                     in -> Padding.repeated(in.text(0), in.integer(1))),
-            strict("SPACE(times NUMBER) STRING", "so many spaces", in -> Padding.repeated(" ", in.integer(0))),
+            strict("SPACE(times NUMBER) STRING", "that many spaces", in -> Padding.repeated(" ", in.integer(0))),
             NamedFunction.free(
                     Theme.STRING,
                     "CONCAT(text STRING|NUMBER|BOOLEAN, ...) STRING",
-                    "those that are not NULL, one behind the other; text || other is NULL if one is",
+                    "the concatenation of those that are not NULL; text || other is NULL if one is",
                     Concatenation::concatenated),
             NamedFunction.free(
                     Theme.STRING,
@@ -119,7 +119,7 @@ final class StringFunctions {
                     Letters::translate),
             strict(
                     "REVERSE(text STRING) STRING",
-                    "back to front",
+                    "the characters in reverse order",
                     in -> CodePoints.of(new StringBuilder(in.text(0)).reverse().toString())),
             strict(
                     "POSITION(part STRING, text STRING) BIGINT",
@@ -137,15 +137,15 @@ final class StringFunctions {
                     "STRPOS"),
             strict(
                     "STARTS_WITH(text STRING, prefix STRING) BOOLEAN",
-                    "whether it begins so",
+                    "whether the text starts with the prefix",
                     in -> AttributeValue.of(in.text(0).startsWith(in.text(1)))),
             strict(
                     "ENDS_WITH(text STRING, suffix STRING) BOOLEAN",
-                    "whether it ends so",
+                    "whether the text ends with the suffix",
                     in -> AttributeValue.of(in.text(0).endsWith(in.text(1)))),
             operator(
                     "BEGINS_WITH(value STRING|BINARY, prefix STRING|BINARY) BOOLEAN",
-                    "whether it begins so, as Amazon's dialect has it",
+                    "whether the value starts with the prefix, as in DynamoDB",
                     ScalarFunctions.BEGINS_WITH),
             strict(
                     "REGEXP_LIKE(text STRING, pattern STRING [, flags STRING]) BOOLEAN",

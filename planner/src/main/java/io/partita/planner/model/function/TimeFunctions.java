@@ -61,7 +61,7 @@ final class TimeFunctions {
                     TimeShifts::addedMonths),
             strict(
                     "DATEDIFF(unit UNIT, since TIMESTAMP, until TIMESTAMP) BIGINT",
-                    "how often a unit begins between two, also DATEDIFF(until, since) in days",
+                    "the number of unit boundaries between two times, also DATEDIFF(until, since) in days",
                     TimeDistances::begun,
                     "DATE_DIFF"),
             strict(
