@@ -134,7 +134,7 @@ public final class Replica implements StateMachine {
     }
 
     /** @param maxCollectionBytes the limit of an item collection in a table with local indexes */
-    public static Replica open(OrderedStore store, int replicaSetId, long maxCollectionBytes) {
+    static Replica open(OrderedStore store, int replicaSetId, long maxCollectionBytes) {
         return new Replica(store, replicaSetId, CatalogEncoding.read(store), maxCollectionBytes);
     }
 

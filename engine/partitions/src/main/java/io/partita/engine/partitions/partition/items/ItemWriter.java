@@ -113,7 +113,11 @@ public final class ItemWriter {
         return new Change(nothing ? null : place, storageKey, before, after, isCheck);
     }
 
-    /** @throws StoreException ITEM_COLLECTION_SIZE_LIMIT_EXCEEDED if the change makes the item collection too large */
+    /**
+     * Checks the size of the item collection.
+     *
+     * @throws StoreException ITEM_COLLECTION_SIZE_LIMIT_EXCEEDED if the change makes the item collection too large
+     */
     public void checkCollection(Change change) {
         PartitionPlace place = change.place();
         if (place != null && !place.table().localIndexes().isEmpty()) {

@@ -56,7 +56,11 @@ public final class TransactionWriter {
         this.ledger = new Ledger(writes);
     }
 
-    /** @param number the first of the numbers that the command has */
+    /**
+     * Stages one step of a transaction.
+     *
+     * @param number the first of the numbers that the command has
+     */
     public Result stage(long number, TransactionCommand command) {
         if (command instanceof WriteTogether together) {
             return write(number, together);
