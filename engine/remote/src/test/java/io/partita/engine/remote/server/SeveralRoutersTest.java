@@ -45,6 +45,7 @@ import org.junit.jupiter.api.Test;
 final class SeveralRoutersTest {
     private static final long MOST_NANOS = 60_000_000_000L;
     private static final Duration SILENCE = Duration.ofMillis(400);
+    private static final Duration DEFAULT_SILENCE = Duration.ofSeconds(2);
     private static final WriteRequest PLAIN =
             new WriteRequest.Put("things", item("pk", "a", "v", 1), WriteOptions.DEFAULT);
     private static final WriteRequest CONDITIONAL =
@@ -128,7 +129,8 @@ final class SeveralRoutersTest {
     @Test
     void thoseOfTheOwnZoneAreFoundAndPreferredUntilTheyAreGone() {
         try (ItemStore store =
-                store(new Cluster("c", true, SILENCE), routers.get(0).address())) {
+                store(new Cluster("c", true, DEFAULT_SILENCE), routers.get(0).address())) {
+            store.capabilities();
             assertThat(asked(store, routers.get(0))).isPositive();
             await(() -> asked(store, routers.get(2)) > 0);
             int before = routers.get(0).answers.get() + routers.get(1).answers.get();
@@ -149,14 +151,14 @@ final class SeveralRoutersTest {
     @Test
     void othersAreOnlyFoundIfThatIsWished() {
         try (ItemStore store = store(
-                new Cluster("c", false, SILENCE),
+                new Cluster("c", false, DEFAULT_SILENCE),
                 routers.get(0).address(),
                 routers.get(1).address())) {
+            store.capabilities();
             for (int i = 0; i < 50; i++) {
                 store.write(CONDITIONAL);
             }
             assertThat(routers.get(2).answers).hasValue(0);
-            store.capabilities();
             routers.get(0).close();
             // A write on the connection that was just closed would have an unknown outcome; a read goes on.
             assertThat(store.listTables()).containsExactly("things");
