@@ -46,8 +46,7 @@ final class StringFunctions {
                     "MID"),
             strict(
                     "UNSHARD(key STRING, shards NUMBER [, separator STRING]) STRING",
-                    "the key without the number of its shard behind it, from 0 to less than shards; NULL if it has"
-                            + " none",
+                    "the key without its trailing shard number, from 0 to shards - 1; NULL if it has none",
                     Shards::unshard),
             strict(
                     "LEFT(text STRING, length NUMBER) STRING",
