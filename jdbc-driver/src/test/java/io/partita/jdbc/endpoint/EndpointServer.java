@@ -47,7 +47,8 @@ public final class EndpointServer implements AutoCloseable {
                                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                                 new SignedAuthentication(
                                         LiveIdentities.open(file, "000000000000"), InstantSource.system(), null))
-                        .certificates(certificates).build());
+                        .certificates(certificates)
+                        .build());
     }
 
     /** {@code HOST:PORT}. */

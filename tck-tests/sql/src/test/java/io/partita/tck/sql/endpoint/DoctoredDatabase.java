@@ -26,8 +26,7 @@ abstract class DoctoredDatabase {
 
     /** A URL of its own, so that it shares no catalog with another. */
     String url(String kind) {
-        return "jdbc:partita:" + kind + endpoint.listen()
-                + "?user=id&password=secret&region=us-east-1";
+        return "jdbc:partita:" + kind + endpoint.listen() + "?user=id&password=secret&region=us-east-1";
     }
 
     Connection connect(String kind) throws SQLException {

@@ -41,7 +41,7 @@ final class ClusterHome implements Home {
             stores.add(store);
             servers.add("127.0.0.1:" + serve(store));
         }
-        return "jdbc:partita://" + String.join(",", servers) ;
+        return "jdbc:partita://" + String.join(",", servers);
     }
 
     private int serve(ItemStore store) {

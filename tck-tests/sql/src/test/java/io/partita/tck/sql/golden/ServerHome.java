@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A Partita server in this process, over a store in memory. */
 final class ServerHome implements Home {
-    
 
     private @Nullable ItemStore store;
     private @Nullable PartitaServer server;
@@ -27,7 +26,7 @@ final class ServerHome implements Home {
         try {
             PartitaServer started = PartitaServer.open(opened, ServerOptions.of(anyPort, Authentication.NONE));
             server = started;
-            return "jdbc:partita://127.0.0.1:" + started.address().getPort() ;
+            return "jdbc:partita://127.0.0.1:" + started.address().getPort();
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
