@@ -205,9 +205,9 @@ class EverydayFilesTest {
             assertThat(run(0, List.of("sql", "--format", "csv", "-e", query), options)
                             .output())
                     .isEqualTo(expected);
-            assertThat(run(0, List.of("export", "--query", query, "-o", file), options)
-                            .errors())
-                    .contains("WARNING 01P01");
+            String notes = run(0, List.of("export", "--query", query, "-o", file), options)
+                    .errors();
+            assertThat(notes.contains("--raw-text writes it unchanged")).isEqualTo(options.length == 0);
             assertThat(Files.readString(file)).isEqualTo(expected.replace("\n", "\r\n"));
             run(0, List.of("export", "--table", "orders", "-o", file), options);
             dropTable();

@@ -33,7 +33,11 @@ class DbUnitTest extends SharedDatabase {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"address.lines[1].floor = '2'", "address.lines = [{'floor': 2}, 'Ring 1']", "tags = <<'tea'>>"})
+            strings = {
+                "address.lines[1].floor = CAST(2 AS VARCHAR)",
+                "address.lines = [{'floor': 2}, 'Ring 1']",
+                "tags = <<'tea'>>"
+            })
     void findsADifferenceInADocument(String change) throws Exception {
         try (Connection connection = DriverManager.getConnection(URL)) {
             IDatabaseConnection database = DbUnitFixture.load(connection);

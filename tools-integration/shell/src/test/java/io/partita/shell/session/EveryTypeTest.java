@@ -73,10 +73,10 @@ class EveryTypeTest {
         String columns = "n, i, l, d, b, x, day, clock, moment, m, list, ss, bs, nothing, nowhere";
 
         assertThat(run("SELECT " + columns + " FROM things WHERE id = 'a'", Format.CSV, false))
-                .isEqualTo(columns.replace(" ", "")
+                .startsWith(columns.replace(" ", "")
                         + "\n3400,5,10000000000,1.5,true,\"AP8=\",\"2024-05-01\",\"09:30:00\",\"2024-05-01T09:30:00\","
                         + "\"{\"\"k\"\":[1,null]}\",\"[\"\"x\"\",{\"\"y\"\":false}]\",\"[\"\"p\"\",\"\"q\"\"]\","
-                        + "\"[\"\"AQ==\"\"]\",\\N,\n");
+                        + "\"[\"\"AQ==\"\"]\",\\N,\nWARNING 01P11");
     }
 
     @Test

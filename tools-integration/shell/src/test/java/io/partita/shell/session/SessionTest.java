@@ -131,7 +131,7 @@ class SessionTest {
 
     @Test
     void showsTheWarningsOfAStatementThatFailsInALaterRow() {
-        assertThat(type("SELECT 1 / (size - 2) FROM things;")).isFalse();
+        assertThat(type("SELECT /*+ SCAN(warn) */ 1 / (size - 2) FROM things;")).isFalse();
         assertThat(errors.toString()).containsSubsequence("WARNING 01P01", "ERROR 22012");
     }
 
