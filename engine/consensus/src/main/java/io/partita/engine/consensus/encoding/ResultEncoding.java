@@ -57,6 +57,8 @@ public final class ResultEncoding {
 
     private static final int ROOM = 32;
 
+    private static final byte[] NO_ITEM = ItemLists.encoded((Item) null);
+
     private ResultEncoding() {}
 
     /** The bytes of a result, or of the reason why there is none. */
@@ -73,11 +75,7 @@ public final class ResultEncoding {
             write(writer, written);
             return writer;
         } else if (result instanceof WrittenTogether together) {
-            int bytes = together.writes().stream().mapToInt(Written::bytes).sum();
-            ByteWriter writer = Envelope.begin(WRITTEN_TOGETHER, Math.min(ROOM + 2 * bytes, MAX_BYTES));
-            writer.writeVariable(together.writes().size());
-            together.writes().forEach(written -> write(writer, written));
-            return writer;
+            return write(together);
         } else if (result instanceof Repeated repeated) {
             ByteWriter writer = Envelope.begin(REPEATED, ROOM);
             TransactionCommandEncoding.writeSizes(writer, repeated.sizes());
@@ -116,11 +114,36 @@ public final class ResultEncoding {
         throw new IllegalStateException("a result without an encoding: " + result);
     }
 
+    /**
+     * Small writes can replace more items than a result holds. The items only serve to count capacity, so those that do
+     * not fit are left out.
+     */
+    private static ByteWriter write(WrittenTogether together) {
+        ByteWriter writer = Envelope.begin(WRITTEN_TOGETHER, ROOM);
+        writer.writeVariable(together.writes().size());
+        long left = MAX_BYTES - (long) ROOM * (together.writes().size() + 1);
+        for (Written written : together.writes()) {
+            byte[] before = ItemLists.encoded(written.before());
+            byte[] after = ItemLists.encoded(written.after());
+            left -= before.length + after.length;
+            write(writer, left < 0 ? NO_ITEM : before, left < 0 ? NO_ITEM : after, written.collectionBytes());
+        }
+        return writer;
+    }
+
     private static void write(ByteWriter writer, Written written) {
-        writer.writeBytes(ItemLists.encoded(written.before()));
-        writer.writeBytes(ItemLists.encoded(written.after()));
+        write(
+                writer,
+                ItemLists.encoded(written.before()),
+                ItemLists.encoded(written.after()),
+                written.collectionBytes());
+    }
+
+    private static void write(ByteWriter writer, byte[] before, byte[] after, long collectionBytes) {
+        writer.writeBytes(before);
+        writer.writeBytes(after);
         // Most tables have no local indexes, and then this is zero and one byte.
-        writer.writeSigned(written.collectionBytes() - WriteResponse.NO_COLLECTION);
+        writer.writeSigned(collectionBytes - WriteResponse.NO_COLLECTION);
     }
 
     /** In the order of the ids. */

@@ -7,9 +7,14 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.partita.engine.api.contract.Samples;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
 import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.command.Result;
 import io.partita.tck.fixtures.Seeds;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +45,18 @@ final class ResultEncodingTest {
             assertThat(ResultEncoding.encode(decoded)).isEqualTo(bytes);
         }
         assertThat(random.made()).containsAll(SealedTypes.permitted(Result.class));
+    }
+
+    @Test
+    void aTransactionThatReplacesMoreThanAResultHoldsLosesOnlyItems() {
+        Item large = Item.of(Map.of("text", AttributeValue.of("x".repeat(390_000))));
+        Result result = new Result.WrittenTogether(Collections.nCopies(100, new Result.Written(large, null, 7)));
+        Result decoded = ResultEncoding.decode(ResultEncoding.encode(new AnswerEncoding.Given<>(result)))
+                .get();
+        List<Result.Written> writes = ((Result.WrittenTogether) decoded).writes();
+        assertThat(writes).hasSize(100).allMatch(written -> written.collectionBytes() == 7);
+        assertThat(writes.get(0).before()).isEqualTo(large);
+        assertThat(writes.get(99).before()).isNull();
     }
 
     @Test
