@@ -126,14 +126,17 @@ final class TableTags {
                 now.keySet().stream().filter(key -> !wanted.containsKey(key)).toList();
         Map<String, String> changed = new HashMap<>(wanted);
         changed.entrySet().removeIf(tag -> tag.getValue().equals(now.get(tag.getKey())));
+        // Columns are one text in several tags. It stays readable if surplus tags are emptied with the first request.
+        Map<String, String> first = new HashMap<>(changed);
+        gone.stream().filter(key -> key.startsWith(ColumnTags.PREFIX)).forEach(key -> first.put(key, ""));
         List<Function<DynamoDbClient, ?>> steps = new ArrayList<>();
+        if (!first.isEmpty()) {
+            steps.add(client ->
+                    client.tagResource(request -> request.resourceArn(arn).tags(TableRequests.wire(first))));
+        }
         if (!gone.isEmpty()) {
             steps.add(client ->
                     client.untagResource(request -> request.resourceArn(arn).tagKeys(gone)));
-        }
-        if (!changed.isEmpty()) {
-            steps.add(client ->
-                    client.tagResource(request -> request.resourceArn(arn).tags(TableRequests.wire(changed))));
         }
         if (steps.isEmpty()) {
             return;
@@ -173,7 +176,9 @@ final class TableTags {
             try {
                 return nodes.call(effect, RESOURCE, call);
             } catch (StoreException failure) {
-                boolean passes = failure.code() == ErrorCode.THROTTLED || failure.code() == ErrorCode.RESOURCE_IN_USE;
+                boolean passes = failure.code() == ErrorCode.THROTTLED
+                        || failure.code() == ErrorCode.LIMIT_EXCEEDED
+                        || failure.code() == ErrorCode.RESOURCE_IN_USE;
                 if (!passes || looks == LOOKS_FOR_AN_ANSWER) {
                     throw failure;
                 }
