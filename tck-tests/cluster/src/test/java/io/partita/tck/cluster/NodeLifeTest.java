@@ -41,6 +41,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -285,6 +286,10 @@ class NodeLifeTest {
             createTable(cluster.node(1).store());
             console.drain(name(0), true);
             awaitThat("it leads nothing", () -> cluster.node(0).ledSets().isEmpty());
+            awaitThat(
+                    "another node leads the metadata set",
+                    () -> Stream.of(1, 2)
+                            .anyMatch(node -> cluster.node(node).ledSets().contains(ClusterState.METADATA_SET_ID)));
             assertThatThrownBy(() -> console.decommission(name(0)))
                     .isInstanceOf(StoreException.class)
                     .hasMessageContaining("without node-0 there are 2");
