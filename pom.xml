@@ -77,6 +77,7 @@
     <junit.version>6.1.3</junit.version>
     <netty.version>4.1.142.Final</netty.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
+    <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <postgresql.version>42.7.13</postgresql.version>
     <prometheus.version>1.10.0</prometheus.version>
@@ -418,6 +419,11 @@
         <groupId>org.javassist</groupId>
         <artifactId>javassist</artifactId>
         <version>${javassist.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.pcollections</groupId>
+        <artifactId>pcollections</artifactId>
+        <version>${pcollections.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.re2j</groupId>

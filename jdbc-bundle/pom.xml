@@ -170,6 +170,10 @@
                   <shadedPattern>io.partita.shaded.org.joou.</shadedPattern>
                 </relocation>
                 <relocation>
+                  <pattern>org.pcollections.</pattern>
+                  <shadedPattern>io.partita.shaded.org.pcollections.</shadedPattern>
+                </relocation>
+                <relocation>
                   <pattern>org.json.simple.</pattern>
                   <shadedPattern>io.partita.shaded.org.json.simple.</shadedPattern>
                 </relocation>

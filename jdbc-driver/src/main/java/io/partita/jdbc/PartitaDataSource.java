@@ -147,6 +147,30 @@ public class PartitaDataSource extends Unwrappable implements DataSource {
         return Boolean.parseBoolean(get(ConnectionProperty.CONSISTENT_READS));
     }
 
+    public void setAtomicStatements(@Nullable String value) {
+        put(properties, ConnectionProperty.ATOMIC_STATEMENTS, value);
+    }
+
+    public String getAtomicStatements() {
+        return get(ConnectionProperty.ATOMIC_STATEMENTS);
+    }
+
+    public void setLimits(@Nullable String value) {
+        put(properties, ConnectionProperty.LIMITS, value);
+    }
+
+    public String getLimits() {
+        return get(ConnectionProperty.LIMITS);
+    }
+
+    public void setLockTimeout(int value) {
+        put(properties, ConnectionProperty.LOCK_TIMEOUT, String.valueOf(value));
+    }
+
+    public int getLockTimeout() {
+        return Integer.parseInt(get(ConnectionProperty.LOCK_TIMEOUT));
+    }
+
     public void setMaxIntermediateBytes(long value) {
         put(properties, ConnectionProperty.MAX_INTERMEDIATE_BYTES, String.valueOf(value));
     }

@@ -575,7 +575,9 @@ class SessionStatement extends StatementSettings implements PartitaStatement {
                     .within(
                             getQueryTimeout(),
                             () -> session().engine().prepare(text, session().options()));
-            boolean explains = query.plan() instanceof Plan.Reading || query.plan() instanceof Plan.Writing;
+            boolean explains = query.plan() instanceof Plan.Reading
+                    || query.plan() instanceof Plan.Locking
+                    || query.plan() instanceof Plan.Writing;
             return explains ? query.explanation(lastParameters).stripTrailing() : null;
         } catch (RuntimeException noPlan) {
             return null;

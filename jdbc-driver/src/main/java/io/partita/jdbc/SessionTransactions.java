@@ -149,6 +149,7 @@ final class SessionTransactions {
                             step.step() == Plan.TransactionStep.BEGIN_READ_ONLY,
                             Objects.requireNonNullElse(step.isolation(), isolation));
                 }
+                case SET_ISOLATION, SET_READ_ONLY, SET_READ_WRITE -> set(step);
                 case COMMIT, ROLLBACK -> {
                     if (!isInProgress) {
                         execution.warn(new Warning(Warning.NOTHING_TO_END, "there is no transaction in progress"));
@@ -171,6 +172,28 @@ final class SessionTransactions {
         } finally {
             lock.unlock();
         }
+    }
+
+    /** SET TRANSACTION, which holds for the transaction in progress alone. */
+    private void set(Plan.Transacting step) throws SQLException {
+        if (!isInProgress()) {
+            throw SqlErrors.of(
+                    SqlState.NO_TRANSACTION,
+                    "SET TRANSACTION changes the transaction in progress: turn autocommit off, or BEGIN one");
+        }
+        Current known = begun();
+        boolean restrictsWrites = step.step() == Plan.TransactionStep.SET_READ_ONLY && step.isolation() == null;
+        if (known.transaction().hasBegun() && !restrictsWrites) {
+            throw SqlErrors.of(
+                    SqlState.TRANSACTION_IN_PROGRESS,
+                    "SET TRANSACTION has to come before the first statement of its transaction");
+        } else if (step.isolation() != null) {
+            known.transaction().setIsolation(step.isolation());
+        }
+        boolean isReadOnly = step.step() == Plan.TransactionStep.SET_ISOLATION
+                ? known.isReadOnly()
+                : step.step() == Plan.TransactionStep.SET_READ_ONLY;
+        current = new Current(known.transaction(), known.savepoints(), known.isExplicit(), isReadOnly);
     }
 
     private void requireNothingInProgress(String what) throws SQLException {

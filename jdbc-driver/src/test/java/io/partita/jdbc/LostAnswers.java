@@ -5,8 +5,8 @@ import io.partita.engine.api.ItemStoreProvider;
 import io.partita.engine.api.StoreLocation;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.TransactWriteRequest;
-import io.partita.engine.api.request.TransactWriteResponse;
 import java.util.ServiceLoader;
 
 /** A store in memory behind a network that loses transactions, or the answers to them. */
@@ -42,14 +42,14 @@ final class LostAnswers extends ForwardingStore {
     }
 
     @Override
-    public TransactWriteResponse transactWrite(TransactWriteRequest request) {
+    public Consumed commit(TransactWriteRequest request) {
         if (lostRequests > 0) {
             lostRequests--;
             throw lost();
         }
         received++;
         during.run();
-        TransactWriteResponse response = super.transactWrite(request);
+        Consumed response = super.commit(request);
         if (lostAnswers > 0) {
             lostAnswers--;
             throw lost();

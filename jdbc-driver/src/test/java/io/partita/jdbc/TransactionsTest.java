@@ -248,6 +248,9 @@ final class TransactionsTest {
 
     @Test
     void aStatementThatPassesALimitIsRefusedWithBothNumbers() throws SQLException {
+        connection.close();
+        connection = DriverManager.getConnection(URL + "?limits=amazon");
+        connection.setAutoCommit(false);
         try (PreparedStatement insert = connection.prepareStatement("UPSERT INTO accounts (id, text) VALUES (?, ?)")) {
             insert.setString(2, "");
             for (int i = 0; i < 100; i++) {

@@ -34,6 +34,7 @@ import io.partita.parser.syntax.Statement.ShowTables;
 import io.partita.parser.syntax.Statement.ShowViews;
 import io.partita.parser.syntax.Statement.Truncate;
 import io.partita.parser.syntax.Statement.Update;
+import java.util.Optional;
 
 /** Statements: which one it is, and the ones that are made of words and names alone. */
 final class StatementDispatch {
@@ -52,6 +53,7 @@ final class StatementDispatch {
         return cases.on(
                         QueryStatement.class,
                         (f, query) -> f.formatters.queries().query(query.query()))
+                .on(Statement.LockingQuery.class, StatementDispatch::locking)
                 .on(ExistsCheck.class, StatementDispatch::exists)
                 .on(Insert.class, (f, insert) -> f.formatters.writes().insert(insert))
                 .on(Update.class, (f, update) -> f.formatters.writes().update(update))
@@ -111,12 +113,14 @@ final class StatementDispatch {
                 .on(Describe.class, (f, describe) -> f.sql.add("DESCRIBE ").name(describe.table()))
                 .on(
                         Begin.class,
-                        (f, begin) -> f.sql.add("BEGIN"
-                                        + begin.isolation()
-                                                .map(level -> " ISOLATION LEVEL "
-                                                        + level.name().replace('_', ' '))
-                                                .orElse(""))
+                        (f, begin) -> f.sql.add("BEGIN" + isolation(begin.isolation()))
                                 .addIf(begin.readOnly(), " READ ONLY"))
+                .on(
+                        Statement.SetTransaction.class,
+                        (f, set) -> f.sql.add("SET TRANSACTION" + isolation(set.isolation())
+                                + set.readOnly()
+                                        .map(only -> only ? " READ ONLY" : " READ WRITE")
+                                        .orElse("")))
                 .on(Commit.class, (f, commit) -> f.sql.add("COMMIT"))
                 .on(Rollback.class, (f, rollback) -> f.sql.add("ROLLBACK"))
                 .on(Savepoint.class, (f, savepoint) -> f.sql.add("SAVEPOINT ").name(savepoint.name()))
@@ -128,6 +132,22 @@ final class StatementDispatch {
 
     void statement(Statement statement) {
         CASES.run(this, statement);
+    }
+
+    private static String isolation(Optional<Statement.IsolationLevel> isolation) {
+        return isolation
+                .map(level -> " ISOLATION LEVEL " + level.name().replace('_', ' '))
+                .orElse("");
+    }
+
+    private void locking(Statement.LockingQuery locking) {
+        formatters.queries().query(locking.query());
+        sql.add(locking.exclusive() ? " FOR UPDATE" : " FOR SHARE");
+        for (int i = 0; i < locking.tables().size(); i++) {
+            sql.add(i == 0 ? " OF " : ", ").name(locking.tables().get(i));
+        }
+        locking.waitSeconds().ifPresent(seconds -> sql.add(seconds == 0 ? " NOWAIT" : " WAIT " + seconds));
+        sql.addIf(locking.skipLocked(), " SKIP LOCKED");
     }
 
     private void exists(ExistsCheck exists) {

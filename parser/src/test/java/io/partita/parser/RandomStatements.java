@@ -113,8 +113,27 @@ final class RandomStatements {
                         dice.maybe(30, this::returning),
                         NONE);
             case 5 -> dice.chance(50) ? new Truncate(dice.name(), NONE) : new ExistsCheck(queries.query(DEPTH), NONE);
-            default -> new QueryStatement(queries.query(DEPTH), NONE);
+            default -> dice.chance(20) ? locking() : new QueryStatement(queries.query(DEPTH), NONE);
         };
+    }
+
+    private Statement locking() {
+        boolean skips = dice.chance(30);
+        return new Statement.LockingQuery(
+                queries.query(DEPTH),
+                dice.chance(50),
+                dice.chance(50) ? List.of() : List.of(dice.name(), dice.name()),
+                dice.maybe(skips ? 0 : 50, () -> dice.number(3)),
+                skips,
+                NONE);
+    }
+
+    private Statement setTransaction() {
+        boolean hasLevel = dice.chance(50);
+        return new Statement.SetTransaction(
+                dice.maybe(hasLevel ? 50 : 100, () -> dice.chance(50)),
+                dice.maybe(hasLevel ? 100 : 0, () -> dice.pick(Statement.IsolationLevel.values())),
+                NONE);
     }
 
     private Insert insert() {
@@ -279,7 +298,7 @@ final class RandomStatements {
             case 3 -> new Describe(dice.name(), NONE);
             case 4 ->
                 new Begin(dice.chance(50), dice.maybe(50, () -> dice.pick(Statement.IsolationLevel.values())), NONE);
-            case 5 -> new Commit(NONE);
+            case 5 -> dice.chance(50) ? new Commit(NONE) : setTransaction();
             case 6 -> new Rollback(NONE);
             case 7 -> new Savepoint(dice.name(), NONE);
             case 8 -> new RollbackTo(dice.name(), NONE);

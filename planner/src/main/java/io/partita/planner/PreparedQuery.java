@@ -16,8 +16,6 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.OperandTypes;
 import io.partita.planner.model.names.UnsampledName;
 import io.partita.planner.model.plan.Plan;
-import io.partita.planner.model.plan.WritePlan;
-import io.partita.planner.model.plan.WritePlan.Conflict;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.ParameterDescription;
@@ -125,16 +123,12 @@ public final class PreparedQuery {
         return transaction.execute(
                 text,
                 isInsert(),
-                store -> execute(parameters, execution, engine.executor().on(store)));
+                execution.options().transactions(),
+                store -> execute(parameters, execution, engine.executor().in(transaction, store)));
     }
 
     private boolean isInsert() {
-        if (!(plan() instanceof Plan.Writing writing)) {
-            return false;
-        }
-        return (writing.write() instanceof WritePlan.Put put && put.conflict() == Conflict.FAIL)
-                || (writing.write() instanceof WritePlan.PutEach each
-                        && each.put().conflict() == Conflict.FAIL);
+        return plan() instanceof Plan.Writing writing && writing.write().failsOnDuplicates();
     }
 
     private Outcome execute(List<@Nullable AttributeValue> parameters, Execution execution, PlanExecutor executor) {
@@ -196,8 +190,9 @@ public final class PreparedQuery {
             return transaction.execute(
                     text,
                     isInsert(),
+                    execution.options().transactions(),
                     store ->
-                            executeEach(parameters, execution, engine.executor().on(store)));
+                            executeEach(parameters, execution, engine.executor().in(transaction, store)));
         }
         List<BatchResult> results = new ArrayList<>(parameters.size());
         for (List<@Nullable AttributeValue> each : parameters) {

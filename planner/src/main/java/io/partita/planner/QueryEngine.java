@@ -5,17 +5,22 @@ import io.partita.parser.StatementParser;
 import io.partita.planner.bind.ViewDefinitionBinder;
 import io.partita.planner.compile.StatementCompiler;
 import io.partita.planner.execute.PlanExecutor;
+import io.partita.planner.execute.lock.RowLocks;
 import io.partita.planner.execute.read.Workers;
 import io.partita.planner.execute.transaction.Commit;
 import io.partita.planner.execute.transaction.Resolution;
 import io.partita.planner.execute.transaction.Transaction;
+import io.partita.planner.execute.transaction.Transactions;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.SessionOptions;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
+import java.util.function.BiConsumer;
 
 /**
  * The query layer over one store: catalog, plan cache and workers, shared by all sessions. Safe to share
@@ -25,6 +30,7 @@ public final class QueryEngine implements AutoCloseable {
     private final ItemStore store;
     private final SqlCatalog catalog;
     private final StatementCompiler compiler;
+    private final Transactions transactions;
     private final PlanExecutor executor;
     private final InstantSource clock;
     private final Runnable stopWorkers;
@@ -35,21 +41,31 @@ public final class QueryEngine implements AutoCloseable {
     }
 
     private QueryEngine(ItemStore store, InstantSource clock, WorkerThreads threads) {
-        this(store, clock, threads.workers(), threads::stop);
+        this(store, clock, threads.workers(), threads::schedule, threads::stop);
         threads.workers().executor().execute(WarmUp::once);
     }
 
-    /** The query layer over a store, with a clock and workers that are the caller's. */
+    /** The query layer over a store, with a clock and workers that are the caller's. It renews no leases of locks. */
     public QueryEngine(ItemStore store, InstantSource clock, Workers workers) {
-        this(store, clock, workers, () -> {});
+        this(store, clock, workers, (delay, task) -> {}, () -> {});
     }
 
-    private QueryEngine(ItemStore store, InstantSource clock, Workers workers, Runnable stopWorkers) {
+    private QueryEngine(
+            ItemStore store,
+            InstantSource clock,
+            Workers workers,
+            BiConsumer<Duration, Runnable> timer,
+            Runnable stopWorkers) {
         this.store = store;
         this.catalog = new SqlCatalog(store, clock, workers.executor());
         this.compiler = new StatementCompiler(catalog);
-        this.executor =
-                new PlanExecutor(store, catalog, workers, clock, view -> ViewDefinitionBinder.tables(view, catalog));
+        this.transactions = new Transactions(
+                store,
+                table -> catalog.table(table).description(),
+                new RowLocks(store, clock, timer),
+                () -> UUID.randomUUID().toString());
+        this.executor = new PlanExecutor(
+                transactions, catalog, workers, clock, view -> ViewDefinitionBinder.tables(view, catalog));
         this.clock = clock;
         this.stopWorkers = stopWorkers;
     }
@@ -61,8 +77,7 @@ public final class QueryEngine implements AutoCloseable {
 
     /** Begins a transaction; {@link PreparedQuery#execute(List, Execution, Transaction)} executes its statements. */
     public Transaction begin(Isolation isolation) {
-        return new Transaction(
-                store, table -> catalog.table(table).description().definition(), isolation);
+        return transactions.begin(isolation);
     }
 
     /** Sends what a transaction has come down to, as {@link Commit#send} says. */

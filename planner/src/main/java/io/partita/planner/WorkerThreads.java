@@ -1,33 +1,66 @@
 package io.partita.planner;
 
 import io.partita.planner.execute.read.Workers;
+import java.time.Duration;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Threads that read ahead for the statements of one engine; idle ones go away. */
+/** Threads that read ahead for the statements of one engine and renew their locks; idle ones go away. */
 final class WorkerThreads {
     /** They mostly wait for the store, so there are more of them than processors. */
     private static final int THREADS = Math.max(8, 2 * Runtime.getRuntime().availableProcessors());
 
     private final ThreadPoolExecutor executor;
 
+    private final ScheduledThreadPoolExecutor timer;
+
     WorkerThreads() {
+        executor = new ThreadPoolExecutor(
+                THREADS, THREADS, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), daemons("partita-reader-"));
+        executor.allowCoreThreadTimeOut(true);
+        timer = new ScheduledThreadPoolExecutor(1, daemons("partita-locks-"), new ThreadPoolExecutor.DiscardPolicy());
+        timer.setKeepAliveTime(10, TimeUnit.SECONDS);
+        timer.allowCoreThreadTimeOut(true);
+    }
+
+    private static ThreadFactory daemons(String prefix) {
         AtomicInteger number = new AtomicInteger();
-        executor = new ThreadPoolExecutor(THREADS, THREADS, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-            Thread thread = new Thread(task, "partita-reader-" + number.incrementAndGet());
+        return task -> {
+            Thread thread = new Thread(task, prefix + number.incrementAndGet());
             thread.setDaemon(true);
             return thread;
-        });
-        executor.allowCoreThreadTimeOut(true);
+        };
     }
 
     Workers workers() {
-        return new Workers(executor, THREADS, duration -> Thread.sleep(duration.toMillis()));
+        return new Workers(executor, THREADS, new Sleep());
+    }
+
+    /** Runs a task after a delay, unless the engine is closed by then. */
+    void schedule(Duration delay, Runnable task) {
+        Future<?> unused = timer.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    private static final class Sleep implements Workers.Pause {
+        @Override
+        public void pause(Duration duration) throws InterruptedException {
+            Thread.sleep(duration.toMillis());
+        }
+
+        @Override
+        public Duration spread(Duration longest) {
+            return Duration.ofMillis(ThreadLocalRandom.current().nextLong(longest.toMillis()) + 1);
+        }
     }
 
     void stop() {
         executor.shutdown();
+        timer.shutdownNow();
     }
 }

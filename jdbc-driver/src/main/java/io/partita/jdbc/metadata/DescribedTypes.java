@@ -39,6 +39,8 @@ public final class DescribedTypes {
                 node = RowTree.inputs(node).get(0);
             }
             return node instanceof RowNode.AllAttributes all ? allColumns(all.table()) : reading.columns();
+        } else if (plan instanceof Plan.Locking locking) {
+            return columns(locking.visible());
         } else if (plan instanceof Plan.Writing writing && writing.write().returned() != null) {
             WritePlan.Returned returned = writing.write().returned();
             boolean isWholeItem =
@@ -101,6 +103,8 @@ public final class DescribedTypes {
     private static Stream<SqlTable> tables(Plan plan) {
         if (plan instanceof Plan.Reading reading) {
             return RowTree.accesses(reading.root()).stream().flatMap(access -> tables(access.path()));
+        } else if (plan instanceof Plan.Locking locking) {
+            return tables(locking.query());
         } else if (plan instanceof Plan.Writing writing) {
             WritePlan write = writing.write();
             Stream<SqlTable> read = write instanceof WritePlan.PutEach put

@@ -420,7 +420,7 @@ public abstract class FixedMetaData implements DatabaseMetaData, SelfWrapper {
 
     @Override
     public final boolean supportsSelectForUpdate() throws SQLException {
-        return false;
+        return true;
     }
 
     @Override

@@ -70,6 +70,23 @@ public enum ConnectionProperty {
             "false",
             "false|true",
             "Whether tables and local indexes are read strongly consistently, at twice the read units."),
+    ATOMIC_STATEMENTS(
+            "atomicStatements",
+            "auto",
+            "auto|true|false",
+            "Whether a statement that writes several rows with autocommit is one transaction; auto says yes on"
+                    + " Partita's engine, and no where transactions cost double."),
+    LIMITS(
+            "limits",
+            "store",
+            "store|amazon",
+            "Whose limits apply: amazon refuses transactions and table names that Amazon DynamoDB would refuse."),
+    LOCK_TIMEOUT(
+            "lockTimeout",
+            "30",
+            0,
+            86_400,
+            "Seconds for which a statement waits for the lock of a row, or is repeated after conflicts."),
     MAX_INTERMEDIATE_BYTES(
             "maxIntermediateBytes",
             String.valueOf(SessionOptions.DEFAULT.maxIntermediateBytes()),

@@ -3,7 +3,9 @@ package io.partita.jdbc.open;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.SessionOptions.Dialect;
 import io.partita.planner.model.session.SessionOptions.ScanPolicy;
+import io.partita.planner.model.session.TransactionOptions;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.ZoneId;
 import java.util.EnumMap;
 import java.util.Locale;
@@ -81,6 +83,11 @@ public final class ConnectionSettings {
                 is(ConnectionProperty.CONSISTENT_READS),
                 number(ConnectionProperty.MAX_INTERMEDIATE_BYTES),
                 SessionOptions.UnknownNames.valueOf(
-                        text(ConnectionProperty.UNKNOWN_NAMES).toUpperCase(Locale.ROOT)));
+                        text(ConnectionProperty.UNKNOWN_NAMES).toUpperCase(Locale.ROOT)),
+                new TransactionOptions(
+                        text(ConnectionProperty.LIMITS).equals("amazon"),
+                        TransactionOptions.AtomicStatements.valueOf(
+                                text(ConnectionProperty.ATOMIC_STATEMENTS).toUpperCase(Locale.ROOT)),
+                        Duration.ofSeconds(number(ConnectionProperty.LOCK_TIMEOUT))));
     }
 }

@@ -64,7 +64,8 @@ public final class EditedTable {
     /** The table of a query whose rows are items with their whole primary key; null for any other plan. */
     public static @Nullable EditedTable of(
             Plan plan, List<ColumnDescription> columns, SqlCatalog catalog, Statement origin) {
-        RowNode node = plan instanceof Plan.Reading reading ? reading.root() : null;
+        Plan query = plan instanceof Plan.Locking locking ? locking.query() : plan;
+        RowNode node = query instanceof Plan.Reading reading ? reading.root() : null;
         while (node instanceof RowNode.Project
                 || node instanceof RowNode.AllAttributes
                 || node instanceof RowNode.Limit

@@ -11,7 +11,7 @@ public enum StatementKind {
     READING(true, false),
     /** A count. */
     WRITING(false, true),
-    /** Rows of what was changed. */
+    /** Rows of what was changed or locked. */
     RETURNING(true, true),
     /** Neither: BEGIN, COMMIT and their like. */
     TRANSACTING(false, false);
@@ -35,7 +35,7 @@ public enum StatementKind {
     public static StatementKind of(Plan plan) {
         if (plan instanceof Plan.Reading || plan instanceof Plan.Showing || plan instanceof Plan.Describing) {
             return READING;
-        } else if (plan instanceof Plan.TakingNumber) {
+        } else if (plan instanceof Plan.TakingNumber || plan instanceof Plan.Locking) {
             return RETURNING;
         } else if (plan instanceof Plan.Transacting) {
             return TRANSACTING;

@@ -76,7 +76,7 @@ class SqlErrorsTest {
             case INVALID_VALUE, INVALID_TEXT, NUMBER_OUT_OF_RANGE, DIVISION_BY_ZERO, VALUE_TOO_LARGE ->
                 SQLDataException.class;
             case NULL_KEY, DUPLICATE_KEY, CONDITION_FAILED -> SQLIntegrityConstraintViolationException.class;
-            case TRANSACTION_CONFLICT -> SQLTransactionRollbackException.class;
+            case TRANSACTION_CONFLICT, DEADLOCK -> SQLTransactionRollbackException.class;
             case OUTCOME_UNKNOWN -> SQLNonTransientConnectionException.class;
             case PARAMETER_MISMATCH,
                     MORE_THAN_ONE_ROW,
@@ -85,6 +85,7 @@ class SqlErrorsTest {
                     MEMORY_EXCEEDED,
                     TRANSACTION_TOO_LARGE,
                     TRANSACTION_REFUSED,
+                    LOCK_NOT_AVAILABLE,
                     CANCELLED -> SQLNonTransientException.class;
             default -> SQLSyntaxErrorException.class;
         };

@@ -16,6 +16,7 @@ import io.partita.jdbc.open.StoreTarget.PrivateMemory;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.SessionOptions.Dialect;
 import io.partita.planner.model.session.SessionOptions.ScanPolicy;
+import io.partita.planner.model.session.TransactionOptions;
 import java.net.URI;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -117,7 +118,8 @@ class ConnectionUrlTest {
                         12,
                         true,
                         99,
-                        SessionOptions.UnknownNames.AUTO));
+                        SessionOptions.UnknownNames.AUTO,
+                        TransactionOptions.DEFAULT));
         assertThat(settings.number(ConnectionProperty.FETCH_SIZE)).isEqualTo(7);
         assertThat(settings.number(ConnectionProperty.QUERY_TIMEOUT)).isEqualTo(3);
         assertThat(settings.is(ConnectionProperty.READ_ONLY)).isTrue();

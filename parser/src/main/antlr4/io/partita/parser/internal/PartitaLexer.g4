@@ -10,12 +10,15 @@ options {
 }
 
 // Given by ContextualWords, because the lexer cannot know: to '(' and VALUE where they begin a query and a SELECT VALUE,
-// to '{' where it begins JDBC's escape for LIMIT, and to INTERVAL before a text that names its units itself.
+// to '{' where it begins JDBC's escape for LIMIT, and to INTERVAL before a text that names its units itself. LOCK_FOR is
+// the FOR of a locking clause, and SET_TRANSACTION the SET of SET TRANSACTION.
 tokens {
     QUERY_OPEN,
     SELECT_VALUE,
     LIMIT_OPEN,
-    INTERVAL_TEXT
+    INTERVAL_TEXT,
+    LOCK_FOR,
+    SET_TRANSACTION
 }
 
 // ---- words that are never names, unless quoted ----
@@ -168,6 +171,7 @@ KEYS_ONLY: 'KEYS_ONLY';
 LAST: 'LAST';
 LEADING: 'LEADING';
 LOCAL: 'LOCAL';
+LOCKED: 'LOCKED';
 MINUTE: 'MINUTE';
 MODIFIED: 'MODIFIED';
 MONTH: 'MONTH';
@@ -175,7 +179,9 @@ NEW: 'NEW';
 NEXT: 'NEXT';
 NO: 'NO';
 NOTHING: 'NOTHING';
+NOWAIT: 'NOWAIT';
 NULLS: 'NULLS';
+OF: 'OF';
 OLD: 'OLD';
 ONLY: 'ONLY';
 OTHERS: 'OTHERS';
@@ -202,7 +208,9 @@ SECOND: 'SECOND';
 SEQUENCE: 'SEQUENCE';
 SEQUENCES: 'SEQUENCES';
 SETS: 'SETS';
+SHARE: 'SHARE';
 SHOW: 'SHOW';
+SKIP_WORD: 'SKIP';
 SORT: 'SORT';
 START: 'START';
 TABLE: 'TABLE';
@@ -219,6 +227,7 @@ UPSERT: 'UPSERT';
 VALUE: 'VALUE';
 VIEW: 'VIEW';
 VIEWS: 'VIEWS';
+WAIT: 'WAIT';
 WEEK: 'WEEK';
 WORK: 'WORK';
 WRITE: 'WRITE';

@@ -23,6 +23,7 @@ statement
     | show
     | describe
     | begin
+    | setTransaction
     | commit
     | rollback
     | savepoint
@@ -30,7 +31,7 @@ statement
     ;
 
 dataStatement
-    : query
+    : query (locking limits?)?
     | insert
     | update
     | delete
@@ -46,6 +47,11 @@ explain
 
 query
     : tables=with? body=queryBody order=orderBy? bounds=limits?
+    ;
+
+locking
+    : LOCK_FOR ((NO KEY)? UPDATE | KEY? SHARE) (OF identifier (COMMA identifier)*)?
+      (NOWAIT | WAIT INTEGER | SKIP_WORD LOCKED)?
     ;
 
 with
@@ -637,10 +643,16 @@ describe
     ;
 
 begin
-    : (BEGIN (TRANSACTION | WORK)? | START TRANSACTION) (
-        isolation (COMMA? READ (ONLY | WRITE))?
-        | READ (ONLY | WRITE) (COMMA? isolation)?
-    )?
+    : (BEGIN (TRANSACTION | WORK)? | START TRANSACTION) modes?
+    ;
+
+setTransaction
+    : SET_TRANSACTION TRANSACTION modes
+    ;
+
+modes
+    : isolation (COMMA? READ (ONLY | WRITE))?
+    | READ (ONLY | WRITE) (COMMA? isolation)?
     ;
 
 isolation
@@ -713,6 +725,7 @@ plainWord
     | SERIALIZABLE | SETS | SHOW | SORT | START | TABLE | TABLES | TEXT | TIES | TO | TRAILING
     | TRANSACTION | TRUNCATE | UNBOUNDED | UNCOMMITTED | UNIQUE | UPSERT | VALUE | VIEW | VIEWS | WEEK
     | WORK | WRITE | YEAR | ZONE
+    | LOCKED | NOWAIT | OF | SHARE | SKIP_WORD | WAIT
     ;
 
 clauseWord

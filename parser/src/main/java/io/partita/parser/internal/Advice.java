@@ -27,6 +27,8 @@ final class Advice {
         }
         if (type == Token.EOF) {
             return onEnd(at);
+        } else if (type == PartitaLexer.LOCK_FOR) {
+            return "One locking clause may stand at the end of a whole SELECT; lock the rows in a statement of their own.";
         }
         String advice = Words.isWord(type) || type == PartitaLexer.IDENTIFIER
                 ? onWord(at)

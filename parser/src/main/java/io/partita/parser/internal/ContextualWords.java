@@ -1,5 +1,7 @@
 package io.partita.parser.internal;
 
+import org.antlr.v4.runtime.Token;
+
 /**
  * Tells apart the words that mean two things by the token before or after them, so that the grammar need not look
  * ahead: DATE is a name unless a text follows, CAST unless a parenthesis does; every word after a dot is a name; VALUE
@@ -66,8 +68,32 @@ final class ContextualWords {
                     tokens.setType(at, PartitaLexer.SELECT_VALUE);
                 }
             }
+            case PartitaLexer.FOR -> {
+                if (beginsLock(tokens.type(at + 1), tokens.type(at + 2))) {
+                    tokens.setType(at, PartitaLexer.LOCK_FOR);
+                }
+            }
+            case PartitaLexer.SET -> {
+                if (at == 0 && tokens.type(1) == PartitaLexer.TRANSACTION) {
+                    tokens.setType(at, PartitaLexer.SET_TRANSACTION);
+                }
+            }
             default -> {}
         }
+    }
+
+    /** Whether FOR begins a locking clause. In {@code SUBSTRING(a FOR share - 1)} a column follows it. */
+    private static boolean beginsLock(int next, int after) {
+        return switch (next) {
+            case PartitaLexer.UPDATE -> true;
+            case PartitaLexer.NO -> after == PartitaLexer.KEY;
+            case PartitaLexer.KEY -> after == PartitaLexer.SHARE;
+            case PartitaLexer.SHARE ->
+                after == Token.EOF
+                        || after == PartitaLexer.SEMICOLON
+                        || (Words.isWord(after) && after != PartitaLexer.FROM);
+            default -> false;
+        };
     }
 
     /** {@code WITH TIME ZONE}, {@code WITHOUT TIME ZONE}. */

@@ -88,6 +88,8 @@ final class ExpectationNames {
             name(operator);
         }
         rest.remove(PartitaLexer.LIMIT_OPEN);
+        rest.remove(PartitaLexer.LOCK_FOR);
+        rest.remove(PartitaLexer.SET_TRANSACTION);
         rest.remove(PartitaLexer.SEMICOLON);
     }
 

@@ -71,6 +71,22 @@ final class QueryBuilder {
                 source.position(context));
     }
 
+    /** The query with the bounds that follow its locking clause. */
+    Query bounded(Query query, PartitaParser.LimitsContext bounds) {
+        if (query.limit().isPresent() || query.offset().isPresent()) {
+            throw source.failure(
+                    source.position(bounds), "LIMIT and OFFSET stand either before the locking clause or after it");
+        }
+        return new Query(
+                query.with(),
+                query.recursive(),
+                query.body(),
+                query.orderBy(),
+                limit(bounds),
+                offset(bounds),
+                query.position());
+    }
+
     /** Adds the hints after WITH to the first SELECT of the main query. */
     private QueryBody hinted(QueryBody body, PartitaParser.HintsContext written) {
         if (body instanceof SetOperation set) {

@@ -22,8 +22,11 @@ import io.partita.parser.syntax.Statement.ShowIndexes;
 import io.partita.parser.syntax.Statement.ShowSequences;
 import io.partita.parser.syntax.Statement.ShowTables;
 import io.partita.parser.syntax.Statement.ShowViews;
+import java.math.BigInteger;
 import java.util.Optional;
 import org.antlr.v4.runtime.ParserRuleContext;
+import org.antlr.v4.runtime.tree.TerminalNode;
+import org.jspecify.annotations.Nullable;
 
 /** Statements: which one it is, and the ones that are made of words and names alone. */
 final class StatementBuilder {
@@ -48,6 +51,13 @@ final class StatementBuilder {
             case PartitaParser.RULE_describe ->
                 new Describe(name(((PartitaParser.DescribeContext) statement).identifier()), position);
             case PartitaParser.RULE_begin -> begin((PartitaParser.BeginContext) statement, position);
+            case PartitaParser.RULE_setTransaction -> {
+                PartitaParser.ModesContext modes = ((PartitaParser.SetTransactionContext) statement).modes();
+                yield new Statement.SetTransaction(
+                        modes.READ() == null ? Optional.empty() : Optional.of(modes.ONLY() != null),
+                        isolation(modes),
+                        position);
+            }
             case PartitaParser.RULE_commit -> new Commit(position);
             case PartitaParser.RULE_rollback -> rollback((PartitaParser.RollbackContext) statement);
             case PartitaParser.RULE_savepoint ->
@@ -63,7 +73,9 @@ final class StatementBuilder {
         return switch (statement.getRuleIndex()) {
             case PartitaParser.RULE_query -> {
                 Query query = builders.queries().query((PartitaParser.QueryContext) statement);
-                yield new QueryStatement(query, query.position());
+                yield context.locking() == null
+                        ? new QueryStatement(query, query.position())
+                        : locking(query, context.locking(), context.limits());
             }
             case PartitaParser.RULE_insert -> builders.writes().insert((PartitaParser.InsertContext) statement);
             case PartitaParser.RULE_update -> builders.writes().update((PartitaParser.UpdateContext) statement);
@@ -75,6 +87,27 @@ final class StatementBuilder {
                         source.position(statement));
             default -> throw unknown(statement);
         };
+    }
+
+    /** @param bounds a LIMIT or OFFSET that follows the locking clause, or null */
+    private Statement locking(
+            Query query, PartitaParser.LockingContext clause, PartitaParser.@Nullable LimitsContext bounds) {
+        return new Statement.LockingQuery(
+                bounds == null ? query : builders.queries().bounded(query, bounds),
+                clause.UPDATE() != null,
+                clause.identifier().stream().map(this::name).toList(),
+                clause.NOWAIT() != null
+                        ? Optional.of(0)
+                        : Optional.ofNullable(clause.INTEGER()).map(this::seconds),
+                clause.LOCKED() != null,
+                query.position());
+    }
+
+    /** More than the range of an int is as good as for ever. */
+    private int seconds(TerminalNode number) {
+        return new BigInteger(source.text(number.getSymbol()))
+                .min(BigInteger.valueOf(Integer.MAX_VALUE))
+                .intValueExact();
     }
 
     private static IllegalStateException unknown(ParserRuleContext context) {
@@ -122,10 +155,14 @@ final class StatementBuilder {
     }
 
     private static Begin begin(PartitaParser.BeginContext context, Position position) {
-        return new Begin(
-                context.ONLY() != null,
-                Optional.ofNullable(context.isolation()).map(StatementBuilder::level),
-                position);
+        PartitaParser.ModesContext modes = context.modes();
+        return modes == null
+                ? new Begin(false, Optional.empty(), position)
+                : new Begin(modes.ONLY() != null, isolation(modes), position);
+    }
+
+    private static Optional<Statement.IsolationLevel> isolation(PartitaParser.ModesContext modes) {
+        return Optional.ofNullable(modes.isolation()).map(StatementBuilder::level);
     }
 
     private static Statement.IsolationLevel level(PartitaParser.IsolationContext context) {

@@ -9,6 +9,25 @@ public sealed interface Statement extends Node {
     /** A SELECT, VALUES or WITH. */
     record QueryStatement(Query query, Position position) implements Statement {}
 
+    /**
+     * {@code SELECT … FOR UPDATE} or {@code FOR SHARE}.
+     *
+     * @param tables those after OF; empty for all
+     * @param waitSeconds of WAIT; 0 for NOWAIT
+     */
+    record LockingQuery(
+            Query query,
+            boolean exclusive,
+            List<Identifier> tables,
+            Optional<Integer> waitSeconds,
+            boolean skipLocked,
+            Position position)
+            implements Statement {
+        public LockingQuery {
+            tables = List.copyOf(tables);
+        }
+    }
+
     /** {@code EXISTS (SELECT …)} as a statement of its own: the condition check of a transaction. */
     record ExistsCheck(Query query, Position position) implements Statement {}
 
@@ -359,6 +378,10 @@ public sealed interface Statement extends Node {
     record Describe(Identifier table, Position position) implements Statement {}
 
     record Begin(boolean readOnly, Optional<IsolationLevel> isolation, Position position) implements Statement {}
+
+    /** SET TRANSACTION. At least one of its modes is present. */
+    record SetTransaction(Optional<Boolean> readOnly, Optional<IsolationLevel> isolation, Position position)
+            implements Statement {}
 
     /** The level after ISOLATION LEVEL. */
     enum IsolationLevel {

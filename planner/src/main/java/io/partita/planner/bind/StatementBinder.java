@@ -9,6 +9,7 @@ import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.definition.DefinitionBinder;
 import io.partita.planner.bind.definition.SequenceBinder;
 import io.partita.planner.bind.expression.ExpressionBinder;
+import io.partita.planner.bind.query.LockingQueryBinder;
 import io.partita.planner.bind.query.QueryBinder;
 import io.partita.planner.bind.table.SegmentHint;
 import io.partita.planner.bind.write.DeleteBinder;
@@ -40,6 +41,8 @@ public final class StatementBinder {
         SegmentHint.refuseInWrite(statement);
         if (statement instanceof Statement.QueryStatement query) {
             return new QueryBinder(binding).bind(query.query());
+        } else if (statement instanceof Statement.LockingQuery locking) {
+            return new LockingQueryBinder(binding, locking).bind();
         } else if (statement instanceof Statement.Insert insert) {
             return new InsertBinder(binding, insert).bind();
         } else if (statement instanceof Statement.Update update) {

@@ -8,7 +8,7 @@ import io.partita.planner.model.session.Isolation;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** BEGIN, COMMIT, ROLLBACK and savepoints. */
+/** BEGIN, SET TRANSACTION, COMMIT, ROLLBACK and savepoints. */
 final class TransactionBinder {
     private TransactionBinder() {}
 
@@ -19,6 +19,13 @@ final class TransactionBinder {
                     begin.readOnly() ? TransactionStep.BEGIN_READ_ONLY : TransactionStep.BEGIN,
                     null,
                     begin.isolation().map(TransactionBinder::isolation).orElse(null));
+        } else if (statement instanceof Statement.SetTransaction set) {
+            return new Plan.Transacting(
+                    set.readOnly()
+                            .map(only -> only ? TransactionStep.SET_READ_ONLY : TransactionStep.SET_READ_WRITE)
+                            .orElse(TransactionStep.SET_ISOLATION),
+                    null,
+                    set.isolation().map(TransactionBinder::isolation).orElse(null));
         } else if (statement instanceof Statement.Commit) {
             return new Plan.Transacting(TransactionStep.COMMIT, null);
         } else if (statement instanceof Statement.Rollback) {

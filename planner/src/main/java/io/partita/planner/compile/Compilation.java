@@ -51,6 +51,7 @@ final class Compilation {
     /** Whether statements of one shape can share a plan: an EXPLAIN shows its literals. */
     boolean sharesPlans() {
         return statement instanceof Statement.QueryStatement
+                || statement instanceof Statement.LockingQuery
                 || (statement instanceof Statement.Insert insert && !(insert.source() instanceof Statement.InsertQuery))
                 || statement instanceof Statement.Update
                 || statement instanceof Statement.Delete;

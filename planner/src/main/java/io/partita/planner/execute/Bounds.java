@@ -27,10 +27,12 @@ record Bounds(long skipped, long kept, boolean limited) {
      * @throws QueryException INVALID_VALUE if one of them is no number of rows
      */
     static Bounds of(RowNode.Limit limit, Arguments arguments) {
+        return of(limit.offset(), limit.limit(), arguments);
+    }
+
+    static Bounds of(@Nullable Scalar offset, @Nullable Scalar limit, Arguments arguments) {
         return new Bounds(
-                value(limit.offset(), "OFFSET", 0, arguments),
-                value(limit.limit(), "LIMIT", Long.MAX_VALUE, arguments),
-                limit.limit() != null);
+                value(offset, "OFFSET", 0, arguments), value(limit, "LIMIT", Long.MAX_VALUE, arguments), limit != null);
     }
 
     /** How much is asked of what is below. */

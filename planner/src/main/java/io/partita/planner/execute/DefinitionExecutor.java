@@ -102,7 +102,12 @@ final class DefinitionExecutor {
     }
 
     /** Of the definition as it is now, so that changes that were made since the statement was planned stay. */
+    /** The store takes whole definitions, so a change between the read and the write would be lost. */
     private void redefine(Plan.RedefiningTable plan) {
+        catalog.alterAlone(() -> readAndRedefine(plan));
+    }
+
+    private void readAndRedefine(Plan.RedefiningTable plan) {
         TableDefinition now;
         try {
             now = store.describeTable(plan.table()).definition();

@@ -10,6 +10,9 @@ import io.partita.planner.execute.read.BatchBackoff;
 import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.execute.read.StatementScans;
 import io.partita.planner.execute.read.Workers;
+import io.partita.planner.execute.transaction.AtomicStatement;
+import io.partita.planner.execute.transaction.Transaction;
+import io.partita.planner.execute.transaction.Transactions;
 import io.partita.planner.execute.write.Backfill;
 import io.partita.planner.execute.write.WriteExecutor;
 import io.partita.planner.execute.write.WriteResult;
@@ -23,6 +26,7 @@ import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.plan.WritePlan.Returned;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import java.time.Duration;
@@ -31,6 +35,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Executes plans on a store. Safe to share between threads. */
 public final class PlanExecutor {
@@ -40,23 +45,40 @@ public final class PlanExecutor {
     private final InstantSource clock;
     private final Function<View, List<String>> tablesOfView;
 
+    private final Transactions transactions;
+
+    /** The transaction of which the store is a statement's, or null. */
+    private final @Nullable Transaction transaction;
+
     /**
-     * An executor.
+     * An executor on the store of these transactions.
      *
      * @param clock tells EXPLAIN ANALYZE how long a statement took, and when a view is made
      * @param tablesOfView the tables that a view reads now, for DROP TABLE … CASCADE and RESTRICT
      */
     public PlanExecutor(
-            ItemStore store,
+            Transactions transactions,
             SqlCatalog catalog,
             Workers workers,
             InstantSource clock,
             Function<View, List<String>> tablesOfView) {
         this.tablesOfView = tablesOfView;
-        this.store = store;
+        this.store = transactions.store();
         this.catalog = catalog;
         this.workers = workers;
         this.clock = clock;
+        this.transactions = transactions;
+        this.transaction = null;
+    }
+
+    private PlanExecutor(PlanExecutor other, ItemStore store, @Nullable Transaction transaction) {
+        this.tablesOfView = other.tablesOfView;
+        this.store = store;
+        this.catalog = other.catalog;
+        this.workers = other.workers;
+        this.clock = other.clock;
+        this.transactions = other.transactions;
+        this.transaction = transaction;
     }
 
     public ItemStore store() {
@@ -65,7 +87,12 @@ public final class PlanExecutor {
 
     /** The same on a store that is laid over this one's. */
     public PlanExecutor on(ItemStore other) {
-        return new PlanExecutor(other, catalog, workers, clock, tablesOfView);
+        return new PlanExecutor(this, other, transaction);
+    }
+
+    /** The same on the store of a statement of a transaction. */
+    public PlanExecutor in(Transaction open, ItemStore statementStore) {
+        return new PlanExecutor(this, statementStore, open);
     }
 
     /**
@@ -78,9 +105,12 @@ public final class PlanExecutor {
             return new Outcome.Rows(RowOpener.open(reading, catalog, context(arguments, execution)));
         } else if (plan instanceof Plan.Writing writing) {
             return write(writing, arguments, execution);
+        } else if (plan instanceof Plan.Locking locking) {
+            return new Outcome.Rows(lock(locking, arguments, execution));
         }
         if (plan instanceof Plan.Defining defining) {
             execution.checkRunning();
+            ShortNames.check(defining, execution);
             new DefinitionExecutor(store, catalog, clock, new BatchBackoff(workers.pause(), execution), tablesOfView)
                     .execute(defining);
             if (defining instanceof Plan.RedefiningTable redefining) {
@@ -174,7 +204,49 @@ public final class PlanExecutor {
                 isOfWrite);
     }
 
+    /** With autocommit, the locks end with the statement. */
+    private RowCursor lock(Plan.Locking plan, Arguments arguments, Execution execution) {
+        if (transaction != null) {
+            return new LockedRows(
+                            plan,
+                            demand ->
+                                    RowOpener.open(plan.query(), demand, catalog, context(arguments, execution, true)),
+                            transaction,
+                            transactions.store(),
+                            context(arguments, execution, true))
+                    .open();
+        }
+        Transaction own = transactions.begin(Isolation.READ_COMMITTED);
+        try {
+            return own.execute(
+                    "",
+                    false,
+                    execution.options().transactions(),
+                    unused -> in(own, store).lock(plan, arguments, execution));
+        } finally {
+            own.discard();
+        }
+    }
+
+    /** Whether a write needs a transaction of its own to be atomic, and the session wants one. */
+    private boolean needsTransaction(WritePlan write, Execution execution) {
+        return transaction == null
+                && !WriteExecutor.writesOneItem(write)
+                && execution.options().transactions().areStatementsAtomic(store.capabilities());
+    }
+
     private Outcome write(Plan.Writing plan, Arguments arguments, Execution execution) {
+        if (!needsTransaction(plan.write(), execution)) {
+            return writeItems(plan, arguments, execution);
+        }
+        Outcome outcome = new AtomicStatement(transactions, clock, workers.pause(), execution)
+                .execute(plan.write(), atomic -> on(atomic).writeItems(plan, arguments, execution));
+        // A sample that was taken before the commit lacks its writes.
+        catalog.wrote(plan.write().table().name(), 0);
+        return outcome;
+    }
+
+    private Outcome writeItems(Plan.Writing plan, Arguments arguments, Execution execution) {
         ReadContext context = context(arguments, execution, true);
         Written written = written(plan.write(), context);
         catalog.wrote(plan.write().table().name(), written.items());
@@ -222,7 +294,7 @@ public final class PlanExecutor {
      */
     public long count(Plan plan, Arguments arguments, Execution execution) {
         if (!(plan instanceof Plan.Writing writing)) {
-            return count(execute(plan, arguments, execution));
+            return count(execute(plan instanceof Plan.Locking locking ? locking.query() : plan, arguments, execution));
         } else if (writing.write() instanceof WritePlan.Put put && put.update() == null) {
             return put.items().size();
         }

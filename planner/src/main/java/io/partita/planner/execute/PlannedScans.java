@@ -39,13 +39,10 @@ final class PlannedScans {
      * @throws io.partita.planner.model.error.QueryException SCAN_REFUSED
      */
     static void check(RowNode root, Demand demand, ReadContext context) {
-        for (TableAccess access : RowTree.accesses(root)) {
-            if (access.path() instanceof SegmentedScan) {
-                PlannedScans scans = new PlannedScans(false, context);
-                scans.add(root, demand.bounded());
-                scans.gates.forEach(gate -> gate.pass(context));
-                return;
-            }
+        if (RowTree.hasScan(root)) {
+            PlannedScans scans = new PlannedScans(false, context);
+            scans.add(root, demand.bounded());
+            scans.gates.forEach(gate -> gate.pass(context));
         }
     }
 
@@ -54,6 +51,10 @@ final class PlannedScans {
         PlannedScans scans = new PlannedScans(true, context);
         if (plan instanceof Plan.Reading reading) {
             scans.add(reading.root(), context.execution().maxRows() > 0);
+        } else if (plan instanceof Plan.Locking locking) {
+            scans.add(
+                    locking.query().root(),
+                    locking.limit() != null || context.execution().maxRows() > 0);
         } else if (plan instanceof Plan.Writing writing) {
             scans.add(writing.write());
         }

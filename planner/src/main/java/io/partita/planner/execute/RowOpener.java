@@ -41,7 +41,6 @@ final class RowOpener {
 
     /** The same, counting what each step yields. */
     static RowCursor open(Plan.Reading plan, SqlCatalog catalog, ReadContext context, @Nullable StepRows steps) {
-
         long maxRows = context.execution().maxRows();
         Demand demand = maxRows > 0 ? Demand.ALL.atMost(maxRows) : Demand.ALL;
         PlannedScans.check(plan.root(), demand, context);
@@ -51,8 +50,13 @@ final class RowOpener {
 
     /** All rows of a plan, however many the statement may return. */
     static RowCursor openAll(Plan.Reading plan, SqlCatalog catalog, ReadContext context) {
-        PlannedScans.check(plan.root(), Demand.ALL, context);
-        return rows(plan, catalog, context, null, Demand.ALL);
+        return open(plan, Demand.ALL, catalog, context);
+    }
+
+    /** At least the demanded rows of a plan, however many the statement may return. */
+    static RowCursor open(Plan.Reading plan, Demand demand, SqlCatalog catalog, ReadContext context) {
+        PlannedScans.check(plan.root(), demand, context);
+        return rows(plan, catalog, context, null, demand);
     }
 
     private static RowCursor rows(

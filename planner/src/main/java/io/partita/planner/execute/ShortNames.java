@@ -1,5 +1,7 @@
 package io.partita.planner.execute;
 
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Execution.Warning;
@@ -10,6 +12,19 @@ final class ShortNames {
     private static final int SHORTEST = 3;
 
     private ShortNames() {}
+
+    /** Refuses such a name beforehand if the session has Amazon's limits. */
+    static void check(Plan.Defining plan, Execution execution) {
+        String name = given(plan);
+        if (name != null
+                && name.length() < SHORTEST
+                && execution.options().transactions().hasAmazonLimits()) {
+            throw new QueryException(
+                    QueryErrorCode.INVALID_STATEMENT,
+                    "the name " + name + " is too short for limits=amazon; a table name there has at least " + SHORTEST
+                            + " characters");
+        }
+    }
 
     static void warn(Plan.Defining plan, Execution execution) {
         String name = given(plan);

@@ -123,10 +123,10 @@ class ScanLimitTest {
     void nothingIsWrittenByAStatementThatStops(String text) {
         execute("SELECT p FROM items", limit(5));
         fill(20);
-        refusal(text, limit(5));
+        refusal(text, limit(5).withTransactions(Bench.ROW_BY_ROW.transactions()));
         assertThat(scans()).isPositive();
         assertThat(bench.store().requests(WriteRequest.class)).isEmpty();
-        execute(text, limit(100));
+        execute(text, limit(100).withTransactions(Bench.ROW_BY_ROW.transactions()));
         assertThat(bench.store().requests(WriteRequest.class)).hasSizeGreaterThanOrEqualTo(40);
     }
 

@@ -124,7 +124,7 @@ class StatementExecutionTest {
     }
 
     @Test
-    void refusesASecondItemOfAKeyAndSaysHowFarItCame() {
+    void refusesASecondItemOfAKeyAndWritesNoOtherRow() {
         insert(2);
         assertFails(
                 QueryErrorCode.DUPLICATE_KEY,
@@ -132,7 +132,7 @@ class StatementExecutionTest {
                 () -> insert(2));
         assertFails(
                 QueryErrorCode.DUPLICATE_KEY,
-                "day = 2 (row 2 of 3; 2 rows were written)",
+                "day = 2 (row 2 of 3; nothing was written)",
                 () -> count("INSERT INTO orders (customer, day) VALUES ('a', 1), ('a', 2), ('a', 3)"));
         assertThat(count("INSERT INTO orders (customer, day) VALUES ('a', 2), ('a', 4) ON CONFLICT DO NOTHING"))
                 .isEqualTo(1);

@@ -16,7 +16,9 @@ import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.execute.Outcome;
 import io.partita.planner.execute.PlanExecutor;
 import io.partita.planner.execute.RowCursor;
+import io.partita.planner.execute.lock.RowLocks;
 import io.partita.planner.execute.read.Workers;
+import io.partita.planner.execute.transaction.Transactions;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.View;
@@ -25,6 +27,7 @@ import io.partita.planner.model.expression.Scalars;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.session.TransactionOptions;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -33,6 +36,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
+import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
@@ -46,6 +50,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Bench implements AutoCloseable {
     public static final KeySchema KEY = schema("p", AttributeType.S, "s", AttributeType.N);
+
+    /** A session whose statements write row by row, as they do at Amazon and above the limit of a transaction. */
+    public static final SessionOptions ROW_BY_ROW = SessionOptions.DEFAULT.withTransactions(
+            new TransactionOptions(false, TransactionOptions.AtomicStatements.FALSE, Duration.ofSeconds(1)));
 
     private final ObservedStore store;
     private final ExecutorService threads = Executors.newFixedThreadPool(4);
@@ -150,7 +158,12 @@ public final class Bench implements AutoCloseable {
     }
 
     public PlanExecutor executor() {
-        return new PlanExecutor(store, catalog, workers, clock(), View::tables);
+        Transactions transactions = new Transactions(
+                store,
+                table -> catalog.table(table).description(),
+                new RowLocks(store, clock(), (delay, task) -> {}),
+                () -> UUID.randomUUID().toString());
+        return new PlanExecutor(transactions, catalog, workers, clock(), View::tables);
     }
 
     public RowCursor open(Plan plan, Execution execution, @Nullable Object... arguments) {

@@ -7,6 +7,7 @@ import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
 import io.partita.engine.api.request.BatchWriteRequest;
 import io.partita.engine.api.request.BatchWriteResponse;
+import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.api.request.Page;
@@ -105,6 +106,12 @@ public final class ObservedStore extends ForwardingStore {
     public TransactWriteResponse transactWrite(TransactWriteRequest request) {
         note(request);
         return super.transactWrite(request);
+    }
+
+    @Override
+    public Consumed commit(TransactWriteRequest request) {
+        note(request);
+        return super.commit(request);
     }
 
     @Override

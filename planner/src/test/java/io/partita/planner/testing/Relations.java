@@ -12,6 +12,7 @@ import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.SessionOptions.Dialect;
 import io.partita.planner.model.session.SessionOptions.ScanPolicy;
+import io.partita.planner.model.session.TransactionOptions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -109,7 +110,17 @@ public final class Relations {
 
     public static SessionOptions options(ScanPolicy policy, int segments, long maxBytes) {
         return new SessionOptions(
-                Dialect.SQL, policy, 10_000, 10_000, segments, 0, 0, false, maxBytes, SessionOptions.UnknownNames.AUTO);
+                Dialect.SQL,
+                policy,
+                10_000,
+                10_000,
+                segments,
+                0,
+                0,
+                false,
+                maxBytes,
+                SessionOptions.UnknownNames.AUTO,
+                TransactionOptions.DEFAULT);
     }
 
     /** An execution that may hold so much. */

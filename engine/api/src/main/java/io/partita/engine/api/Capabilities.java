@@ -1,5 +1,7 @@
 package io.partita.engine.api;
 
+import io.partita.engine.api.request.TransactionLimit;
+
 /**
  * What an endpoint can do beyond the item operations that every one has. The planner and the driver adapt
  * to it or refuse clearly.
@@ -11,6 +13,9 @@ package io.partita.engine.api;
  * @param tableChanges whether a table can be truncated and renamed
  * @param asynchronous whether single items are read and written without keeping callers waiting: {@link ItemStore#begin}
  * @param maxBatchWrite the most writes of one batch
+ * @param transactionLimit the largest transaction that {@link ItemStore#commit} takes
+ * @param consistentIndexes whether global indexes can be read consistently: the read waits until the index has every
+ *     acknowledged write
  */
 public record Capabilities(
         String endpoint,
@@ -19,4 +24,42 @@ public record Capabilities(
         boolean transactions,
         boolean tableChanges,
         boolean asynchronous,
-        int maxBatchWrite) {}
+        int maxBatchWrite,
+        TransactionLimit transactionLimit,
+        boolean consistentIndexes) {
+
+    /** The capabilities of an endpoint that has none of Partita's extensions. */
+    public Capabilities(
+            String endpoint,
+            boolean indexProjection,
+            boolean declaredColumns,
+            boolean transactions,
+            boolean tableChanges,
+            boolean asynchronous,
+            int maxBatchWrite) {
+        this(
+                endpoint,
+                indexProjection,
+                declaredColumns,
+                transactions,
+                tableChanges,
+                asynchronous,
+                maxBatchWrite,
+                TransactionLimit.AMAZON,
+                false);
+    }
+
+    /** The same with Partita's extensions. */
+    public Capabilities extended(TransactionLimit limit, boolean readsIndexesConsistently) {
+        return new Capabilities(
+                endpoint,
+                indexProjection,
+                declaredColumns,
+                transactions,
+                tableChanges,
+                asynchronous,
+                maxBatchWrite,
+                limit,
+                readsIndexesConsistently);
+    }
+}

@@ -4,6 +4,7 @@ import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
 import io.partita.engine.api.request.BatchWriteRequest;
 import io.partita.engine.api.request.BatchWriteResponse;
+import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.api.request.Page;
@@ -86,6 +87,11 @@ public abstract class ForwardingStore implements ItemStore {
     @Override
     public TransactWriteResponse transactWrite(TransactWriteRequest request) {
         return delegate.transactWrite(request);
+    }
+
+    @Override
+    public Consumed commit(TransactWriteRequest request) {
+        return delegate.commit(request);
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
 import io.partita.engine.api.request.BatchWriteRequest;
 import io.partita.engine.api.request.BatchWriteResponse;
+import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.api.request.Page;
@@ -53,7 +54,7 @@ public interface ItemStore extends AutoCloseable {
      * of it would find.
      *
      * @param index null for the table itself
-     * @param consistent as of a scan; an index that is global has no consistent count
+     * @param consistent as of a scan
      * @return empty if the items have to be scanned
      */
     default OptionalLong count(String table, @Nullable String index, boolean consistent) {
@@ -114,6 +115,16 @@ public interface ItemStore extends AutoCloseable {
      */
     default TransactWriteResponse transactWrite(TransactWriteRequest request) {
         throw noTransactions();
+    }
+
+    /**
+     * Does what {@link #transactWrite} does, with the same tokens and failures, up to {@link
+     * Capabilities#transactionLimit}.
+     *
+     * @return the capacity that all writes have consumed
+     */
+    default Consumed commit(TransactWriteRequest request) {
+        return transactWrite(request).consumed();
     }
 
     /**

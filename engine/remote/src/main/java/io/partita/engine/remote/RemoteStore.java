@@ -6,6 +6,7 @@ import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
 import io.partita.engine.api.request.BatchWriteRequest;
 import io.partita.engine.api.request.BatchWriteResponse;
+import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.api.request.Page;
@@ -70,7 +71,7 @@ final class RemoteStore implements ItemStore {
         this.probe = new EndpointProbe(nodes);
         KnownKeys knownKeys = new KnownKeys(RemoteTableControl.definitions(nodes));
         this.items = new RemoteItemReads(nodes, knownKeys);
-        this.pages = new RemotePageReads(nodes, knownKeys);
+        this.pages = new RemotePageReads(nodes, knownKeys, probe);
         this.counts = new ExactCounts(nodes, probe);
         this.writes = new RemoteItemWrites(nodes, knownKeys, new FailedConditions(items, knownKeys, probe));
         this.batches = new BatchWrites(nodes, knownKeys);
@@ -123,6 +124,11 @@ final class RemoteStore implements ItemStore {
     @Override
     public TransactWriteResponse transactWrite(TransactWriteRequest request) {
         return transactions.write(request);
+    }
+
+    @Override
+    public Consumed commit(TransactWriteRequest request) {
+        return transactions.commit(request);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.partita.engine.server.call.Operation;
 import io.partita.engine.server.call.Resources;
 import io.partita.engine.server.http.HttpListener;
 import io.partita.engine.server.item.ItemOperations;
+import io.partita.engine.server.item.Uploads;
 import io.partita.engine.server.protocol.CrossOriginService;
 import io.partita.engine.server.protocol.Endpoint;
 import io.partita.engine.server.statement.StatementOperations;
@@ -17,7 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A store behind the DynamoDB protocol. Requests are answered from {@link #open} to {@link #close}; the store is the
@@ -44,9 +47,13 @@ public final class PartitaServer implements AutoCloseable {
      */
     public static PartitaServer open(ItemStore store, ServerOptions options) throws IOException {
         Resources resources = new Resources(options.region(), options.account());
-        TableStates states = new TableStates(store, background(), options.delays());
+        ScheduledExecutorService background = background();
+        TableStates states = new TableStates(store, background, options.delays());
+        Uploads uploads = new Uploads(Runtime.getRuntime().maxMemory() / 2, (delay, task) -> {
+            Future<?> unused = background.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+        });
         Endpoint endpoint = new Endpoint(
-                operations(store, states, resources),
+                operations(store, states, resources, uploads),
                 options.authentication(),
                 options.observer(),
                 options.region(),
@@ -65,13 +72,14 @@ public final class PartitaServer implements AutoCloseable {
     }
 
     /** All that a caller can ask for, by the version of the protocol that knows it. */
-    static Map<String, List<Operation>> operations(ItemStore store, TableStates states, Resources resources) {
+    static Map<String, List<Operation>> operations(
+            ItemStore store, TableStates states, Resources resources, Uploads uploads) {
         List<Operation> operations =
                 new ArrayList<>(TableOperations.of(store, states, resources, InstantSource.system()));
         operations.addAll(ItemOperations.of(store, states, resources));
         operations.addAll(StatementOperations.of(store, states, resources));
         List<Operation> own = new ArrayList<>(TableOperations.own(store, states, resources, InstantSource.system()));
-        own.addAll(ItemOperations.own(store, states, resources));
+        own.addAll(ItemOperations.own(store, states, resources, uploads));
         return Map.of(VERSION, operations, OWN_VERSION, own);
     }
 

@@ -8,6 +8,7 @@ import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
 import io.partita.engine.server.call.Resources;
 import io.partita.engine.server.error.ErrorType;
 import io.partita.engine.server.error.ServiceException;
+import io.partita.engine.server.item.Uploads;
 import io.partita.engine.server.policy.Access;
 import io.partita.engine.server.policy.Action;
 import io.partita.engine.server.policy.ConditionKey;
@@ -68,11 +69,17 @@ class GuardedOperationsTest {
         ScheduledExecutorService background = Executors.newSingleThreadScheduledExecutor();
         try (ItemStore store = store();
                 TableStates states = new TableStates(store, background, Delays.NONE)) {
-            PartitaServer.operations(store, states, new Resources("us-east-1", ServerOptions.ACCOUNT))
+            PartitaServer.operations(
+                            store,
+                            states,
+                            new Resources("us-east-1", ServerOptions.ACCOUNT),
+                            new Uploads(1 << 20, (delay, task) -> {}))
                     .forEach((version, those) ->
                             those.forEach(operation -> operations.add(version + "." + operation.name())));
         }
         assertThat(operations).hasSizeGreaterThan(20);
+        // It describes the server and no table, and drivers ask it when they connect.
+        assertThat(operations.remove("Partita_20261101.DescribeExtensions")).isTrue();
         assertThat(refused).containsAll(operations);
     }
 

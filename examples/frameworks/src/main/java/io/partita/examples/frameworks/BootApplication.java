@@ -14,6 +14,8 @@ import org.springframework.data.jdbc.repository.config.EnableJdbcRepositories;
 import org.springframework.data.jpa.repository.JpaRepository;
 import org.springframework.data.jpa.repository.config.EnableJpaRepositories;
 import org.springframework.data.relational.core.mapping.Table;
+import org.springframework.data.relational.core.sql.LockMode;
+import org.springframework.data.relational.repository.Lock;
 import org.springframework.data.repository.CrudRepository;
 
 /** Spring Boot with one repository of Spring Data JPA and one of Spring Data JDBC. See {@code application.properties}. */
@@ -54,6 +56,10 @@ public class BootApplication {
     /** Implemented by Spring Data JDBC. */
     public interface Baskets extends CrudRepository<Basket, Long> {
         List<Basket> findByOwnerName(String name, Pageable page);
+
+        /** Other transactions that call this wait until the caller's has ended. */
+        @Lock(LockMode.PESSIMISTIC_WRITE)
+        Basket findLockedById(long id);
     }
 
     public static void main(String[] arguments) {

@@ -13,6 +13,8 @@ import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
 import jakarta.persistence.Lob;
+import jakarta.persistence.LockModeType;
+import jakarta.persistence.LockTimeoutException;
 import jakarta.persistence.ManyToOne;
 import jakarta.persistence.OptimisticLockException;
 import jakarta.persistence.Version;
@@ -29,8 +31,10 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.hibernate.SessionFactory;
 import org.hibernate.cfg.Configuration;
 import org.junit.jupiter.api.Test;
@@ -125,6 +129,48 @@ class HibernateTest extends SharedDatabase {
         }
         assertThat(tables()).isEmpty();
         assertThat(column("SHOW SEQUENCES")).isEmpty();
+    }
+
+    @Test
+    void locksRows() {
+        try (SessionFactory factory = start("create-drop")) {
+            Event event = new Event();
+            factory.inTransaction(session -> Stream.of(event, new Event()).forEach(session::persist));
+            factory.inTransaction(holder -> {
+                holder.find(Event.class, event.id, LockModeType.PESSIMISTIC_WRITE).title = "Coffee";
+                for (LockModeType mode : List.of(LockModeType.PESSIMISTIC_READ, LockModeType.PESSIMISTIC_WRITE)) {
+                    assertThatThrownBy(() -> factory.inTransaction(rival -> rival.find(
+                                    Event.class, event.id, mode, Map.of("jakarta.persistence.lock.timeout", 0))))
+                            .isInstanceOf(LockTimeoutException.class);
+                }
+                List<Event> free =
+                        factory.fromTransaction(rival -> rival.createQuery("from Event order by id", Event.class)
+                                .setMaxResults(1)
+                                .setLockMode(LockModeType.PESSIMISTIC_WRITE)
+                                .setHint("jakarta.persistence.lock.timeout", -2)
+                                .getResultList());
+                assertThat(free).extracting(each -> each.id).containsExactly(event.id + 1);
+            });
+            factory.inTransaction(
+                    session -> session.lock(session.find(Event.class, event.id), LockModeType.PESSIMISTIC_WRITE));
+            assertThat(column("SELECT title FROM Event ORDER BY id")).containsExactly("Coffee", "Tea");
+        }
+    }
+
+    @Entity(name = "Ticket")
+    static class Ticket {
+        @Id
+        @GeneratedValue(strategy = GenerationType.TABLE)
+        Long id;
+    }
+
+    @Test
+    void takesIdsFromATable() {
+        try (SessionFactory factory = start("create-drop", Ticket.class)) {
+            factory.inTransaction(
+                    session -> Stream.of(new Ticket(), new Ticket()).forEach(session::persist));
+            assertThat(column("SELECT id FROM Ticket ORDER BY id")).containsExactly("1", "2");
+        }
     }
 
     @Test

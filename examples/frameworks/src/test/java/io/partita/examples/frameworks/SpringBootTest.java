@@ -13,6 +13,8 @@ import io.partita.tools.spring.MemoryDefaults;
 import java.net.URL;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +29,7 @@ import org.springframework.data.domain.PageRequest;
 import org.springframework.data.domain.Sort;
 import org.springframework.data.relational.core.dialect.Dialect;
 import org.springframework.data.relational.core.sql.IdentifierProcessing;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Spring Boot, which knows only the URL. */
 class SpringBootTest extends SharedDatabase {
@@ -40,6 +43,7 @@ class SpringBootTest extends SharedDatabase {
                     .allMatch(word -> names.quote(word).startsWith("\""));
             useJpa(context.getBean(Customers.class));
             useDataJdbc(context.getBean(Baskets.class));
+            lockAndCount(context.getBean(Baskets.class), context.getBean(TransactionTemplate.class));
         }
     }
 
@@ -54,6 +58,23 @@ class SpringBootTest extends SharedDatabase {
         assertThat(customers.existsById(1L)).isFalse();
         customers.deleteAllInBatch();
         assertThat(customers.count()).isZero();
+        customers.saveAll(
+                IntStream.range(0, 500).mapToObj(i -> Customer.named("n" + i)).toList());
+        assertThat(customers.count()).isEqualTo(500);
+    }
+
+    private static void lockAndCount(Baskets baskets, TransactionTemplate transactions) {
+        long id = baskets.save(new Basket(null, "0", List.of())).id();
+        Runnable increments = () -> IntStream.range(0, 25)
+                .forEach(i -> transactions.executeWithoutResult(status -> {
+                    int count = Integer.parseInt(baskets.findLockedById(id).ownerName());
+                    baskets.save(new Basket(id, String.valueOf(count + 1), List.of()));
+                }));
+        Stream.generate(() -> CompletableFuture.runAsync(increments, task -> new Thread(task).start()))
+                .limit(4)
+                .toList()
+                .forEach(CompletableFuture::join);
+        assertThat(baskets.findById(id).orElseThrow().ownerName()).isEqualTo("100");
     }
 
     private void useDataJdbc(Baskets baskets) {

@@ -24,9 +24,9 @@ public sealed interface BoundStatement {
     record Queried(BoundQuery query) implements BoundStatement {}
 
     /**
-     * A write of the rows of a query, or of the items that it finds.
+     * A statement that writes the rows of a query, or writes or locks the items that it finds.
      *
-     * @param toPlan makes the plan of the write of that of the query
+     * @param toPlan makes the plan of the statement from that of the query
      */
     record Inserting(BoundStatement query, Function<Plan, Plan> toPlan) implements BoundStatement {}
 

@@ -89,8 +89,12 @@ public final class SingleTableQuery {
                         || each instanceof Expression.Exists
                         || each instanceof Expression.InQuery
                         || each instanceof Expression.Quantified
-                        || (each instanceof FunctionCall call
-                                && (call.over().isPresent()
-                                        || AggregateNames.find(call.name().text()) != null)));
+                        || combinesRows(each));
+    }
+
+    /** Whether it is the call of an aggregate or a window function. */
+    static boolean combinesRows(Expression expression) {
+        return expression instanceof FunctionCall call
+                && (call.over().isPresent() || AggregateNames.find(call.name().text()) != null);
     }
 }

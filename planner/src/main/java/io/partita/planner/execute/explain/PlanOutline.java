@@ -1,10 +1,12 @@
 package io.partita.planner.execute.explain;
 
 import io.partita.planner.model.catalog.DefinitionText;
+import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.plan.Plan;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The outline of a plan. */
@@ -27,6 +29,8 @@ final class PlanOutline {
             return new RowOutline(arguments, reading.root(), stepRows).of(reading.root());
         } else if (plan instanceof Plan.Writing writing) {
             return new WriteOutline(arguments, new AccessOutline(arguments), this::of).of(writing.write());
+        } else if (plan instanceof Plan.Locking locking) {
+            return locks(locking);
         } else if (plan instanceof Plan.CreatingTable creating) {
             return new Outline(
                     "CreateTable " + creating.definition().name(),
@@ -65,5 +69,21 @@ final class PlanOutline {
             return Outline.of("Explain", of(explaining.plan()));
         }
         throw new IllegalArgumentException("no plan: " + plan);
+    }
+
+    private Outline locks(Plan.Locking plan) {
+        String tables = plan.tables().stream().map(SqlTable::name).collect(Collectors.joining(", "));
+        String waiting = plan.patience() == null
+                ? "waits until lockTimeout"
+                : plan.patience().isZero()
+                        ? "fails"
+                        : "waits " + plan.patience().toSeconds() + " s";
+        return Outline.of("LockRows " + tables, of(plan.query()))
+                .with(new Outline.Text("mode", plan.isExclusive() ? "exclusive" : "shared"))
+                .with(new Outline.Text("at a locked row", plan.skipsLocked() ? "skips it" : waiting))
+                .with(new Outline.Text(
+                        "cost",
+                        "a write and a read for each row" + (plan.limit() == null ? "" : " up to the limit")
+                                + ", and the query twice"));
     }
 }

@@ -42,14 +42,15 @@ public final class NameCheck {
      */
     public PlanExecutor before(Plan plan, Function<Execution, List<Arguments>> arguments) {
         boolean isStrict = execution.options().unknownNames() == UnknownNames.ERROR;
+        boolean isQuery = plan instanceof Plan.Reading || plan instanceof Plan.Locking;
         if (plan instanceof Plan.Explaining explaining && explaining.analyze()) {
             return before(explaining.plan(), arguments);
-        } else if (plan instanceof Plan.Writing ? isStrict || readsAny() : plan instanceof Plan.Reading && isStrict) {
+        } else if (plan instanceof Plan.Writing ? isStrict || readsAny() : isQuery && isStrict) {
             dryRun(plan, arguments);
             return executor;
         }
         warn(names);
-        return plan instanceof Plan.Reading
+        return isQuery
                 ? executor.on(new NameWatchingStore(
                         executor.store(), new MissingNames(names, name -> execution.withdraw(name.warning()))))
                 : executor;

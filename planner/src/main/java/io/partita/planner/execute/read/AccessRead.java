@@ -6,6 +6,7 @@ import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.planner.execute.pushdown.ConditionTranslator;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.TimeValues;
@@ -30,9 +31,12 @@ record AccessRead(TableAccess access, ReadContext context, MeteredStore store, D
         return context.workers();
     }
 
-    /** Warns if a write depends on a global index. Only the embedded engine is known to keep such an index current. */
+    /** Warns if a write depends on a global index. The store may have no way to wait for it. */
     void warnOfLag(@Nullable IndexDefinition index) {
-        if (context.isOfWrite() && index != null && index.isGlobal() && !store.isInThisProcess()) {
+        if (context.isOfWrite()
+                && index != null
+                && index.isGlobal()
+                && !context.store().capabilities().consistentIndexes()) {
             context.execution()
                     .warn(
                             new Warning(
@@ -42,7 +46,21 @@ record AccessRead(TableAccess access, ReadContext context, MeteredStore store, D
         }
     }
 
-    /** Whether reads are strongly consistent; global indexes cannot be. */
+    /**
+     * Whether the read of a table or index has to see every acknowledged write. A global index waits for them where the
+     * store can, if the answer would otherwise depend on the access path.
+     */
+    boolean isCurrent(SqlTable table, @Nullable IndexDefinition index) {
+        if (index == null || !index.isGlobal()) {
+            return isConsistent(index);
+        }
+        boolean isNeeded = isConsistent(null)
+                || (access.consistent() == null
+                        && TableTraits.isSqlTable(table.description().definition()));
+        return isNeeded && context.store().capabilities().consistentIndexes();
+    }
+
+    /** Whether reads cost the units of strongly consistent ones; those of global indexes never do. */
     boolean isConsistent(@Nullable IndexDefinition index) {
         return context.isConsistent(access, index);
     }

@@ -49,7 +49,10 @@ final class FetchedItems implements ItemCursor {
                 ReadPaths.of(table, access).and(schema).and(access.filter()).and(access.remainder());
         indexes.forEach(index -> paths.and(index.key()));
         Projection projection = paths.projection();
-        boolean consistent = read.isConsistent(null);
+        // A replica that lags could lack an item of which a current index has the entry.
+        boolean consistent = read.isConsistent(null)
+                || (!read.store().isInThisProcess()
+                        && indexes.stream().anyMatch(index -> read.isCurrent(table, index)));
         BatchRead batch = new BatchRead(
                 read.store(),
                 read.workers().pause(),

@@ -66,7 +66,7 @@ public final class MeteredStore {
 
     /** Whether nothing is left of a statement that fails. */
     public boolean undoesFailures() {
-        return store instanceof UndoingStore;
+        return store instanceof UndoingStore undoing && undoing.undoesFailures();
     }
 
     GetResponse get(GetRequest request) {

@@ -142,7 +142,7 @@ final class QueryReader {
                 index == null ? null : index.name(),
                 branch.key(),
                 branch.ascending(),
-                options.withConsistent(read.isConsistent(index)));
+                options.withConsistent(read.isCurrent(branch.table(), index)));
         return new PageSequence(
                 pageOptions -> read.store().query(request.withOptions(pageOptions)), request.options(), size);
     }

@@ -117,7 +117,7 @@ final class ScanReader {
 
     private ReadOptions options() {
         read.warnOfLag(index);
-        return ReadOptions.DEFAULT.withFilter(filter).withConsistent(read.isConsistent(index));
+        return ReadOptions.DEFAULT.withFilter(filter).withConsistent(read.isCurrent(scan.table(), index));
     }
 
     private PageStream pages(ReadOptions options) {

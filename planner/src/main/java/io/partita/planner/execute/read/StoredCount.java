@@ -18,6 +18,7 @@ final class StoredCount {
                 || read.filter() != null) {
             return OptionalLong.empty();
         }
-        return read.store().count(scan.table().name(), scan.index(), read.isConsistent(ScanGate.index(scan)));
+        return read.store()
+                .count(scan.table().name(), scan.index(), read.isCurrent(scan.table(), ScanGate.index(scan)));
     }
 }

@@ -33,6 +33,11 @@ public record Workers(Executor executor, int parallelism, Pause pause) {
          */
         void pause(Duration duration) throws InterruptedException;
 
+        /** A pause of at most this length, which differs between callers so that they do not collide again. */
+        default Duration spread(Duration longest) {
+            return longest;
+        }
+
         /**
          * Waits this long, unless the execution has to stop.
          *

@@ -3,16 +3,18 @@ package io.partita.planner.execute.transaction;
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.RequestToken;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDefinition;
-import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.execute.lock.LockOwner;
 import io.partita.planner.model.error.QueryException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,47 +31,35 @@ public final class Commit {
     /** What is sent instead of the request if nothing is to be written. */
     private final @Nullable ReadValidation validation;
 
-    private Commit(
-            String token,
-            TransactWriteRequest request,
-            CommitFailures failures,
-            boolean isRepeatable,
-            @Nullable ReadValidation validation) {
-        this.token = token;
-        this.request = request;
-        this.failures = failures;
-        this.isRepeatable = isRepeatable;
-        this.validation = validation;
-    }
+    private final @Nullable LockOwner locks;
+    private final Set<String> tables = new LinkedHashSet<>();
 
-    static Commit of(
+    /** @param locks their owner, or null if no statement has asked for one */
+    Commit(
             List<TrackedItem> items,
-            Function<String, TableDefinition> definitions,
+            UsedTables used,
+            @Nullable LockOwner locks,
             String token,
             Capabilities capabilities) {
+        items.forEach(item -> tables.add(item.id().table()));
+        tables.forEach(used::requireUnchanged);
         List<KeySchema> schemas = new ArrayList<>(items.size());
         List<WriteRequest> writes = new ArrayList<>(items.size());
         for (TrackedItem item : items) {
-            KeySchema schema = schema(item, definitions);
-            schemas.add(schema);
-            writes.add(MergedWrite.of(schema, item));
+            TableDefinition table = used.used(item.id().table());
+            schemas.add(table.key());
+            writes.add(MergedWrite.of(table, item));
         }
-        return new Commit(
-                token,
-                new TransactWriteRequest(writes, new RequestToken(token)),
-                new CommitFailures(items, schemas),
-                capabilities.transactions(),
-                items.stream().allMatch(TrackedItem::isUnchanged) ? new ReadValidation(items) : null);
-    }
-
-    private static KeySchema schema(TrackedItem item, Function<String, TableDefinition> definitions) {
-        try {
-            return definitions.apply(item.id().table()).key();
-        } catch (QueryException missing) {
-            throw missing.code() == QueryErrorCode.UNKNOWN_TABLE
-                    ? CommitFailures.ofMissingTable(List.of(item), missing)
-                    : missing;
+        if (locks != null) {
+            writes.addAll(locks.endInCommit());
         }
+        this.token = token;
+        this.request = new TransactWriteRequest(writes, new RequestToken(token));
+        this.failures = new CommitFailures(items, schemas);
+        this.isRepeatable = capabilities.transactions();
+        this.locks = locks;
+        boolean onlyReads = writes.size() == items.size() && items.stream().allMatch(TrackedItem::isUnchanged);
+        this.validation = onlyReads && ReadValidation.fits(items) ? new ReadValidation(items) : null;
     }
 
     public String token() {
@@ -77,24 +67,45 @@ public final class Commit {
     }
 
     /**
-     * Sends it.
+     * Sends it, ends the locks of the transaction, and returns the capacity of the writes.
      *
      * @throws QueryException OUTCOME_UNKNOWN if it may have happened; after everything else it has not: TRANSACTION_CONFLICT if the
      *     transaction may succeed when it is run again, DUPLICATE_KEY, or what keeps the store from doing it
      */
-    public void send(ItemStore store) {
+    public Consumed send(ItemStore store) {
+        return send(store, isRepeatable);
+    }
+
+    /** The same for a caller that does not {@link #resolve} a single write, which then needs no transaction. */
+    Consumed sendCheaply(ItemStore store) {
+        return send(store, !isOneWrite());
+    }
+
+    boolean isOneWrite() {
+        return request.writes().size() == 1 && !(request.writes().get(0) instanceof WriteRequest.Check);
+    }
+
+    private Consumed send(ItemStore store, boolean asTransaction) {
         try {
             if (validation != null) {
                 validation.validate(store);
-            } else if (isRepeatable) {
-                store.transactWrite(request);
-            } else {
-                store.write(request.writes().get(0));
+                return Consumed.NOTHING;
             }
+            Consumed consumed = asTransaction
+                    ? store.commit(request)
+                    : store.write(request.writes().get(0)).consumed();
+            if (locks != null) {
+                locks.committed();
+            }
+            return consumed;
         } catch (StoreException failure) {
             // Reads leave nothing unknown.
             boolean isReadFailure = validation != null && failure.reasons().isEmpty();
             throw isReadFailure ? QueryException.of(failure) : failures.of(failure);
+        } finally {
+            if (locks != null) {
+                locks.close();
+            }
         }
     }
 
@@ -107,7 +118,7 @@ public final class Commit {
             return Resolution.UNKNOWN;
         }
         try {
-            store.transactWrite(request);
+            store.commit(request);
             return Resolution.COMMITTED;
         } catch (StoreException failure) {
             return CommitFailures.isProof(failure) ? Resolution.NOT_COMMITTED : Resolution.UNKNOWN;
@@ -116,6 +127,6 @@ public final class Commit {
 
     /** The tables that it writes or checks. */
     public Stream<String> tables() {
-        return request.writes().stream().map(WriteRequest::table);
+        return tables.stream();
     }
 }

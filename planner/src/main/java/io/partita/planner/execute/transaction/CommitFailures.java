@@ -7,11 +7,12 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Why a commit failed, in terms of its items and statements. */
 final class CommitFailures {
-    private static final String AGAIN = "; nothing was committed. Run the whole transaction again, its reads included";
+    static final String AGAIN = "; nothing was committed. Run the whole transaction again, its reads included";
 
     private final List<TrackedItem> items;
     private final List<KeySchema> schemas;
@@ -44,7 +45,10 @@ final class CommitFailures {
             return worst;
         }
         if (failure.code() == ErrorCode.RESOURCE_NOT_FOUND) {
-            return ofMissingTable(items, failure);
+            return ofMissingTable(items.stream().map(item -> item.id().table()), failure);
+        } else if (failure.reasons().size() > items.size()) {
+            // The entries after the items end the locks.
+            return conflict("a lock of the transaction has expired, or another transaction is changing it", failure);
         }
         // A store without transactions fails with what is wrong with the one item.
         return items.size() == 1
@@ -55,12 +59,9 @@ final class CommitFailures {
                         failure);
     }
 
-    /** @param items one of which is of a table that was dropped after the statement */
-    static QueryException ofMissingTable(List<TrackedItem> items, RuntimeException cause) {
-        String tables = items.stream()
-                .map(item -> '"' + item.id().table() + '"')
-                .distinct()
-                .collect(Collectors.joining(" or "));
+    /** @param names one of which is of a table that was dropped after the statement */
+    static QueryException ofMissingTable(Stream<String> names, RuntimeException cause) {
+        String tables = names.map(name -> '"' + name + '"').distinct().collect(Collectors.joining(" or "));
         return QueryException.of(
                 QueryErrorCode.UNKNOWN_TABLE,
                 "the table " + tables + ", which the transaction has used, is no longer there; nothing was committed",

@@ -8,7 +8,7 @@ import io.partita.planner.model.expression.ScalarText;
 public record ItemId(String table, PrimaryKey key) {
 
     /** As messages name it: {@code "orders" (customer = 'a', day = 3)}. */
-    String text(KeySchema schema) {
+    public String text(KeySchema schema) {
         String partition = schema.partition().name() + " = " + ScalarText.of(key.partition());
         return '"' + table + "\" (" + partition
                 + (schema.sort() == null ? ")" : ", " + schema.sort().name() + " = " + ScalarText.of(key.sort()) + ')');

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,14 +28,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param schema of the table
  * @param keyNames the key attributes of the table and of the index that is read
- * @param written the keys of the items that the transaction has written
+ * @param written tests whether the transaction has written the item of a key
  * @param own entries that the read finds among those, in its order; the same for every page
  * @param order of the read, or null if it has none; own entries come first then, and among equals
  */
 record MergedRead(
         KeySchema schema,
         Set<String> keyNames,
-        Set<PrimaryKey> written,
+        Predicate<PrimaryKey> written,
         List<Item> own,
         @Nullable Comparator<Item> order) {
     private static final Page NOTHING = new Page(List.of(), 0, 0, null, Consumed.NOTHING);
@@ -79,7 +80,7 @@ record MergedRead(
             this.start = start;
             this.stored = stored;
             this.others = stored.items().stream()
-                    .filter(item -> !written.contains(KeyValues.of(schema, item)))
+                    .filter(item -> !written.test(KeyValues.of(schema, item)))
                     .toList();
             this.nextOwn = start.taken();
         }

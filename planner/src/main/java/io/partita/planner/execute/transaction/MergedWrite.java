@@ -7,7 +7,9 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.api.table.TableDefinition;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,15 +24,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class MergedWrite {
     private final KeySchema schema;
+    private final List<ColumnDefinition> columns;
     private final TrackedItem tracked;
 
-    private MergedWrite(KeySchema schema, TrackedItem tracked) {
-        this.schema = schema;
+    private MergedWrite(TableDefinition table, TrackedItem tracked) {
+        this.schema = table.key();
+        this.columns = table.columns();
         this.tracked = tracked;
     }
 
-    static WriteRequest of(KeySchema schema, TrackedItem tracked) {
-        return new MergedWrite(schema, tracked).request();
+    static WriteRequest of(TableDefinition table, TrackedItem tracked) {
+        return new MergedWrite(table, tracked).request();
     }
 
     private WriteRequest request() {
@@ -106,6 +110,8 @@ final class MergedWrite {
         names.addAll(tracked.seen().names());
         if (tracked.seen().all()) {
             names.addAll(before.attributes().keySet());
+            // A declared column that the item lacks was seen too, as NULL.
+            columns.forEach(column -> names.add(column.name()));
         }
         names.removeIf(schema::contains);
         List<Condition> conditions = new ArrayList<>();

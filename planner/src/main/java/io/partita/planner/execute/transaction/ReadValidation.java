@@ -6,6 +6,7 @@ import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.api.request.TransactGetRequest;
+import io.partita.engine.api.request.TransactWriteRequest;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,6 +15,12 @@ import java.util.List;
  * conditions of a write this needs no permission to write, and notices attributes that were added.
  */
 record ReadValidation(List<TrackedItem> items) {
+
+    /** Whether one request reads them all. More are checked by the conditions of a commit. */
+    static boolean fits(List<TrackedItem> items) {
+        return items.size() <= TransactWriteRequest.MAX_WRITES
+                && items.stream().mapToLong(TrackedItem::sizeBytes).sum() <= TransactWriteRequest.MAX_BYTES;
+    }
 
     /** @throws StoreException TRANSACTION_CANCELED, with a reason for each item, if one is no longer as it was */
     void validate(ItemStore store) {

@@ -54,6 +54,8 @@ record SeenAttributes(boolean all, Set<String> names) {
     SeenAttributes plus(SeenAttributes others) {
         if (contains(others)) {
             return this;
+        } else if (isEmpty()) {
+            return others;
         }
         Set<String> union = new HashSet<>(names);
         union.addAll(others.names);

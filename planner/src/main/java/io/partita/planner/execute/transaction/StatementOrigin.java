@@ -4,7 +4,7 @@ package io.partita.planner.execute.transaction;
  * Which statement of a transaction a write comes from, for the messages of a failed commit.
  *
  * @param number from 1
- * @param text of the statement, without the values of its parameters
+ * @param text of the statement, without the values of its parameters; empty if it is the whole transaction
  * @param isInsert whether an item that is there already is a duplicate to it
  */
 record StatementOrigin(int number, String text, boolean isInsert) {
@@ -12,6 +12,9 @@ record StatementOrigin(int number, String text, boolean isInsert) {
 
     @Override
     public String toString() {
+        if (text.isEmpty()) {
+            return "the statement";
+        }
         String line = text.strip().replaceAll("\\s+", " ");
         return "statement " + number + " (" + (line.length() <= MAX_LENGTH ? line : line.substring(0, MAX_LENGTH) + "…")
                 + ")";

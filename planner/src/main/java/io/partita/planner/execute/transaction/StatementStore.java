@@ -4,6 +4,7 @@ import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.BatchGetRequest;
@@ -28,13 +29,14 @@ import io.partita.engine.api.table.TableDescription;
 import io.partita.planner.execute.read.KeyValues;
 import io.partita.planner.execute.read.UndoingStore;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,21 +46,41 @@ import org.jspecify.annotations.Nullable;
 final class StatementStore implements UndoingStore {
     private final ItemStore store;
     private final Transaction transaction;
-    private final Map<ItemId, TrackedItem> before;
+    private final Savepoint begin;
+    private final TrackedItems before;
     private final StatementWrites writes;
+    private final AtomicBoolean hasRead = new AtomicBoolean();
 
-    /** @param before the items of the transaction when the statement began */
-    StatementStore(ItemStore store, Transaction transaction, Map<ItemId, TrackedItem> before, StatementOrigin origin) {
+    /** The pages of one read need the same entries, which are then found once. */
+    private volatile @Nullable RangeRead lastRead;
+
+    /** @param request the read without its options */
+    private record RangeRead(Object request, SeenAttributes seen, Projection projection, MergedRead merged) {}
+
+    /** @param begin the state of the transaction when the statement began */
+    StatementStore(ItemStore store, Transaction transaction, Savepoint begin, StatementWrites writes) {
         this.store = store;
         this.transaction = transaction;
-        this.before = before;
-        this.writes = new StatementWrites(store, transaction, origin);
+        this.begin = begin;
+        this.before = begin.items();
+        this.writes = writes;
+    }
+
+    StatementWrites writes() {
+        return writes;
+    }
+
+    private void beforeRead() {
+        if (!begin.blindWrites().isEmpty() && hasRead.compareAndSet(false, true)) {
+            transaction.pinWritesBefore(begin);
+        }
     }
 
     // ---- reads by key ----
 
     @Override
     public GetResponse get(GetRequest request) {
+        beforeRead();
         ItemId id = new ItemId(request.table(), request.key());
         if (!isKept(id)) {
             return store.get(request);
@@ -98,12 +120,13 @@ final class StatementStore implements UndoingStore {
 
     @Override
     public BatchGetResponse batchGet(BatchGetRequest request) {
+        beforeRead();
         List<PrimaryKey> others = new ArrayList<>(request.keys());
         others.removeIf(key -> isKept(new ItemId(request.table(), key)));
         if (others.size() == request.keys().size()) {
             return store.batchGet(request);
         }
-        KeySchema schema = transaction.definition(request.table()).key();
+        KeySchema schema = transaction.tables().current(request.table()).key();
         StoredItems stored = new StoredItems(store);
         Map<PrimaryKey, Item> found = kept(request, schema, stored);
         BatchGetResponse rest = others.isEmpty()
@@ -148,44 +171,77 @@ final class StatementStore implements UndoingStore {
 
     @Override
     public Page query(QueryRequest request) {
+        beforeRead();
         requireRangesAllowed(request.table());
-        OwnEntries entries = entries(request.table(), request.index());
-        List<TrackedItem> written = written(request.table());
-        if (request.index() == null) {
-            written = written.stream()
-                    .filter(item ->
-                            item.id().key().partition().equals(request.key().partition()))
-                    .toList();
-        }
-        if (written.isEmpty()) {
+        if (!before.writes(request.table())) {
             return store.query(request);
         }
-        show(written, request.options());
-        List<Item> own = entries.matching(
-                request.key(), request.ascending(), request.options().projection());
-        return new MergedRead(
-                        transaction.definition(request.table()).key(),
-                        entries.keyNames(),
-                        keys(written),
-                        own,
-                        entries.order(request.ascending()))
+        return merged(request.withOptions(ReadOptions.DEFAULT), request.options(), () -> merged(request))
                 .page(request.options(), options -> store.query(request.withOptions(options)));
     }
 
-    /** The first segment has what the transaction has written. */
+    private MergedRead merged(QueryRequest request) {
+        String table = request.table();
+        IndexDefinition index = index(table, request.index());
+        String attribute =
+                index != null && index.isGlobal() ? index.key().partition().name() : null;
+        boolean isNewIndex =
+                attribute != null && !transaction.tables().indexed(table).contains(attribute);
+        OwnEntries entries = entries(
+                table,
+                index,
+                request.options(),
+                isNewIndex
+                        ? before.written(table, null, null)
+                        : before.written(table, attribute, request.key().partition()));
+        List<Item> own = entries.matching(
+                request.key(), request.ascending(), request.options().projection());
+        return merged(table, entries, own, entries.order(request.ascending()));
+    }
+
     @Override
     public Page scan(ScanRequest request) {
+        beforeRead();
         requireRangesAllowed(request.table());
-        List<TrackedItem> written = written(request.table());
-        if (written.isEmpty()) {
+        if (!before.writes(request.table())) {
             return store.scan(request);
         }
-        show(written, request.options());
-        OwnEntries entries = entries(request.table(), request.index());
-        List<Item> own = request.segment() == 0 ? entries.all(request.options().projection()) : List.of();
+        // The first segment has what the transaction has written.
+        MergedRead merged = request.segment() == 0
+                ? merged(
+                        request.withOptions(ReadOptions.DEFAULT),
+                        request.options(),
+                        () -> merged(request, before.written(request.table(), null, null)))
+                : merged(request, List.of());
+        return merged.page(request.options(), options -> store.scan(request.withOptions(options)));
+    }
+
+    private MergedRead merged(ScanRequest request, List<TrackedItem> written) {
+        OwnEntries entries =
+                entries(request.table(), index(request.table(), request.index()), request.options(), written);
+        return merged(request.table(), entries, entries.all(request.options().projection()), null);
+    }
+
+    private MergedRead merged(Object request, ReadOptions options, Supplier<MergedRead> merging) {
+        SeenAttributes seen = SeenAttributes.of(options);
+        RangeRead read = lastRead;
+        if (read == null
+                || !read.request().equals(request)
+                || !read.seen().equals(seen)
+                || !read.projection().equals(options.projection())) {
+            read = new RangeRead(request, seen, options.projection(), merging.get());
+            lastRead = read;
+        }
+        return read.merged();
+    }
+
+    private MergedRead merged(String table, OwnEntries entries, List<Item> own, @Nullable Comparator<Item> order) {
         return new MergedRead(
-                        transaction.definition(request.table()).key(), entries.keyNames(), keys(written), own, null)
-                .page(request.options(), options -> store.scan(request.withOptions(options)));
+                transaction.tables().current(table).key(),
+                entries.keyNames(),
+                key -> isWritten(new ItemId(table, key)),
+                own,
+                order);
     }
 
     private void requireRangesAllowed(String table) {
@@ -197,36 +253,30 @@ final class StatementStore implements UndoingStore {
         }
     }
 
-    private OwnEntries entries(String table, @Nullable String index) {
-        TableDefinition definition = transaction.definition(table);
-        IndexDefinition read = index == null
+    private @Nullable IndexDefinition index(String table, @Nullable String name) {
+        return name == null
                 ? null
-                : definition
-                        .index(index)
+                : transaction
+                        .tables()
+                        .current(table)
+                        .index(name)
                         .orElseThrow(() ->
-                                StoreException.validation("The table does not have the specified index: " + index));
-        return new OwnEntries(definition, read, written(table));
+                                StoreException.validation("The table does not have the specified index: " + name));
     }
 
-    private List<TrackedItem> written(String table) {
-        return before.values().stream()
-                .filter(item -> item.isWritten() && item.id().table().equals(table))
-                .toList();
-    }
-
-    private static Set<PrimaryKey> keys(List<TrackedItem> items) {
-        return items.stream().map(item -> item.id().key()).collect(Collectors.toUnmodifiableSet());
-    }
-
-    private void show(List<TrackedItem> items, ReadOptions options) {
+    /** The entries of written items that a read meets. The commit then checks what the read looks at. */
+    private OwnEntries entries(
+            String table, @Nullable IndexDefinition index, ReadOptions options, List<TrackedItem> written) {
         SeenAttributes attributes = SeenAttributes.of(options);
-        items.forEach(item -> transaction.show(item.id(), attributes));
+        written.forEach(item -> transaction.show(item.id(), attributes));
+        return new OwnEntries(transaction.tables().current(table), index, written);
     }
 
     /** Unknown as soon as the transaction has written to the table: the store's number is then another one. */
     @Override
     public OptionalLong count(String table, @Nullable String index, boolean consistent) {
-        return transaction.checksReads() || !written(table).isEmpty()
+        beforeRead();
+        return transaction.checksReads() || before.writes(table)
                 ? OptionalLong.empty()
                 : store.count(table, index, consistent);
     }

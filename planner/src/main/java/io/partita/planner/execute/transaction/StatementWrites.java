@@ -4,13 +4,16 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.api.table.TableDefinition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The writes of one statement of a transaction. Each is evaluated at once, on the item as the transaction has it, so that counts and
@@ -20,20 +23,34 @@ final class StatementWrites {
     private final ItemStore store;
     private final Transaction transaction;
     private final StatementOrigin origin;
+    private final boolean isOptimistic;
 
-    StatementWrites(ItemStore store, Transaction transaction, StatementOrigin origin) {
+    /**
+     * The writes of a statement.
+     *
+     * @param isOptimistic whether the condition of the first write to an item counts as true, without a read. Only for the
+     *     one statement of a transaction, which is executed again if the commit finds otherwise
+     */
+    StatementWrites(ItemStore store, Transaction transaction, StatementOrigin origin, boolean isOptimistic) {
+        this.isOptimistic = isOptimistic;
         this.store = store;
         this.transaction = transaction;
         this.origin = origin;
     }
 
     WriteResponse write(WriteRequest request, StoredItems stored) {
-        WriteEvaluation evaluation = new WriteEvaluation(transaction.definition(request.table()), request);
+        WriteEvaluation evaluation = new WriteEvaluation(transaction.tables().current(request.table()), request);
         ItemId id = new ItemId(request.table(), evaluation.key());
         TrackedItem known = transaction.tracked(id);
-        if (known == null) {
-            known = evaluation.needsItem() ? TrackedItem.read(id, stored.take(id)) : TrackedItem.unread(id);
+        if (isOptimistic && !(request instanceof WriteRequest.Put) && (known == null || !known.isRead())) {
+            return assume(id, known, request, evaluation);
+        } else if (known == null) {
+            // The condition of a put is that there is no item.
+            known = evaluation.needsItem()
+                    ? TrackedItem.read(id, isOptimistic ? null : stored.take(id))
+                    : TrackedItem.unread(id);
         }
+
         Item now = known.after();
         if (!evaluation.isConditionTrue(now)) {
             boolean returnsItem = request.options().returnItemOnFailure();
@@ -47,12 +64,31 @@ final class StatementWrites {
         return new WriteResponse(evaluation.returned(now, next), stored.takeConsumed(), WriteResponse.NO_COLLECTION);
     }
 
-    /** Reads the items of all writes together. */
+    /** Keeps an update or delete for the store to evaluate. The statement has just found its item. */
+    private WriteResponse assume(
+            ItemId id, @Nullable TrackedItem known, WriteRequest request, WriteEvaluation evaluation) {
+        if (known != null) {
+            // An index has shown the item twice, because another writer moved its entry. It is written once.
+            throw StoreException.conditionFailed(null);
+        }
+        transaction.track(TrackedItem.unread(id).written(request, evaluation, null, origin));
+        return new WriteResponse(null, Consumed.NOTHING);
+    }
+
     List<WriteOutcome> writeEach(List<WriteRequest> writes) {
+        return writeUntil(writes, failure -> false);
+    }
+
+    /**
+     * Reads the items of all writes together, and does the writes in their order.
+     *
+     * @param isEnd tests a failure; the write that it accepts, and all after it, have no outcome
+     */
+    List<WriteOutcome> writeUntil(List<WriteRequest> writes, Predicate<StoreException> isEnd) {
         StoredItems stored = new StoredItems(store);
         List<WriteOutcome> outcomes = new ArrayList<>(writes.size());
         try {
-            if (writes.size() > 1) {
+            if (writes.size() > 1 && !isOptimistic) {
                 fetch(writes, stored);
             }
         } catch (StoreException unreadable) {
@@ -63,6 +99,9 @@ final class StatementWrites {
             try {
                 outcomes.add(new WriteOutcome.Done(write(write, stored)));
             } catch (StoreException failure) {
+                if (isEnd.test(failure)) {
+                    break;
+                }
                 outcomes.add(new WriteOutcome.Failed(failure));
             }
         }
@@ -71,7 +110,7 @@ final class StatementWrites {
 
     private void fetch(List<WriteRequest> writes, StoredItems stored) {
         writes.stream().collect(Collectors.groupingBy(WriteRequest::table)).forEach((table, ofTable) -> {
-            TableDefinition definition = transaction.definition(table);
+            TableDefinition definition = transaction.tables().current(table);
             List<PrimaryKey> keys = ofTable.stream()
                     .flatMap(write -> unknownKey(definition, write).stream())
                     .distinct()

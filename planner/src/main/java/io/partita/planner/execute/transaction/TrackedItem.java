@@ -2,6 +2,7 @@ package io.partita.planner.execute.transaction;
 
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.WriteRequest;
+import io.partita.planner.execute.memory.HeapSize;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -83,7 +84,15 @@ record TrackedItem(
     }
 
     /** The size of the larger of the two versions, which is what counts towards the limit of a transaction. */
-    int sizeBytes() {
+    long sizeBytes() {
+        if (!isRead && onlyWrite != null) {
+            return onlyWrite.writtenBytes();
+        }
         return Math.max(before == null ? 0 : before.sizeBytes(), after == null ? 0 : after.sizeBytes());
+    }
+
+    /** An estimate of the heap that both versions take. */
+    long heapBytes() {
+        return (before == null ? 0 : HeapSize.of(before)) + (after == null ? sizeBytes() : HeapSize.of(after));
     }
 }

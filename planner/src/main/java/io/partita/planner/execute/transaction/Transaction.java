@@ -2,44 +2,66 @@ package io.partita.planner.execute.transaction;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.TransactionLimit;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.planner.execute.lock.LockOwner;
 import io.partita.planner.model.session.Isolation;
-import java.util.LinkedHashMap;
+import io.partita.planner.model.session.TransactionOptions;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.pcollections.ConsPStack;
+import org.pcollections.PStack;
 
 /**
  * A transaction of several statements. Each statement is executed on a store of its own ({@link StatementStore}), which shows the items
  * as the transaction has left them and keeps what the statement writes; {@link #end} makes one request of everything. Until then
- * nothing is sent to the store but reads, and no lock is held there.
+ * nothing is sent to the store but reads, and the locks that statements ask for.
  *
  * <p>Safe to share between threads; one statement at a time is executed.
  */
 public final class Transaction {
     private final ItemStore store;
-    private final Function<String, TableDefinition> definitions;
-    private final Isolation isolation;
+    private final UsedTables tables;
+    private final Supplier<LockOwner> owners;
     private final ReentrantLock statement = new ReentrantLock();
-    private final TransactionLimits limits;
-    /** Never changed, only replaced, so that a statement keeps what it began with. */
-    private volatile Map<ItemId, TrackedItem> items = Map.of();
 
-    private int statements;
+    /** The items of which the commit checks what was read, whatever is taken back; again after each new attribute. */
+    private final List<ItemId> keptReads = new ArrayList<>();
+
+    private final Set<ItemId> lockedItems = new HashSet<>();
+
+    /** The items that were written once, by a write that the store evaluates again, with no read since. */
+    private PStack<ItemId> blindWrites = ConsPStack.empty();
+
+    private volatile TrackedItems items = TrackedItems.NONE;
+    private volatile @Nullable LockOwner locks;
+    private volatile Isolation isolation;
+    private volatile TransactionLimit limit = TransactionLimit.AMAZON;
+    private volatile int statements;
     private volatile boolean ended;
 
     /**
      * A transaction without writes.
      *
-     * @param definitions the definitions of tables by their names
+     * @param catalog the tables by their names
+     * @param owners makes the owner of its locks, when the first statement asks for one
      */
-    public Transaction(ItemStore store, Function<String, TableDefinition> definitions, Isolation isolation) {
+    public Transaction(
+            ItemStore store,
+            Function<String, TableDescription> catalog,
+            Supplier<LockOwner> owners,
+            Isolation isolation) {
         this.store = store;
-        this.definitions = definitions;
+        this.tables = new UsedTables(catalog);
+        this.owners = owners;
         this.isolation = isolation;
-        this.limits = new TransactionLimits(store.capabilities(), definitions);
     }
 
     /**
@@ -49,14 +71,12 @@ public final class Transaction {
      * @param isInsert whether an item that is there already is a duplicate to it
      * @param execution is given the store on which to execute it
      */
-    public <T> T execute(String text, boolean isInsert, Function<ItemStore, T> execution) {
+    public <T> T execute(String text, boolean isInsert, TransactionOptions options, Function<ItemStore, T> execution) {
         statement.lock();
         try {
             Savepoint before = save();
-            statements++;
-            StatementOrigin origin = new StatementOrigin(statements, text, isInsert);
             try {
-                return execution.apply(new StatementStore(store, this, before.items(), origin));
+                return execution.apply(begin(new StatementOrigin(statements + 1, text, isInsert), false, options));
             } catch (RuntimeException | Error failure) {
                 restore(before);
                 throw failure;
@@ -66,31 +86,49 @@ public final class Transaction {
         }
     }
 
-    /** The state to which {@link #restore} returns. */
-    public Savepoint save() {
-        return new Savepoint(items);
+    /**
+     * The store of the next statement.
+     *
+     * @param isOptimistic whether writes leave their conditions to the commit, and so read nothing
+     */
+    StatementStore begin(StatementOrigin origin, boolean isOptimistic, TransactionOptions options) {
+        statements = origin.number();
+        limit = options.limit(store.capabilities());
+        return new StatementStore(store, this, save(), new StatementWrites(store, this, origin, isOptimistic));
     }
 
-    /** Takes back what was written since. What a serializable transaction has read stays read. */
+    /** Whether a statement has been executed in it. */
+    public boolean hasBegun() {
+        return statements > 0;
+    }
+
+    /** Only before the first statement. */
+    public void setIsolation(Isolation level) {
+        isolation = level;
+    }
+
+    /** The state to which {@link #restore} returns. */
+    public synchronized Savepoint save() {
+        return new Savepoint(items, keptReads.size(), blindWrites);
+    }
+
+    /** Takes back what was written since. Locks stay held, and what the commit has to check of reads stays. */
     public synchronized void restore(Savepoint savepoint) {
-        if (!checksReads() || items.equals(savepoint.items())) {
-            items = savepoint.items();
-            return;
-        }
-        Map<ItemId, TrackedItem> restored = new LinkedHashMap<>(savepoint.items());
-        items.forEach((id, now) -> {
-            TrackedItem then = savepoint.items().get(id);
-            if (then != null && !then.equals(now)) {
-                restored.put(id, then.showing(now.seen()));
-            } else if (then == null && now.isRead()) {
-                restored.put(id, now.unwritten());
+        TrackedItems restored = savepoint.items();
+        for (ItemId id : keptReads.subList(savepoint.keptReads(), keptReads.size())) {
+            TrackedItem then = restored.get(id);
+            TrackedItem now = items.get(id);
+            if (now != null && (then != null || now.isRead())) {
+                restored = restored.with(
+                        then == null ? now.unwritten() : then.showing(now.seen()), tables.indexed(id.table()));
             }
-        });
+        }
         items = restored;
+        blindWrites = savepoint.blindWrites();
     }
 
     /**
-     * Ends the transaction.
+     * Ends the transaction. Its locks end with the commit that is returned.
      *
      * @param token names the request, so that it can be sent again; from 1 to 36 characters that no other request has
      * @return what is to be sent, or null if there is nothing to write or check
@@ -98,9 +136,12 @@ public final class Transaction {
     public @Nullable Commit end(String token) {
         statement.lock();
         try {
+            ended = true;
+            LockOwner owner = locks;
+            return hasWork() ? new Commit(items.all(), tables, owner, token, store.capabilities()) : null;
+        } catch (RuntimeException failure) {
             discard();
-            List<TrackedItem> all = List.copyOf(items.values());
-            return all.isEmpty() ? null : Commit.of(all, definitions, token, store.capabilities());
+            throw failure;
         } finally {
             statement.unlock();
         }
@@ -109,11 +150,55 @@ public final class Transaction {
     /** Ends the transaction without writing anything; may be called while a statement is executed. */
     public void discard() {
         ended = true;
+        LockOwner owner = locks;
+        if (owner != null) {
+            owner.close();
+        }
     }
 
     /** Whether anything would be sent if it ended now. */
     public boolean hasWork() {
-        return !items.isEmpty();
+        return items.size() + lockCount() > 0;
+    }
+
+    // ---- for statements that lock rows ----
+
+    /** The owner of its locks. */
+    public synchronized LockOwner locks() {
+        LockOwner owner = locks;
+        if (owner == null) {
+            owner = owners.get();
+            locks = owner;
+        }
+        if (ended) {
+            owner.close();
+        }
+        return owner;
+    }
+
+    private int lockCount() {
+        LockOwner owner = locks;
+        return owner == null ? 0 : owner.count();
+    }
+
+    /**
+     * Checks that the commit has room for more locked rows, each of which takes two items.
+     *
+     * @throws StoreException if the transaction would become too large
+     */
+    public void requireRoomForLocks(int rows) {
+        TransactionLimits.checkLocks(store.capabilities(), limit, items.size() + lockCount() + 2L * rows);
+    }
+
+    /**
+     * Makes the commit depend on the whole of a locked item.
+     *
+     * @param item as it was read after the lock was taken, or null if there was none
+     */
+    public synchronized void keepLocked(ItemId id, @Nullable Item item) {
+        lockedItems.add(id);
+        TrackedItem known = items.get(id);
+        track((known == null ? TrackedItem.read(id, item) : known).showing(SeenAttributes.ALL));
     }
 
     // ---- for the stores of its statements ----
@@ -126,8 +211,8 @@ public final class Transaction {
         return isolation == Isolation.SERIALIZABLE;
     }
 
-    TableDefinition definition(String table) {
-        return definitions.apply(table);
+    UsedTables tables() {
+        return tables;
     }
 
     @Nullable
@@ -151,10 +236,18 @@ public final class Transaction {
      * @throws StoreException if the transaction would become too large
      */
     synchronized void track(TrackedItem item) {
-        Map<ItemId, TrackedItem> next = new LinkedHashMap<>(items);
-        next.put(item.id(), item);
-        limits.check(next.values(), item);
+        ItemId id = item.id();
+        boolean isKept = checksReads() || lockedItems.contains(id);
+        TrackedItem old = isKept ? items.get(id) : null;
+        TrackedItems next = items.with(item, tables.indexed(id.table()));
+        new TransactionLimits(store.capabilities(), limit, tables).check(next, lockCount(), item);
         items = next;
+        if (isKept && (old == null || !old.seen().equals(item.seen()))) {
+            keptReads.add(id);
+        }
+        if (item.onlyWrite() != null && item.isRead()) {
+            blindWrites = blindWrites.plus(id);
+        }
     }
 
     /** Notes that the program was shown attributes of an item; a cursor may do so when the transaction is over. */
@@ -166,6 +259,19 @@ public final class Transaction {
             if (shown != item) {
                 track(shown);
             }
+        }
+    }
+
+    /**
+     * Makes the writes before a statement that reads conflict with other writers of their items. Programs write a row in
+     * order to lock it, and rely on what they read after that.
+     */
+    synchronized void pinWritesBefore(Savepoint statementBegin) {
+        PStack<ItemId> earlier = statementBegin.blindWrites();
+        earlier.forEach(id -> show(id, SeenAttributes.NONE));
+        // The list is longer if a cursor reads after later statements. Pinning an item again does no harm.
+        if (blindWrites.equals(earlier)) {
+            blindWrites = ConsPStack.empty();
         }
     }
 }

@@ -1,48 +1,53 @@
 package io.partita.planner.execute.transaction;
 
-import static io.partita.engine.api.request.TransactWriteRequest.MAX_BYTES;
-import static io.partita.engine.api.request.TransactWriteRequest.MAX_WRITES;
-
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.ConditionLimits;
-import io.partita.engine.api.table.KeySchema;
-import io.partita.engine.api.table.TableDefinition;
-import java.util.Collection;
-import java.util.function.Function;
+import io.partita.engine.api.request.TransactionLimit;
 
 /** What one request can commit. A statement that would pass it is refused, so that no commit is. */
-final class TransactionLimits {
-    private final Capabilities capabilities;
-    private final Function<String, TableDefinition> definitions;
+record TransactionLimits(Capabilities capabilities, TransactionLimit limit, UsedTables tables) {
+    private static final String CURE = ": commit after fewer of them, or leave autocommit on";
 
-    TransactionLimits(Capabilities capabilities, Function<String, TableDefinition> definitions) {
-        this.capabilities = capabilities;
-        this.definitions = definitions;
-    }
-
-    /** @param changed the one of the items that is new, or new in this state */
-    void check(Collection<TrackedItem> items, TrackedItem changed) {
+    /**
+     * Checks the items of a transaction.
+     *
+     * @param locks how many locks it holds; the commit has an item for each
+     * @param changed the one of the items that is new, or new in this state
+     */
+    void check(TrackedItems items, int locks, TrackedItem changed) {
         if (!capabilities.transactions() && items.size() > 1) {
             throw TransactionRefusals.notPossible(capabilities.endpoint()
                     + " has no transactions of several items, so that a transaction can have one item; this one has "
-                    + text(items.iterator().next()) + ", and the statement would add " + text(changed));
-        } else if (items.size() > MAX_WRITES) {
-            throw TransactionRefusals.tooLarge("the transaction would have " + items.size() + " items, and it can have "
-                    + MAX_WRITES + ": commit after fewer of them, or leave autocommit on");
-        }
-        long bytes = items.stream().mapToLong(TrackedItem::sizeBytes).sum();
-        if (bytes > MAX_BYTES) {
-            throw TransactionRefusals.tooLarge(
-                    "the items of the transaction would have " + bytes + " bytes together, and they can have "
-                            + MAX_BYTES + ": commit after fewer of them, or leave autocommit on");
+                    + text(items.all().get(0)) + ", and the statement would add " + text(changed));
+        } else if (items.size() + locks > limit.items()) {
+            throw TransactionRefusals.tooLarge("the transaction would have " + (items.size() + locks)
+                    + " items, and it can have " + limit.items() + CURE);
+        } else if (items.bytes() > limit.bytes()) {
+            throw TransactionRefusals.tooLarge("the items of the transaction would have " + items.bytes()
+                    + " bytes together, and they can have " + limit.bytes() + CURE);
         }
         checkCondition(changed);
     }
 
+    /** @param items how many the transaction would have with further locks */
+    static void checkLocks(Capabilities capabilities, TransactionLimit limit, long items) {
+        if (!capabilities.transactions()) {
+            throw TransactionRefusals.notPossible(capabilities.endpoint()
+                    + " has no transactions of several items, which locks need; leave out FOR UPDATE and FOR SHARE");
+        } else if (items > limit.items()) {
+            throw TransactionRefusals.tooLarge(
+                    "the transaction would have " + items + " items, two for each locked row, and it can have "
+                            + limit.items() + ": lock fewer rows, with WHERE or LIMIT");
+        }
+    }
+
+    /** The condition of an only write was checked with the write. */
     private void checkCondition(TrackedItem item) {
-        Condition condition = MergedWrite.of(schema(item), item).options().condition();
+        Condition condition = item.onlyWrite() != null
+                ? null
+                : MergedWrite.of(tables.used(item.id().table()), item).options().condition();
         if (condition == null) {
             return;
         }
@@ -54,11 +59,7 @@ final class TransactionLimits {
         }
     }
 
-    private KeySchema schema(TrackedItem item) {
-        return definitions.apply(item.id().table()).key();
-    }
-
     private String text(TrackedItem item) {
-        return item.id().text(schema(item));
+        return item.id().text(tables.used(item.id().table()).key());
     }
 }

@@ -4,14 +4,15 @@ import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.memory.HeapSize;
 import io.partita.planner.execute.read.MemoryBound;
 import io.partita.planner.execute.read.ReadContext;
+import io.partita.planner.execute.read.UndoingStore;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution.Warning;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes that are sent in chunks while more of them are being found, and what they add up to. Together they are not
- * atomic: what was written before a failure stays.
+ * Writes that are sent in chunks while more of them are being found, and what they add up to. Unless the store
+ * undoes failures, what was written before one stays.
  */
 final class ChunkedWrites implements AutoCloseable {
     /** From how many items on a warning says that they were written one by one. */
@@ -58,7 +59,7 @@ final class ChunkedWrites implements AutoCloseable {
     /** Sends what is left. */
     Written finish() {
         send();
-        if (written >= WORTH_A_WARNING) {
+        if (written >= WORTH_A_WARNING && !(context.store() instanceof UndoingStore)) {
             context.execution()
                     .warn(new Warning(
                             Warning.NOT_ATOMIC,

@@ -12,8 +12,6 @@ import io.partita.engine.api.request.WriteRequest;
 import io.partita.planner.execute.pushdown.ConditionTranslator;
 import io.partita.planner.execute.read.KeyValues;
 import io.partita.planner.model.catalog.SqlTable;
-import io.partita.planner.model.error.QueryErrorCode;
-import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.plan.WritePlan.Assignment;
 import io.partita.planner.model.plan.WritePlan.Guard;
@@ -34,8 +32,6 @@ import org.jspecify.annotations.Nullable;
  * if they are not, the item comes back with the failure and is looked at again.
  */
 final class GuardedWrites {
-    /** How often an item is looked at again because somebody else changes it all the time. */
-    private static final int MOST_ATTEMPTS = 20;
 
     private final SqlTable table;
     private final Guard guard;
@@ -85,37 +81,29 @@ final class GuardedWrites {
         if (condition != null && ConditionTranslator.isNever(condition)) {
             return null;
         }
-        return new GuardedItem(item, false, 1, () -> PendingWrite.Step.over(Written.NOTHING));
+        return new GuardedItem(item, false, () -> PendingWrite.Step.over(Written.NOTHING));
     }
 
     /**
      * The write of an item that was read whole; over at once if the predicate is not true of it.
      *
-     * @param attempt how often it has been tried, from 1
      * @param ifGone what happens if the item is not there any more
      */
-    PendingWrite.Step start(Item item, int attempt, Supplier<PendingWrite.Step> ifGone) {
+    PendingWrite.Step start(Item item, Supplier<PendingWrite.Step> ifGone) {
         if (!guard.conjuncts().stream().allMatch(conjunct -> conjunct.isTrue(item, arguments))) {
             return PendingWrite.Step.over(Written.NOTHING);
-        } else if (attempt > MOST_ATTEMPTS) {
-            throw new QueryException(
-                    QueryErrorCode.CONDITION_FAILED,
-                    "the item " + WriteKeys.text(table, KeyValues.of(WriteKeys.schema(table), item))
-                            + " was changed by others each of the " + MOST_ATTEMPTS + " times it was to be written");
         }
-        return PendingWrite.Step.on(new GuardedItem(item, true, attempt, ifGone));
+        return PendingWrite.Step.on(new GuardedItem(item, true, ifGone));
     }
 
     private final class GuardedItem implements PendingWrite {
         private final Item item;
-        private final int attempt;
         private final Supplier<Step> ifGone;
         private final WriteRequest request;
 
         /** @param isWhole whether all of the item was read, not only what the guard needs */
-        GuardedItem(Item item, boolean isWhole, int attempt, Supplier<Step> ifGone) {
+        GuardedItem(Item item, boolean isWhole, Supplier<Step> ifGone) {
             this.item = item;
-            this.attempt = attempt;
             this.ifGone = ifGone;
             this.request = makeRequest(isWhole);
         }
@@ -182,7 +170,7 @@ final class GuardedWrites {
                 onOutdated.accept(KeyValues.of(WriteKeys.schema(table), now));
                 return Step.over(Written.NOTHING);
             }
-            return now == null ? ifGone.get() : start(withCarried(now), attempt + 1, ifGone);
+            return now == null ? ifGone.get() : start(withCarried(now), ifGone);
         }
     }
 }

@@ -68,16 +68,14 @@ final class PutWriter {
             item = put.columns().row(item, arguments);
         }
         WriteKeys.require(put.table(), item);
-        return new PendingPut(item, 1);
+        return new PendingPut(item);
     }
 
     private final class PendingPut implements PendingWrite {
         private final Item item;
-        private final int attempt;
 
-        PendingPut(Item item, int attempt) {
+        PendingPut(Item item) {
             this.item = item;
-            this.attempt = attempt;
         }
 
         @Override
@@ -115,7 +113,7 @@ final class PutWriter {
             Arguments ofRow = arguments.with(AttributeValue.of(item.attributes()));
             GuardedWrites writes =
                     new GuardedWrites(put.table(), update.guard(), update.assignments(), put.returned(), ofRow);
-            return writes.start(existing, attempt, () -> Step.on(new PendingPut(item, attempt + 1)));
+            return writes.start(existing, () -> Step.on(this));
         }
     }
 }

@@ -74,6 +74,6 @@ final class UpdateWriter {
         return item == null || update.guard() == null
                 ? nothing
                 : new GuardedWrites(update.table(), update.guard(), update.assignments(), update.returned(), arguments)
-                        .start(item, 1, () -> nothing);
+                        .start(item, () -> nothing);
     }
 }

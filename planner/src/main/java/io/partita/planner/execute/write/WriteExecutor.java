@@ -4,6 +4,7 @@ import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.model.catalog.Sequences;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.plan.WritePlan;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,7 +24,6 @@ public final class WriteExecutor {
      *     ones failed and how many are written nevertheless
      */
     public static Written execute(WritePlan write, ReadContext context, Sequences sequences) {
-
         if (isSingle(write)) {
             return new WriteSender(context)
                     .executeOne(
@@ -62,6 +62,14 @@ public final class WriteExecutor {
             return put.items().size() == 1;
         }
         return write instanceof WritePlan.Update || write instanceof WritePlan.Delete;
+    }
+
+    /** Whether the write changes at most one item, and so is atomic by itself. */
+    public static boolean writesOneItem(WritePlan write) {
+        WritePlan.Search search = write instanceof WritePlan.UpdateEach update
+                ? update.search()
+                : write instanceof WritePlan.DeleteEach delete ? delete.search() : null;
+        return search == null ? isSingle(write) : search.access().path() instanceof AccessPath.KeyLookup;
     }
 
     /**

@@ -1,13 +1,13 @@
 package io.partita.planner.execute.write;
 
-import io.partita.engine.api.expression.Update;
-import io.partita.engine.api.item.ItemSize;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
+import io.partita.planner.execute.read.Contention;
 import io.partita.planner.execute.read.MeteredStore;
 import io.partita.planner.execute.read.ReadContext;
+import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,12 +25,17 @@ final class WriteSender {
 
     static final long CHUNK_BYTES = 4L << 20;
 
+    /** A write may need this many requests without a rival: to see the item, and to write what follows from it. */
+    private static final int UNCONTENDED_ROUNDS = 3;
+
+    private final ReadContext context;
     private final MeteredStore store;
-    private final IndexBackpressure backpressure;
+    private final HeldBackWrites heldBack;
 
     WriteSender(ReadContext context) {
+        this.context = context;
         this.store = new MeteredStore(context.store(), context.execution(), 0);
-        this.backpressure = new IndexBackpressure(store, context);
+        this.heldBack = new HeldBackWrites(store, context);
     }
 
     /** Whether nothing is left of a statement that fails. */
@@ -46,8 +51,10 @@ final class WriteSender {
      */
     Written executeOne(@Nullable PendingWrite write) {
         PendingWrite pending = write;
-        while (pending != null) {
-            PendingWrite.Step step = pending.answered(backpressure.write(pending.request()));
+        Contention contention = null;
+        for (int round = 0; pending != null; round++) {
+            contention = awaitTurn(round, contention, pending);
+            PendingWrite.Step step = pending.answered(heldBack.write(pending.request()));
             if (step.next() == null) {
                 return step.written();
             }
@@ -58,16 +65,7 @@ final class WriteSender {
 
     /** What a write counts for in a chunk. */
     static long bytes(PendingWrite write) {
-        if (write.request() instanceof WriteRequest.UpdateItem update) {
-            long bytes = 0;
-            for (Update.Action action : update.update().actions()) {
-                if (action instanceof Update.SetTo set && set.value() instanceof Update.Constant constant) {
-                    bytes += ItemSize.of(constant.value());
-                }
-            }
-            return bytes;
-        }
-        return write.request() instanceof WriteRequest.Put put ? put.item().sizeBytes() : 0;
+        return write.request().writtenBytes();
     }
 
     /** Where the chunk ends that begins at a position. */
@@ -134,9 +132,36 @@ final class WriteSender {
 
     private void complete(List<IndexedWrite> writes, List<WriteResult> results) {
         List<IndexedWrite> open = writes;
-        while (!open.isEmpty()) {
-            open = advance(open, results);
+        Contention contention = null;
+        try {
+            for (int round = 0; !open.isEmpty(); round++) {
+                contention = awaitTurn(round, contention, open.get(0).write());
+                open = advance(open, results);
+            }
+        } catch (QueryException stopped) {
+            open.forEach(place -> results.set(place.index(), new WriteResult.Failure(stopped)));
         }
+    }
+
+    /**
+     * Pauses if other writers keep changing the item of a write.
+     *
+     * @param contention the result of the call for the round before
+     * @throws QueryException TRANSACTION_CONFLICT after the lock time-out
+     */
+    private @Nullable Contention awaitTurn(int round, @Nullable Contention contention, PendingWrite write) {
+        if (round < UNCONTENDED_ROUNDS) {
+            return null;
+        }
+        Contention begun =
+                contention == null ? new Contention(context.workers().pause(), context.execution()) : contention;
+        if (!begun.pause()) {
+            throw new QueryException(
+                    QueryErrorCode.TRANSACTION_CONFLICT,
+                    "other writers changed an item of \"" + write.request().table() + "\" before each of " + round
+                            + " attempts to write it; try again, or raise lockTimeout");
+        }
+        return begun;
     }
 
     /** A write, and where its result belongs. */
@@ -144,14 +169,9 @@ final class WriteSender {
 
     /** Sends one request of each write, and returns those that are not over. */
     private List<IndexedWrite> advance(List<IndexedWrite> open, List<WriteResult> results) {
-        List<WriteOutcome> outcomes;
-        try {
-            outcomes = backpressure.writeEach(
-                    open.stream().map(place -> place.write().request()).toList());
-        } catch (QueryException stopped) {
-            open.forEach(place -> results.set(place.index(), new WriteResult.Failure(stopped)));
-            return List.of();
-        }
+        List<WriteOutcome> outcomes = heldBack.writeEach(
+                open.stream().map(place -> place.write().request()).toList());
+
         List<IndexedWrite> left = new ArrayList<>();
         for (int i = 0; i < open.size(); i++) {
             int index = open.get(i).index();

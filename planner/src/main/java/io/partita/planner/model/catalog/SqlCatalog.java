@@ -1,5 +1,6 @@
 package io.partita.planner.model.catalog;
 
+import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -38,6 +39,7 @@ public final class SqlCatalog {
     private final Map<String, SqlTable> tables = new ConcurrentHashMap<>();
     private final AtomicLong version = new AtomicLong();
     private final AtomicLong refreshAt;
+    private final Object alterations = new Object();
     private final Map<String, AtomicLong> written = new ConcurrentHashMap<>();
 
     /**
@@ -122,6 +124,18 @@ public final class SqlCatalog {
     /** The sequences; not cached. */
     public Sequences sequences() {
         return new Sequences(store);
+    }
+
+    /** Alters a table while no other connection that shares this catalog alters one. */
+    public void alterAlone(Runnable alteration) {
+        synchronized (alterations) {
+            alteration.run();
+        }
+    }
+
+    /** What the store can do. */
+    public Capabilities capabilities() {
+        return store.capabilities();
     }
 
     /** All views, by name; not cached. */

@@ -22,6 +22,9 @@ public final class SystemTables {
     /** Made and used by the plugin for Flyway, through SQL. */
     private static final String LOCKS = "partita_locks";
 
+    /** The locks of FOR UPDATE and FOR SHARE. */
+    public static final String ROW_LOCKS = "partita_row_locks";
+
     private SystemTables() {}
 
     /** Whether a table is one of them. */
@@ -29,7 +32,8 @@ public final class SystemTables {
         return table.equals(ViewTable.NAME)
                 || table.equals(Sequences.TABLE)
                 || table.equals(SampleTable.NAME)
-                || table.equals(LOCKS);
+                || table.equals(LOCKS)
+                || table.equals(ROW_LOCKS);
     }
 
     /** All items, read consistently; none if the table is not there. */

@@ -47,6 +47,10 @@ public enum QueryErrorCode {
     TRANSACTION_REFUSED("0AP01"),
     /** Others changed what the transaction depends on: it may succeed when it is run again. */
     TRANSACTION_CONFLICT("40001"),
+    /** Transactions wait for each other's locks, and this one has given way. */
+    DEADLOCK("40P01"),
+    /** Another transaction holds the lock of a row, and the statement waits no longer. */
+    LOCK_NOT_AVAILABLE("55P03"),
     /** A transaction may have been committed or not. */
     OUTCOME_UNKNOWN("08007"),
     CANCELLED("57014"),

@@ -19,7 +19,9 @@ final class StoreFailures {
 
     /** The service has one code for all mistakes in a request, so its words have to tell them apart. */
     private static QueryErrorCode ofValidation(String message) {
-        if (message.contains("exceeded the maximum allowed size")
+        if (message.contains("a transaction ha") && message.contains("the most is")) {
+            return QueryErrorCode.TRANSACTION_TOO_LARGE;
+        } else if (message.contains("exceeded the maximum allowed size")
                 || message.contains("size has exceeded")
                 || message.contains("size exceeds")
                 || message.contains("exceed")

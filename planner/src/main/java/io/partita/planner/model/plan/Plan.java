@@ -7,11 +7,13 @@ import io.partita.parser.syntax.Statement.Dependents;
 import io.partita.parser.syntax.Statement.ExplainFormat;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.Sequence;
+import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -44,6 +46,35 @@ public sealed interface Plan {
 
         public Reading {
             columns = List.copyOf(columns);
+        }
+    }
+
+    /**
+     * Rows that are locked before they are returned.
+     *
+     * @param query the rows without OFFSET and LIMIT, with the keys of the locked tables
+     * @param hidden how many columns at the end hold these keys, table by table; 0 if the rows are whole items
+     * @param patience how long it waits for a lock; null for the time-out of the session
+     * @param skipsLocked whether it leaves out the rows that other transactions have locked
+     */
+    record Locking(
+            Reading query,
+            List<SqlTable> tables,
+            int hidden,
+            @Nullable Scalar offset,
+            @Nullable Scalar limit,
+            boolean isExclusive,
+            @Nullable Duration patience,
+            boolean skipsLocked)
+            implements Plan {
+        public Locking {
+            tables = List.copyOf(tables);
+        }
+
+        /** The query with the columns that the caller sees, to describe it. */
+        public Reading visible() {
+            return new Reading(
+                    query.root(), query.columns().subList(0, query.columns().size() - hidden));
         }
     }
 
@@ -141,7 +172,7 @@ public sealed interface Plan {
      * BEGIN, COMMIT, ROLLBACK and savepoints. The session executes them, because the transaction is its own.
      *
      * @param savepoint its name, where the step is about one
-     * @param isolation that BEGIN names; null for that of the session
+     * @param isolation that BEGIN or SET TRANSACTION names; null for that of the session
      */
     record Transacting(
             TransactionStep step,
@@ -156,6 +187,10 @@ public sealed interface Plan {
     enum TransactionStep {
         BEGIN,
         BEGIN_READ_ONLY,
+        /** SET TRANSACTION with nothing but an isolation level. */
+        SET_ISOLATION,
+        SET_READ_ONLY,
+        SET_READ_WRITE,
         COMMIT,
         ROLLBACK,
         SAVEPOINT,

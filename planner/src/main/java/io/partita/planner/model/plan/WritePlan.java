@@ -17,6 +17,12 @@ public sealed interface WritePlan {
 
     SqlTable table();
 
+    /** Whether it is an INSERT to which an item that is there already is a mistake. */
+    default boolean failsOnDuplicates() {
+        WritePlan put = this instanceof PutEach each ? each.put() : this;
+        return put instanceof Put rows && rows.conflict() == Conflict.FAIL;
+    }
+
     /** What RETURNING asks for, or null. */
     @Nullable
     Returned returned();

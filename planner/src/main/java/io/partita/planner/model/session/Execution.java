@@ -130,6 +130,11 @@ public final class Execution extends CallLimit {
         }
     }
 
+    /** Adds the capacity of a commit, whose writes have counted as requests already. */
+    public void addCapacity(Consumed consumed) {
+        tally.accumulateAndGet(new Tally(consumed, 0, 0, 0), Tally::plus);
+    }
+
     public Tally tally() {
         return tally.get();
     }
@@ -250,6 +255,8 @@ public final class Execution extends CallLimit {
 
         /** A write that finds its rows in a global index, which may lag behind its table. */
         public static final String LAGGING_INDEX = "01P13";
+        /** A locking query of a user who may not use the table of locks. */
+        public static final String NOT_LOCKED = "01P14";
     }
 
     /** When an execution must have ended. */

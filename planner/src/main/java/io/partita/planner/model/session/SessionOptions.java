@@ -27,7 +27,8 @@ public record SessionOptions(
         double maxReadUnits,
         boolean consistentReads,
         long maxIntermediateBytes,
-        UnknownNames unknownNames) {
+        UnknownNames unknownNames,
+        TransactionOptions transactions) {
 
     public static final SessionOptions DEFAULT = new SessionOptions(
             Dialect.SQL,
@@ -39,7 +40,8 @@ public record SessionOptions(
             0,
             false,
             defaultIntermediateBytes(),
-            UnknownNames.AUTO);
+            UnknownNames.AUTO,
+            TransactionOptions.DEFAULT);
 
     /** The smaller of 256 MB and a quarter of the heap. */
     private static long defaultIntermediateBytes() {
@@ -104,6 +106,10 @@ public record SessionOptions(
         return with(copy -> copy.maxIntermediateBytes = value);
     }
 
+    public SessionOptions withTransactions(TransactionOptions value) {
+        return with(copy -> copy.transactions = value);
+    }
+
     private SessionOptions with(Consumer<Builder> change) {
         Builder copy = new Builder();
         change.accept(copy);
@@ -117,7 +123,8 @@ public record SessionOptions(
                 copy.maxReadUnits,
                 copy.consistentReads,
                 copy.maxIntermediateBytes,
-                unknownNames);
+                unknownNames,
+                copy.transactions);
     }
 
     /** A mutable copy of these options. */
@@ -131,5 +138,6 @@ public record SessionOptions(
         double maxReadUnits = maxReadUnits();
         boolean consistentReads = consistentReads();
         long maxIntermediateBytes = maxIntermediateBytes();
+        TransactionOptions transactions = transactions();
     }
 }

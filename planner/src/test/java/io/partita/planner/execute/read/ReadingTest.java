@@ -122,8 +122,10 @@ class ReadingTest {
                 .containsExactly(true, false);
         AccessPath index = new IndexQuery(bench.table(), "by_g", new QueryRange(constant("g1"), null), true, false);
         read(Plans.access(index), Demand.ALL, Execution.of(SessionOptions.DEFAULT.withConsistentReads(true)));
+        read(Plans.access(index));
         assertThat(bench.store().requests(QueryRequest.class))
-                .allMatch(request -> !request.options().consistent());
+                .extracting(request -> request.options().consistent())
+                .containsExactly(true, false);
     }
 
     @Test

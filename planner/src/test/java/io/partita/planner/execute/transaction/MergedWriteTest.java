@@ -21,7 +21,9 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.session.TransactionOptions;
 import io.partita.planner.testing.Bench;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -37,6 +39,7 @@ final class MergedWriteTest {
 
     private final Bench bench = new Bench();
     private final QueryEngine engine = new QueryEngine(bench.store(), bench.clock(), bench.workers());
+    private SessionOptions options = SessionOptions.DEFAULT;
     private Transaction transaction;
 
     @BeforeEach
@@ -59,8 +62,7 @@ final class MergedWriteTest {
 
     private void inTransaction(String... texts) {
         for (String text : texts) {
-            Outcome outcome = engine.prepare(text, SessionOptions.DEFAULT)
-                    .execute(List.of(), Execution.of(SessionOptions.DEFAULT), transaction);
+            Outcome outcome = engine.prepare(text, options).execute(List.of(), Execution.of(options), transaction);
             if (outcome instanceof Outcome.Rows rows) {
                 rows.cursor().close();
             }
@@ -267,6 +269,8 @@ final class MergedWriteTest {
     @Test
     void itemsOfTooManyBytesAreRefusedAtTheStatement() {
         String large = "x".repeat(390_000);
+        options = options.withTransactions(
+                new TransactionOptions(true, TransactionOptions.AtomicStatements.AUTO, Duration.ZERO));
         for (int i = 0; i < 10; i++) {
             inTransaction("INSERT INTO accounts (id, text) VALUES ('l" + i + "', '" + large + "')");
         }

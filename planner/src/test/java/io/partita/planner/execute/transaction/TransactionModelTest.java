@@ -14,12 +14,15 @@ import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
+import io.partita.planner.execute.lock.RowLocks;
 import io.partita.planner.execute.read.KeyValues;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Isolation;
+import io.partita.planner.model.session.TransactionOptions;
 import io.partita.planner.testing.Bench;
 import io.partita.tck.fixtures.Seeds;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -46,7 +49,9 @@ final class TransactionModelTest {
     }
 
     private Transaction begin(Isolation isolation) {
-        return new Transaction(bench.plainStore(), bench.plainStore()::definition, isolation);
+        RowLocks locks = new RowLocks(bench.plainStore(), InstantSource.system(), (delay, task) -> {});
+        return new Transactions(bench.plainStore(), bench.plainStore()::describeTable, locks, () -> "owner")
+                .begin(isolation);
     }
 
     private void fill(RandomRequests requests) {
@@ -81,7 +86,7 @@ final class TransactionModelTest {
                 String where = "seed " + seed + ", step " + step;
                 Function<ItemStore, Object> operation = operation(random, requests);
                 Object expected = operation.apply(model.plainStore());
-                Object actual = transaction.execute(where, false, operation);
+                Object actual = transaction.execute(where, false, TransactionOptions.DEFAULT, operation);
                 assertThat(actual).as(where + ": " + expected).isEqualTo(expected);
                 if (random.nextInt(5) == 0) {
                     failAfterWrites(transaction, requests);
@@ -119,7 +124,7 @@ final class TransactionModelTest {
                 }
                 Function<ItemStore, Object> operation = keyed(random, requests);
                 operations.add(operation);
-                answers.add(transaction.execute("step " + step, false, operation));
+                answers.add(transaction.execute("step " + step, false, TransactionOptions.DEFAULT, operation));
             }
             Commit commit = transaction.end("s" + seed);
             try {
@@ -201,7 +206,7 @@ final class TransactionModelTest {
     private static void failAfterWrites(Transaction transaction, RandomRequests requests) {
         IllegalStateException failure = new IllegalStateException("the statement fails");
         try {
-            transaction.execute("fails", false, store -> {
+            transaction.execute("fails", false, TransactionOptions.DEFAULT, store -> {
                 written(store, List.of(requests.write(), requests.write()));
                 throw failure;
             });

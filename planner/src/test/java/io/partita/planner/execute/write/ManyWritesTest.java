@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** Statements of many rows, and many executions of one statement. */
 final class ManyWritesTest {
-    private static final SessionOptions OPTIONS = SessionOptions.DEFAULT;
+    private static final SessionOptions OPTIONS = Bench.ROW_BY_ROW;
 
     private Bench bench;
     private QueryEngine engine;

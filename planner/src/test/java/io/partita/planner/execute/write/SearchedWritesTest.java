@@ -20,6 +20,7 @@ import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.SessionOptions.ScanPolicy;
 import io.partita.planner.testing.Bench;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** Writes that find their items first: what happens when others write, or something fails, in between. */
 final class SearchedWritesTest {
-    private static final SessionOptions OPTIONS = SessionOptions.DEFAULT.withScanPolicy(ScanPolicy.ALLOW);
+    private static final SessionOptions OPTIONS = Bench.ROW_BY_ROW.withScanPolicy(ScanPolicy.ALLOW);
 
     private static final PrimaryKey SECOND = new PrimaryKey(AttributeValue.of("a"), AttributeValue.of(2));
 
@@ -123,8 +124,12 @@ final class SearchedWritesTest {
             }
         });
         QueryException failure = refused("UPDATE items SET n = n * 2 WHERE p = 'a'", Execution.of(OPTIONS));
-        assertThat(failure.code()).isEqualTo(QueryErrorCode.CONDITION_FAILED);
-        assertThat(failure).hasMessageContaining("p = 'a', s = 1 was changed by others each of the 20 times");
+        assertThat(failure.code()).isEqualTo(QueryErrorCode.TRANSACTION_CONFLICT);
+        assertThat(failure)
+                .hasMessageContaining("other writers changed an item of \"items\"")
+                .hasMessageContaining("lockTimeout");
+        assertThat(bench.pauses().stream().reduce(Duration.ZERO, Duration::plus))
+                .isBetween(Duration.ofSeconds(1), Duration.ofMillis(1_100));
     }
 
     @Test

@@ -42,6 +42,7 @@ class ErrorsPageTest {
                 Warning.OTHER_CASE,
                 Warning.HIDDEN_ATTRIBUTE,
                 Warning.NOT_ATOMIC,
+                Warning.NOT_LOCKED,
                 Warning.SHORT_NAME,
                 Warning.IMPLIED_KEY,
                 Warning.COMMITTED_FIRST,

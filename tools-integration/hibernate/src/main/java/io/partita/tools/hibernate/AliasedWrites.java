@@ -9,12 +9,18 @@ import org.hibernate.sql.ast.tree.Statement;
 import org.hibernate.sql.ast.tree.from.NamedTableReference;
 import org.hibernate.sql.exec.spi.JdbcOperation;
 
-/** Writes the alias of the table in UPDATE and DELETE. Without it, a qualified column would be a path into a map. */
+/** Writes the alias of the table in UPDATE and DELETE. Without it, a qualified column would be a path into a map.
+ * Also spells the shared lock. */
 final class AliasedWrites extends StandardSqlAstTranslatorFactory {
     @Override
     protected <T extends JdbcOperation> SqlAstTranslator<T> buildTranslator(
             SessionFactoryImplementor sessions, Statement statement) {
         return new StandardSqlAstTranslator<T>(sessions, statement) {
+            @Override
+            protected String getForShare(int timeout) {
+                return " for share";
+            }
+
             @Override
             protected void renderDmlTargetTableExpression(NamedTableReference table) {
                 super.renderDmlTargetTableExpression(table);

@@ -1,15 +1,20 @@
 package io.partita.tools.hibernate;
 
+import org.hibernate.LockOptions;
 import org.hibernate.boot.model.TypeContributions;
 import org.hibernate.dialect.DatabaseVersion;
 import org.hibernate.dialect.Dialect;
 import org.hibernate.dialect.DmlTargetColumnQualifierSupport;
+import org.hibernate.dialect.RowLockStrategy;
 import org.hibernate.dialect.identity.IdentityColumnSupport;
 import org.hibernate.dialect.identity.IdentityColumnSupportImpl;
 import org.hibernate.dialect.pagination.LimitHandler;
 import org.hibernate.dialect.pagination.OffsetFetchLimitHandler;
 import org.hibernate.dialect.sequence.SequenceSupport;
 import org.hibernate.engine.jdbc.env.spi.NameQualifierSupport;
+import org.hibernate.exception.LockAcquisitionException;
+import org.hibernate.exception.LockTimeoutException;
+import org.hibernate.exception.spi.SQLExceptionConversionDelegate;
 import org.hibernate.mapping.Table;
 import org.hibernate.metamodel.mapping.EntityMappingType;
 import org.hibernate.metamodel.spi.RuntimeModelCreationContext;
@@ -28,6 +33,9 @@ import org.hibernate.type.descriptor.sql.internal.DdlTypeImpl;
 /** Standard SQL with identity columns and sequences, and without foreign keys and checks. */
 public final class PartitaDialect extends Dialect {
     private static final int ITEM_BYTES = 400 * 1024;
+
+    /** The time-out by which Hibernate asks for SKIP LOCKED. Its own constant is deprecated. */
+    private static final int SKIP_LOCKED = -2;
 
     public PartitaDialect() {
         super(DatabaseVersion.make(0, 1));
@@ -127,6 +135,65 @@ public final class PartitaDialect extends Dialect {
     @Override
     public LimitHandler getLimitHandler() {
         return OffsetFetchLimitHandler.INSTANCE;
+    }
+
+    @Override
+    public RowLockStrategy getWriteRowLockStrategy() {
+        return RowLockStrategy.TABLE;
+    }
+
+    @Override
+    public boolean supportsNoWait() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsWait() {
+        return true;
+    }
+
+    @Override
+    public boolean supportsSkipLocked() {
+        return true;
+    }
+
+    @Override
+    public String getWriteLockString(int timeout) {
+        return " for update" + waiting(timeout);
+    }
+
+    @Override
+    public String getReadLockString(int timeout) {
+        return " for share" + waiting(timeout);
+    }
+
+    @Override
+    public String getForUpdateNowaitString() {
+        return getWriteLockString(LockOptions.NO_WAIT);
+    }
+
+    @Override
+    public String getForUpdateSkipLockedString() {
+        return getWriteLockString(SKIP_LOCKED);
+    }
+
+    /** @param timeout milliseconds, or a constant of {@link LockOptions} */
+    private String waiting(int timeout) {
+        return switch (timeout) {
+            case LockOptions.WAIT_FOREVER -> "";
+            case LockOptions.NO_WAIT -> " nowait";
+            case SKIP_LOCKED -> " skip locked";
+            default -> " wait " + getTimeoutInSeconds(timeout);
+        };
+    }
+
+    @Override
+    public SQLExceptionConversionDelegate buildSQLExceptionConversionDelegate() {
+        return (failure, message, sql) -> switch (String.valueOf(failure.getSQLState())) {
+            case "55P03" -> new LockTimeoutException(message, failure, sql);
+            case "40P01" -> new LockAcquisitionException(message, failure, sql);
+            default -> null;
+        };
     }
 
     @Override

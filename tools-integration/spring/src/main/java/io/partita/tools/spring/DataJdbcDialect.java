@@ -6,9 +6,10 @@ import org.springframework.data.relational.core.dialect.AnsiDialect;
 import org.springframework.data.relational.core.dialect.LimitClause;
 import org.springframework.data.relational.core.dialect.LockClause;
 import org.springframework.data.relational.core.sql.IdentifierProcessing;
+import org.springframework.data.relational.core.sql.LockMode;
 import org.springframework.data.relational.core.sql.LockOptions;
 
-/** Standard SQL for Spring Data JDBC, without row locks. */
+/** Standard SQL for Spring Data JDBC. */
 final class DataJdbcDialect extends AbstractDialect implements JdbcDialect {
     @Override
     public LimitClause limit() {
@@ -20,16 +21,19 @@ final class DataJdbcDialect extends AbstractDialect implements JdbcDialect {
         return new PlainNames();
     }
 
-    /**
-     * No clause. Spring Data asks for a lock whenever it deletes an aggregate, so it cannot be refused. A transaction that
-     * reads an item and then writes it fails at its commit if another has changed the item.
-     */
+    /** Locks the root of the aggregate. Spring Data also asks for a lock when it deletes one that has collections. */
     @Override
     public LockClause lock() {
         return new LockClause() {
             @Override
             public String getLock(LockOptions options) {
-                return "";
+                String mode = options.getLockMode() == LockMode.PESSIMISTIC_READ ? "FOR SHARE" : "FOR UPDATE";
+                return mode + " OF "
+                        + options.getFrom()
+                                .getTables()
+                                .get(0)
+                                .getReferenceName()
+                                .toSql(getIdentifierProcessing());
             }
 
             @Override

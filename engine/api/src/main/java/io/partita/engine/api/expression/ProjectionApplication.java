@@ -15,6 +15,11 @@ final class ProjectionApplication {
     private ProjectionApplication() {}
 
     static Item apply(List<Path> paths, Item item) {
+        if (paths.size() == 1 && paths.get(0).isTopLevel()) {
+            String name = paths.get(0).attribute();
+            AttributeValue value = item.get(name);
+            return value == null ? Item.EMPTY : Item.of(Map.of(name, value));
+        }
         Map<String, AttributeValue> parts = new LinkedHashMap<>(paths.size() * 2);
         if (areTopLevel(paths)) {
             for (Path path : paths) {

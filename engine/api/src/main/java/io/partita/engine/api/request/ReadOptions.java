@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param filter applied to the items that were read, or null for none; what it drops is still consumed
  * @param projection which attributes come back
  * @param countOnly whether only the counts are wanted (Select COUNT): the page has no items then
- * @param consistent whether the read must see every write acknowledged before it began; not on a global index
+ * @param consistent whether the read must see every write acknowledged before it began; on a global index only
+ *     where the capabilities of the store say so
  * @param limit the most items to evaluate, or 0 for no limit
  * @param startKey the {@link Page#lastKey} of the page before, or null to begin
  */

@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes and checks of several items, in any tables, of which all happen or none (TransactWriteItems).
  *
- * @param writes from 1 to {@link #MAX_WRITES}, at most one for an item; they return no values
+ * @param writes from 1 to {@link #MAX_WRITES}, or to the {@link TransactionLimit} of a commit; at most one for an
+ *     item; they return no values
  * @param token makes a repeated request happen once, or null
  */
 public record TransactWriteRequest(

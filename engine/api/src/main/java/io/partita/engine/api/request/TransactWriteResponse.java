@@ -12,4 +12,9 @@ public record TransactWriteResponse(List<WriteResponse> writes) {
     public TransactWriteResponse {
         writes = List.copyOf(writes);
     }
+
+    /** The capacity that all writes have consumed. */
+    public Consumed consumed() {
+        return writes.stream().map(WriteResponse::consumed).reduce(Consumed.NOTHING, Consumed::plus);
+    }
 }

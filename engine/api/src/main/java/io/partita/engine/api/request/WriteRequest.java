@@ -2,6 +2,7 @@ package io.partita.engine.api.request;
 
 import io.partita.engine.api.expression.Update;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.ItemSize;
 import io.partita.engine.api.item.PrimaryKey;
 
 /**
@@ -13,6 +14,19 @@ public sealed interface WriteRequest {
     String table();
 
     WriteOptions options();
+
+    /** The size of the item that it puts, or of the constants that it assigns. */
+    default long writtenBytes() {
+        long bytes = this instanceof Put put ? put.item().sizeBytes() : 0;
+        if (this instanceof UpdateItem update) {
+            for (Update.Action action : update.update().actions()) {
+                if (action instanceof Update.SetTo set && set.value() instanceof Update.Constant constant) {
+                    bytes += ItemSize.of(constant.value());
+                }
+            }
+        }
+        return bytes;
+    }
 
     /** Creates or replaces the item (PutItem). */
     record Put(String table, Item item, WriteOptions options) implements WriteRequest {}

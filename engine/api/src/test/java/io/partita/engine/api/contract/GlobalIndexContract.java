@@ -140,11 +140,21 @@ interface GlobalIndexContract extends StoreUnderTest {
     }
 
     @Test
-    default void aGlobalIndexIsNeverReadConsistently() {
+    default void aConsistentReadOfAGlobalIndexHasEveryWriteOrIsRefused() {
         String table = table(PK_SK, BY_STATE);
-        invalid(
-                "Consistent reads are not supported on global secondary indexes",
-                () -> query(table, "by-state", KeyCondition.of(value("s")), o -> o.withConsistent(true)));
+        if (!store().capabilities().consistentIndexes()) {
+            invalid(
+                    "Consistent reads are not supported on global secondary indexes",
+                    () -> query(table, "by-state", KeyCondition.of(value("s")), o -> o.withConsistent(true)));
+            return;
+        }
+        for (int i = 1; i <= 10; i++) {
+            put(table, item("pk", "p" + i, "sk", 1, "state", "s", "at", i));
+            Page page = i % 2 == 0
+                    ? query(table, "by-state", KeyCondition.of(value("s")), o -> o.withConsistent(true))
+                    : store().scan(new ScanRequest(table, "by-state", 0, 1, ReadOptions.DEFAULT.withConsistent(true)));
+            assertThat(page.count()).isEqualTo(i);
+        }
     }
 
     @Test

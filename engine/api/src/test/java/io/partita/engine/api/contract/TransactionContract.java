@@ -13,6 +13,7 @@ import static io.partita.engine.api.contract.Samples.projection;
 import static io.partita.engine.api.contract.Samples.text;
 import static io.partita.engine.api.contract.Samples.value;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.atIndex;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.partita.engine.api.error.ErrorCode;
@@ -30,8 +31,10 @@ import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.Consumed.IndexUnits;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.GetResponse;
+import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.RequestToken;
 import io.partita.engine.api.request.ReturnValues;
+import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.TransactGetRequest;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteOptions;
@@ -40,6 +43,7 @@ import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.api.table.IndexProjection;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
@@ -47,6 +51,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -116,6 +121,87 @@ interface TransactionContract extends StoreUnderTest {
         assertThat(get(one, key("a"))).isEqualTo(item("pk", "a", "n", 11));
         assertThat(get(one, key("b"))).isNull();
         assertThat(get(one, key("c"))).isEqualTo(item("pk", "c", "n", 3));
+    }
+
+    private void requireLargeCommits() {
+        assumeTrue(
+                store().capabilities().transactionLimit().items() > TransactWriteRequest.MAX_WRITES,
+                "the store has the limits of Amazon");
+    }
+
+    private static List<WriteRequest> manyPuts(String table, int count) {
+        return IntStream.range(0, count)
+                .mapToObj(i -> putting(table, item("pk", "p" + i, "n", i)))
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    @Test
+    default void aLargeCommitHappensOnceForItsToken() {
+        requireLargeCommits();
+        String table = table(PK);
+        put(table, item("pk", "counter", "n", 1));
+        List<WriteRequest> writes = manyPuts(table, 350);
+        writes.add(adding(table, key("counter"), 1, new Condition.Exists(path("pk"))));
+        TransactWriteRequest request = new TransactWriteRequest(
+                writes, new RequestToken(UUID.randomUUID().toString()));
+
+        assertThat(store().commit(request).writeUnits()).isEqualTo(2 * 351);
+        assertThat(store().commit(request).writeUnits()).isZero();
+
+        assertThat(get(table, key("counter"))).isEqualTo(item("pk", "counter", "n", 2));
+        assertThat(scanAll(new ScanRequest(table, null, 0, 1, ReadOptions.DEFAULT.withConsistent(true))))
+                .hasSize(351);
+        refused(
+                ErrorCode.TOKEN_MISMATCH,
+                "token",
+                () -> store().commit(new TransactWriteRequest(writes.subList(1, 351), request.token())));
+    }
+
+    @Test
+    default void noPartOfALargeCommitHappensIfOneWriteIsRefused() {
+        requireLargeCommits();
+        String table = table(PK);
+        List<WriteRequest> writes = manyPuts(table, 350);
+        writes.set(230, checking(table, key("absent"), new Condition.Exists(path("pk"))));
+
+        StoreException failure = refused(
+                ErrorCode.TRANSACTION_CANCELED,
+                "cancelled",
+                () -> store().commit(new TransactWriteRequest(writes, null)));
+
+        assertThat(codes(failure))
+                .hasSize(350)
+                .containsOnlyOnce("ConditionalCheckFailed")
+                .contains("ConditionalCheckFailed", atIndex(230));
+        writes.set(230, writes.get(3));
+        invalid("multiple operations on one item", () -> store().commit(new TransactWriteRequest(writes, null)));
+        assertThat(scanAll(new ScanRequest(table, null, 0, 1, ReadOptions.DEFAULT.withConsistent(true))))
+                .isEmpty();
+    }
+
+    @Test
+    default void aCommitOfFewItemsMayCompareLargeValues() {
+        assumeTrue(store().capabilities().transactionLimit().bytes() > 20 << 20, "the store takes less");
+        String table = table(PK);
+        List<WriteRequest> writes = new ArrayList<>();
+        for (int i = 0; i < 50; i++) {
+            put(table, item("pk", "p" + i, "v", text(390_000)));
+            writes.add(adding(table, key("p" + i), 1, equal("v", text(390_000))));
+        }
+
+        store().commit(new TransactWriteRequest(writes, null));
+
+        assertThat(get(table, key("p49"))).isEqualTo(item("pk", "p49", "v", text(390_000), "n", 1));
+    }
+
+    @Test
+    default void aCommitAboveTheLimitIsRefusedWithBothNumbers() {
+        requireLargeCommits();
+        int most = store().capabilities().transactionLimit().items();
+        List<WriteRequest> writes = Collections.nCopies(most + 1, putting(table(PK), item("pk", "a")));
+        invalid(
+                (most + 1) + " items, and the most is " + most,
+                () -> store().commit(new TransactWriteRequest(writes, null)));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.partita.engine.cluster.node;
 
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.cluster.administration.Metadata;
@@ -156,10 +157,7 @@ final class ClusterView implements CatalogSource, Metadata {
             if (refreshedState().featureLevel() >= FeatureLevel.TRANSACTIONS) {
                 return;
             } else if (attempt == TRANSACTION_ATTEMPTS) {
-                throw new StoreException(
-                        ErrorCode.UNAVAILABLE,
-                        "This cluster has no transactions yet: they begin when every node runs a release that has"
-                                + " them, and has answered");
+                throw new StoreException(ErrorCode.UNAVAILABLE, RefusalTexts.NO_TRANSACTIONS_YET);
             }
             waiting.pause(PAUSE);
         }

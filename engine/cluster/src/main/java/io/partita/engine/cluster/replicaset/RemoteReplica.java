@@ -11,6 +11,7 @@ import io.partita.engine.consensus.encoding.CommandEncoding;
 import io.partita.engine.consensus.encoding.ReadEncoding;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.Result;
+import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.pages.PartialPage;
 import io.partita.engine.partitions.replicaset.PartitionLoad;
@@ -123,6 +124,21 @@ final class RemoteReplica implements ReplicaSet {
     @Override
     public void awaitIndexes(int table) {
         byte[] unused = ask(new ReplicaSetRequest.AwaitIndexes(replicaSetId, table), content -> content);
+    }
+
+    /** {@inheritDoc} A node of an older version cannot read the question; its indexes are read as they are. */
+    @Override
+    public boolean catchUpIndexes(int table, List<HashRange> ranges) {
+        try {
+            return ask(
+                    new ReplicaSetRequest.CatchUpIndexes(replicaSetId, table, ranges),
+                    content -> content.length == 1 && content[0] == 1);
+        } catch (StoreException failure) {
+            if (failure.code() == ErrorCode.CORRUPTION) {
+                return true;
+            }
+            throw failure;
+        }
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.api.table.TableDescription.Size;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.Result;
+import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.pages.PartialPage;
 import io.partita.engine.partitions.replicaset.PartitionLoad;
@@ -99,6 +100,11 @@ public final class RemoteReplicaSet implements ReplicaSet {
             members.leading(asked).awaitIndexes(table);
             return true;
         });
+    }
+
+    @Override
+    public boolean catchUpIndexes(int table, List<HashRange> ranges) {
+        return read(true, asked -> members.leading(asked).catchUpIndexes(table, ranges));
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.cluster.replicaset.ReplicaSetRequest.AwaitIndexes;
+import io.partita.engine.cluster.replicaset.ReplicaSetRequest.CatchUpIndexes;
 import io.partita.engine.cluster.replicaset.ReplicaSetRequest.Count;
 import io.partita.engine.cluster.replicaset.ReplicaSetRequest.Items;
 import io.partita.engine.cluster.replicaset.ReplicaSetRequest.Load;
@@ -126,8 +127,12 @@ public final class ReplicaSetHandler implements MessageHandler {
         } else if (request instanceof Count count) {
             return CountAnswer.encode(set.count(count.page(), count.consistent()));
         } else if (request instanceof AwaitIndexes indexes) {
-            awaitIndexes(set, indexes);
+            requireLeading(indexes);
+            set.awaitIndexes(indexes.table());
             return new byte[0];
+        } else if (request instanceof CatchUpIndexes indexes) {
+            requireLeading(indexes);
+            return new byte[] {(byte) (set.catchUpIndexes(indexes.table(), indexes.ranges()) ? 1 : 0)};
         } else if (request instanceof Sizes sizes) {
             return SizeList.encode(set.sizes(sizes.table()));
         } else if (request instanceof Load load) {
@@ -206,12 +211,11 @@ public final class ReplicaSetHandler implements MessageHandler {
     }
 
     /** Only the leader keeps indexes, so only it knows how far they are. */
-    private void awaitIndexes(ReplicaSet set, AwaitIndexes request) {
+    private void requireLeading(ReplicaSetRequest request) {
         if (!self.equals(sets.leader(request.replicaSetId()))) {
             throw new StoreException(
                     ErrorCode.UNAVAILABLE,
                     "The node at " + self + " does not lead the replica set " + request.replicaSetId());
         }
-        set.awaitIndexes(request.table());
     }
 }

@@ -1,6 +1,7 @@
 package io.partita.engine.cluster.replicaset;
 
 import io.partita.engine.partitions.command.Command;
+import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.partition.pages.PageRequest;
 import java.util.List;
 
@@ -27,6 +28,9 @@ sealed interface ReplicaSetRequest {
 
     /** To wait for the indexes of a table; of the leader. */
     record AwaitIndexes(int replicaSetId, int table) implements ReplicaSetRequest {}
+
+    /** Asks the leader whether global indexes have all changes of these ranges, after a short wait for them. */
+    record CatchUpIndexes(int replicaSetId, int table, List<HashRange> ranges) implements ReplicaSetRequest {}
 
     /** For sizes. */
     record Sizes(int replicaSetId, int table) implements ReplicaSetRequest {}

@@ -1,6 +1,7 @@
 package io.partita.engine.cluster.replicaset;
 
 import io.partita.engine.cluster.replicaset.ReplicaSetRequest.AwaitIndexes;
+import io.partita.engine.cluster.replicaset.ReplicaSetRequest.CatchUpIndexes;
 import io.partita.engine.cluster.replicaset.ReplicaSetRequest.Count;
 import io.partita.engine.cluster.replicaset.ReplicaSetRequest.Items;
 import io.partita.engine.cluster.replicaset.ReplicaSetRequest.Leader;
@@ -11,6 +12,7 @@ import io.partita.engine.cluster.replicaset.ReplicaSetRequest.Rest;
 import io.partita.engine.cluster.replicaset.ReplicaSetRequest.Sizes;
 import io.partita.engine.consensus.encoding.CommandEncoding;
 import io.partita.engine.consensus.encoding.ReadEncoding;
+import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.storage.item.ByteReader;
 import io.partita.engine.storage.item.ByteWriter;
 import java.util.List;
@@ -26,6 +28,7 @@ import java.util.List;
  * rest            ticket
  * items, page, count   1 byte: whether consistent; length and bytes of the keys or of what to read
  * indexes, sizes  id of the table
+ * catch up        id of the table; number of hash ranges, and the first and last hash of each
  * load            id of the partition
  * leader          nothing
  * </pre>
@@ -43,6 +46,7 @@ final class ReplicaSetRequestEncoding {
     private static final int LEADER = FIRST_KIND + 6;
     private static final int LOAD = FIRST_KIND + 7;
     private static final int COUNT = FIRST_KIND + 8;
+    private static final int CATCH_UP_INDEXES = FIRST_KIND + 9;
     private static final int LAST_KIND = FIRST_KIND + 15;
 
     private static final int ROOM = 32;
@@ -74,6 +78,8 @@ final class ReplicaSetRequestEncoding {
             return read(COUNT, request, count.consistent(), ReadEncoding.encodeRequest(count.page()));
         } else if (request instanceof AwaitIndexes indexes) {
             return number(AWAIT_INDEXES, request, indexes.table());
+        } else if (request instanceof CatchUpIndexes indexes) {
+            return catchUp(indexes);
         } else if (request instanceof Sizes sizes) {
             return number(SIZES, request, sizes.table());
         } else if (request instanceof Load load) {
@@ -149,10 +155,33 @@ final class ReplicaSetRequestEncoding {
                 yield new Count(replicaSetId, ReadEncoding.decodeRequest(reader.readBytes()), consistent);
             }
             case AWAIT_INDEXES -> new AwaitIndexes(replicaSetId, reader.readVariableInt());
+            case CATCH_UP_INDEXES ->
+                new CatchUpIndexes(
+                        replicaSetId, reader.readVariableInt(), reader.readList(ReplicaSetRequestEncoding::readRange));
             case SIZES -> new Sizes(replicaSetId, reader.readVariableInt());
             case LOAD -> new Load(replicaSetId, reader.readVariableInt());
             case LEADER -> new Leader(replicaSetId);
             default -> throw reader.corrupt("no request is of the kind " + kind);
         };
+    }
+
+    private static byte[] catchUp(CatchUpIndexes request) {
+        ByteWriter writer = begin(CATCH_UP_INDEXES, request.replicaSetId(), 0);
+        writer.writeVariable(request.table());
+        writer.writeVariable(request.ranges().size());
+        for (HashRange range : request.ranges()) {
+            writer.writeSigned(range.first());
+            writer.writeSigned(range.last());
+        }
+        return writer.toByteArray();
+    }
+
+    private static HashRange readRange(ByteReader reader) {
+        long first = reader.readSignedLong();
+        long last = reader.readSignedLong();
+        if (Long.compareUnsigned(first, last) > 0) {
+            throw reader.corrupt("a hash range ends before it begins");
+        }
+        return new HashRange(first, last);
     }
 }

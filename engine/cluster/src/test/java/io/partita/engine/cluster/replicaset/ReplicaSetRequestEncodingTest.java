@@ -18,6 +18,7 @@ import io.partita.engine.cluster.replicaset.ReplicaSetRequest.Rest;
 import io.partita.engine.cluster.replicaset.ReplicaSetRequest.Sizes;
 import io.partita.engine.consensus.encoding.AnswerEncoding;
 import io.partita.engine.partitions.command.ItemCommand;
+import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.partition.pages.PageRequest;
@@ -51,6 +52,7 @@ class ReplicaSetRequestEncodingTest {
             new ReadPage(4, PAGE, true),
             new ReplicaSetRequest.Count(4, PAGE, false),
             new AwaitIndexes(5, 70),
+            new ReplicaSetRequest.CatchUpIndexes(5, 70, List.of(HashRange.ALL, HashRange.part(1, 3))),
             new Sizes(6, 80),
             new ReplicaSetRequest.Load(6, 81),
             new Leader(0));

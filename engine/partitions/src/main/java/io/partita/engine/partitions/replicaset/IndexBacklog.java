@@ -18,6 +18,11 @@ public interface IndexBacklog {
         public void beforeRead(int table) {
             // Whatever they hold.
         }
+
+        @Override
+        public boolean catchUp(int table) {
+            return false;
+        }
     };
 
     /**
@@ -35,4 +40,7 @@ public interface IndexBacklog {
      * long: what they hold then is all that the service promises.
      */
     void beforeRead(int table);
+
+    /** Waits for the same for up to a second, whatever the options say, and returns whether the indexes have caught up. */
+    boolean catchUp(int table);
 }

@@ -13,6 +13,7 @@ import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.command.TransactionCommand;
+import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.partition.SplitPoint;
 import io.partita.engine.partitions.partition.items.PreparedItem;
@@ -275,6 +276,21 @@ public final class LocalReplicaSet implements ReplicaSet {
     @Override
     public void awaitIndexes(int table) {
         backlog.beforeRead(table);
+    }
+
+    @Override
+    public boolean catchUpIndexes(int id, List<HashRange> ranges) {
+        group.readBarrier();
+        Table table = replica.get().catalog().table(id);
+        if (table == null) {
+            throw CatalogRefusals.moved();
+        }
+        // A committed transaction has no change records until its items are finished.
+        locked.finishCommitted(table.items().all());
+        boolean isCaughtUp = backlog.catchUp(id);
+        Replica now = replica.get();
+        ranges.forEach(range -> check(now.hosts(table.items(), table.items().range(range))));
+        return isCaughtUp;
     }
 
     @Override

@@ -53,7 +53,16 @@ final class LockedReads {
         if (now.prepared().count() == 0 || page.range().isEmpty()) {
             return;
         }
-        Map<TransactionId, List<byte[]>> locked = now.prepared().matching(itemsOf(now, page));
+        finishCommitted(now, itemsOf(now, page));
+    }
+
+    /** Finishes the committed transactions that have locked items in a range. */
+    void finishCommitted(KeyRange items) {
+        finishCommitted(replica.get(), items::contains);
+    }
+
+    private void finishCommitted(Replica now, Predicate<byte[]> items) {
+        Map<TransactionId, List<byte[]>> locked = now.prepared().matching(items);
         locked.forEach((id, storageKeys) -> {
             if (decisions.isCommitted(id)) {
                 decisions.finish(now.replicaSetId(), new FinishItems(id, storageKeys, true));

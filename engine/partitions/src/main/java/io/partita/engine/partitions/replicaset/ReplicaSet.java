@@ -5,6 +5,7 @@ import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.TableDescription.Size;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.Result;
+import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.pages.PartialPage;
 import java.util.List;
@@ -77,6 +78,15 @@ public interface ReplicaSet {
      * call, but no longer than the options allow.
      */
     void awaitIndexes(int table);
+
+    /**
+     * Waits for up to a second until the global indexes of a table have taken in every write that this set had
+     * acknowledged before the call, and returns whether they have.
+     *
+     * @param ranges the parts of the table that the caller expects here
+     * @throws io.partita.engine.api.error.StoreException MOVED if one of them is not hosted here
+     */
+    boolean catchUpIndexes(int table, List<HashRange> ranges);
 
     /**
      * How much a partition holds that is hosted here, and where it can be split. It takes a few dozen looks at the store.

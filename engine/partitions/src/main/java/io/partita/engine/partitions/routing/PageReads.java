@@ -14,9 +14,7 @@ import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
-import java.util.HashSet;
 import java.util.OptionalLong;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Query and Scan: one page each, from one partition or from several one after the other. */
@@ -29,11 +27,13 @@ final class PageReads {
     private final Tables tables;
     private final ReplicaSets sets;
     private final boolean freshIndexes;
+    private final IndexCatchUp indexWaits;
 
     PageReads(Tables tables, ReplicaSets sets, boolean freshIndexes) {
         this.tables = tables;
         this.sets = sets;
         this.freshIndexes = freshIndexes;
+        this.indexWaits = new IndexCatchUp(tables, sets);
     }
 
     Page query(QueryRequest request) {
@@ -52,8 +52,8 @@ final class PageReads {
         if (startKey != null) {
             range = range.behind(StartKey.ofQuery(target, condition, startKey), !request.ascending());
         }
-        boolean strong = prepare(target, options.consistent());
-        PageAssembly page = new PageAssembly(target, options.withFilter(tables.understood(options.filter())));
+        boolean strong = prepare(target, options);
+        PageAssembly page = assembly(target, options);
         byte[] collection = target.keyspace().begin(condition.partition()).toByteArray();
         Partition partition = target.partitions().owner(Keyspace.hashOf(collection));
         page.add(sets.set(partition.replicaSetId()).read(page.next(range, !request.ascending()), strong));
@@ -75,8 +75,8 @@ final class PageReads {
         if (start != null) {
             segment = new HashRange(Keyspace.hashOf(start), segment.last());
         }
-        boolean strong = prepare(target, options.consistent());
-        PageAssembly page = new PageAssembly(target, options.withFilter(tables.understood(options.filter())));
+        boolean strong = prepare(target, options);
+        PageAssembly page = assembly(target, options);
         for (Partition partition : target.partitions().partitions()) {
             HashRange hashes = partition.range().intersection(segment);
             if (hashes != null) {
@@ -100,7 +100,7 @@ final class PageReads {
         ReadTarget target = ReadTarget.of(tables.table(table), index);
         ReadOptions options = ReadOptions.DEFAULT.counting().withConsistent(consistent);
         target.check(options);
-        boolean strong = prepare(target, consistent);
+        boolean strong = prepare(target, options);
         PageAssembly all = new PageAssembly(target, options);
         long count = 0;
         for (Partition partition : target.partitions().partitions()) {
@@ -114,21 +114,31 @@ final class PageReads {
         return OptionalLong.of(count);
     }
 
+    /** A global index costs the same units however it is read. */
+    private PageAssembly assembly(ReadTarget target, ReadOptions options) {
+        return new PageAssembly(
+                target,
+                options.withFilter(tables.understood(options.filter()))
+                        .withConsistent(options.consistent() && !target.isGlobalIndex()));
+    }
+
     /**
-     * Waits for an index if it is to be fresh; returns whether it must be read as strongly as a table can be. The sets of an index
-     * may have acknowledged to others what a replica near by has not applied yet.
+     * Waits for a global index if the read asks for that, and returns whether the read has to be strong. The sets of an
+     * index may have acknowledged to others what a replica near by has not applied yet.
      */
-    private boolean prepare(ReadTarget target, boolean consistent) {
-        if (!freshIndexes || !target.isGlobalIndex()) {
-            return consistent;
-        }
-        Set<Integer> replicaSetIds = new HashSet<>();
-        for (Partition partition : target.table().partitions().partitions()) {
-            if (replicaSetIds.add(partition.replicaSetId())) {
-                sets.set(partition.replicaSetId()).awaitIndexes(target.table().id());
+    private boolean prepare(ReadTarget target, ReadOptions options) {
+        if (!target.isGlobalIndex()) {
+            return options.consistent();
+        } else if (options.consistent()) {
+            // Later pages follow a first one that has waited.
+            if (options.startKey() == null) {
+                indexWaits.catchUp(target.table());
             }
+            return true;
+        } else if (freshIndexes) {
+            indexWaits.awaitBriefly(target.table());
         }
-        return true;
+        return freshIndexes;
     }
 
     private static void checkSegments(ScanRequest request) {

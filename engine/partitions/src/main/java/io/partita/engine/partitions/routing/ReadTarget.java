@@ -51,9 +51,6 @@ record ReadTarget(Table table, @Nullable Index index) {
         }
         options.projection().checkDistinct();
         if (isGlobalIndex()) {
-            if (options.consistent()) {
-                throw StoreException.validation("Consistent reads are not supported on global secondary indexes");
-            }
             if (options.projection().whole() && !holdsAll()) {
                 throw StoreException.validation(
                         "One or more parameter values were invalid: Select type ALL_ATTRIBUTES is"

@@ -7,6 +7,7 @@ import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
 import io.partita.engine.api.request.BatchWriteRequest;
 import io.partita.engine.api.request.BatchWriteResponse;
+import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.api.request.Page;
@@ -16,6 +17,7 @@ import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.request.TransactGetRequest;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.TransactWriteResponse;
+import io.partita.engine.api.request.TransactionLimit;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
@@ -121,7 +123,13 @@ public final class RoutedStore implements ItemStore {
     @Override
     public TransactWriteResponse transactWrite(TransactWriteRequest request) {
         coordinator.checkAllowed();
-        return transactionWrites.write(request);
+        return transactionWrites.write(request, TransactionLimit.AMAZON);
+    }
+
+    @Override
+    public Consumed commit(TransactWriteRequest request) {
+        coordinator.checkAllowed();
+        return transactionWrites.write(request, coordinator.limit()).consumed();
     }
 
     @Override
@@ -167,7 +175,8 @@ public final class RoutedStore implements ItemStore {
 
     @Override
     public Capabilities capabilities() {
-        return new Capabilities("Partita", true, true, true, true, true, BatchWriteRequest.MAX_WRITES);
+        return new Capabilities(
+                "Partita", true, true, true, true, true, BatchWriteRequest.MAX_WRITES, coordinator.limit(), true);
     }
 
     @Override

@@ -83,6 +83,11 @@ final class Tables {
         return index;
     }
 
+    /** Waits a moment for partitions that are moving; longer after more attempts. */
+    void awaitMoves(int attempts) {
+        boolean unused = source.follow(attempts);
+    }
+
     /**
      * Does something that begins with finding a table, and does it again if a part of the table has moved meanwhile.
      *

@@ -5,10 +5,12 @@ import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.error.StoreException.Reason;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.RequestToken;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.TransactWriteResponse;
+import io.partita.engine.api.request.TransactionLimit;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.partitions.command.ItemCommand;
@@ -27,6 +29,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Writes of several items that happen together or not at all. */
@@ -44,9 +48,13 @@ final class TransactionWrites {
         this.coordinator = coordinator;
     }
 
-    TransactWriteResponse write(TransactWriteRequest request) {
-        checkNumber(request.writes().size());
-        return tables.following(() -> writeOnce(request));
+    TransactWriteResponse write(TransactWriteRequest request, TransactionLimit limit) {
+        int parts = request.writes().size();
+        if (parts == 0 || limit.equals(TransactionLimit.AMAZON)) {
+            checkNumber(parts);
+        }
+        limit.check(parts, 0);
+        return tables.following(() -> writeOnce(request, limit));
     }
 
     /** @throws StoreException VALIDATION in the words of the service */
@@ -58,8 +66,11 @@ final class TransactionWrites {
         }
     }
 
-    private TransactWriteResponse writeOnce(TransactWriteRequest request) {
-        List<PreparedWrite> writes = prepare(request.writes());
+    private TransactWriteResponse writeOnce(TransactWriteRequest request, TransactionLimit limit) {
+        List<PreparedWrite> writes = prepare(request.writes(), limit);
+        if (writes.size() > TransactWriteRequest.MAX_WRITES) {
+            checkStoredSize(writes, limit);
+        }
         List<Part> parts = writes.stream()
                 .map(write -> new Part(write.replicaSetId(), write.command()))
                 .toList();
@@ -80,7 +91,7 @@ final class TransactionWrites {
         throw new StoreException(ErrorCode.INTERNAL, "A transaction came back with " + result);
     }
 
-    private List<PreparedWrite> prepare(List<WriteRequest> requests) {
+    private List<PreparedWrite> prepare(List<WriteRequest> requests, TransactionLimit limit) {
         List<@Nullable PreparedWrite> writes = new ArrayList<>(requests.size());
         List<Reason> reasons = new ArrayList<>(requests.size());
         Set<ByteBuffer> keys = new HashSet<>();
@@ -103,10 +114,7 @@ final class TransactionWrites {
             writes.add(write);
             reasons.add(reason);
         }
-        if (bytes > TransactWriteRequest.MAX_BYTES) {
-            throw StoreException.validation("The items of a transaction have " + bytes
-                    + " bytes together, and the most is " + TransactWriteRequest.MAX_BYTES);
-        }
+        limit.check(requests.size(), bytes);
         List<PreparedWrite> all = new ArrayList<>(requests.size());
         for (PreparedWrite write : writes) {
             if (write != null) {
@@ -117,6 +125,35 @@ final class TransactionWrites {
             throw StoreException.cancelled(judged(writes, reasons));
         }
         return all;
+    }
+
+    /**
+     * Refuses small writes of many large items, all of which a replica would have to hold at once. The replicas cannot
+     * decide that themselves, because those of older releases would decide otherwise.
+     */
+    private void checkStoredSize(List<PreparedWrite> writes, TransactionLimit limit) {
+        long bytes = 0;
+        for (List<PreparedWrite> share : writes.stream()
+                .collect(Collectors.groupingBy(PreparedWrite::replicaSetId, TreeMap::new, Collectors.toList()))
+                .values()) {
+            for (int begin = 0; begin < share.size(); begin += BatchGetRequest.MAX_KEYS) {
+                List<PreparedWrite> some =
+                        share.subList(begin, Math.min(share.size(), begin + BatchGetRequest.MAX_KEYS));
+                List<@Nullable Item> stored = sets.set(some.get(0).replicaSetId())
+                        .getEach(
+                                some.stream()
+                                        .map(write -> write.command().storageKey())
+                                        .toList(),
+                                false);
+                for (int i = 0; i < some.size(); i++) {
+                    Item item = stored.get(i);
+                    bytes += Math.max(
+                            item == null ? 0 : item.sizeBytes(),
+                            some.get(i).request().writtenBytes());
+                }
+                limit.check(writes.size(), bytes);
+            }
+        }
     }
 
     /** The service says so of the part of a transaction that does not fit its table, and everything else of the whole request. */

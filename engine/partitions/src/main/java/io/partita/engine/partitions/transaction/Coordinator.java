@@ -3,6 +3,8 @@ package io.partita.engine.partitions.transaction;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.request.TransactWriteRequest;
+import io.partita.engine.api.request.TransactionLimit;
 import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.command.RepeatableRequest;
 import io.partita.engine.partitions.command.Result;
@@ -31,6 +33,13 @@ import org.jspecify.annotations.Nullable;
 /** Commits transactions that this process was asked for. Safe for any number of threads if the random generator is. */
 public final class Coordinator {
 
+    /** One command writes all items, and no log entry has to carry it. */
+    private static final TransactionLimit IN_ONE_PROCESS = new TransactionLimit(100_000, 64L << 20);
+
+    /** The share of each replica set is one log entry, and has to be applied within {@link Recovery#PATIENCE}. */
+    private static final TransactionLimit IN_A_CLUSTER = new TransactionLimit(10_000, TransactWriteRequest.MAX_BYTES);
+
+    private final TransactionLimit limit;
     private final LedgerClient ledger;
     private final ClaimedWrites claims;
     private final InstantSource clock;
@@ -50,13 +59,14 @@ public final class Coordinator {
      * @param permission throws an UNAVAILABLE StoreException while a node of the cluster does not know transactions
      */
     public Coordinator(ReplicaSets sets, InstantSource clock, RandomGenerator random, Runnable permission) {
-        this(sets, clock, random, permission, () -> 0);
+        this(sets, clock, random, permission, () -> 0, IN_A_CLUSTER);
     }
 
     /** The only coordinator of a store of one process, whose requests bring the time to the ledger. */
     public static Coordinator embedded(
             ReplicaSet set, LedgerState ledger, InstantSource clock, RandomGenerator random) {
-        return new Coordinator(id -> set, clock, random, () -> {}, new ForwardClock(clock, ledger.millis())::millis);
+        return new Coordinator(
+                id -> set, clock, random, () -> {}, new ForwardClock(clock, ledger.millis())::millis, IN_ONE_PROCESS);
     }
 
     private Coordinator(
@@ -64,7 +74,9 @@ public final class Coordinator {
             InstantSource clock,
             RandomGenerator random,
             Runnable permission,
-            LongSupplier ledgerTime) {
+            LongSupplier ledgerTime,
+            TransactionLimit limit) {
+        this.limit = limit;
 
         this.ledger = new LedgerClient(sets);
         this.claims = new ClaimedWrites(ledger);
@@ -81,6 +93,11 @@ public final class Coordinator {
      */
     public void checkAllowed() {
         permission.run();
+    }
+
+    /** The largest transaction that it commits. */
+    public TransactionLimit limit() {
+        return limit;
     }
 
     /** A request that comes now, and may come again. */

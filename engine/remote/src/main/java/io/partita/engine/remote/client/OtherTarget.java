@@ -2,6 +2,8 @@ package io.partita.engine.remote.client;
 
 import java.io.ByteArrayInputStream;
 import java.util.Optional;
+import java.util.function.Consumer;
+import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
 import software.amazon.awssdk.core.interceptor.Context;
 import software.amazon.awssdk.core.interceptor.ExecutionAttribute;
 import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
@@ -15,13 +17,23 @@ import software.amazon.awssdk.http.SdkHttpRequest;
  */
 public final class OtherTarget implements ExecutionInterceptor {
     /** With what the targets begin that only a Partita server knows. */
-    public static final String OWN = "Partita_20261101.";
+    private static final String OWN = "Partita_20261101.";
 
     /** The target of a request, where it is not that of the SDK. */
-    public static final ExecutionAttribute<String> TARGET = new ExecutionAttribute<>("PartitaTarget");
+    private static final ExecutionAttribute<String> TARGET = new ExecutionAttribute<>("PartitaTarget");
 
     /** The body of a request, where it is not that of the SDK: JSON, which nobody changes any more. */
-    public static final ExecutionAttribute<byte[]> BODY = new ExecutionAttribute<>("PartitaBody");
+    private static final ExecutionAttribute<byte[]> BODY = new ExecutionAttribute<>("PartitaBody");
+
+    /** Sends a request as one of Partita's own operations. */
+    public static Consumer<AwsRequestOverrideConfiguration.Builder> own(String operation) {
+        return call -> call.putExecutionAttribute(TARGET, OWN + operation);
+    }
+
+    /** The same with another body. */
+    public static Consumer<AwsRequestOverrideConfiguration.Builder> own(String operation, byte[] body) {
+        return own(operation).andThen(call -> call.putExecutionAttribute(BODY, body));
+    }
 
     @Override
     public SdkHttpRequest modifyHttpRequest(Context.ModifyHttpRequest context, ExecutionAttributes attributes) {

@@ -17,7 +17,6 @@ import software.amazon.awssdk.services.dynamodb.model.TableDescription;
  * counted hours ago. Safe to share between threads.
  */
 public final class ExactCounts {
-    private static final String TARGET = OtherTarget.OWN + "CountItems";
 
     private final Nodes nodes;
     private final EndpointProbe probe;
@@ -39,9 +38,7 @@ public final class ExactCounts {
                             CallEffect.READ,
                             table,
                             client -> client.describeTable(request -> request.tableName(table)
-                                    .overrideConfiguration(
-                                            call -> call.putExecutionAttribute(OtherTarget.TARGET, TARGET)
-                                                    .putExecutionAttribute(OtherTarget.BODY, body))))
+                                    .overrideConfiguration(OtherTarget.own("CountItems", body))))
                     .table();
             Long items = counted == null ? null : counted.itemCount();
             return items == null ? OptionalLong.empty() : OptionalLong.of(items);

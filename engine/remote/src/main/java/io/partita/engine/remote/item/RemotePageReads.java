@@ -1,5 +1,7 @@
 package io.partita.engine.remote.item;
 
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.Consumed;
@@ -10,14 +12,18 @@ import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.remote.client.CallEffect;
 import io.partita.engine.remote.client.Nodes;
+import io.partita.engine.remote.client.OtherTarget;
 import io.partita.engine.remote.expression.ExpressionWriter;
+import io.partita.engine.remote.probe.EndpointProbe;
 import io.partita.engine.remote.table.KnownKeys;
 import io.partita.engine.remote.table.KnownKeys.Shape;
 import io.partita.engine.remote.value.EngineValues;
 import io.partita.engine.remote.value.WireValues;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.ConsumedCapacity;
 import software.amazon.awssdk.services.dynamodb.model.QueryResponse;
@@ -29,14 +35,18 @@ import software.amazon.awssdk.services.dynamodb.model.Select;
 public final class RemotePageReads {
     private final Nodes nodes;
     private final KnownKeys knownKeys;
+    private final EndpointProbe probe;
 
-    public RemotePageReads(Nodes nodes, KnownKeys knownKeys) {
+    public RemotePageReads(Nodes nodes, KnownKeys knownKeys, EndpointProbe probe) {
+        this.probe = probe;
         this.nodes = nodes;
         this.knownKeys = knownKeys;
     }
 
     public Page query(QueryRequest request) {
-        return knownKeys.call(request.table(), shape -> query(request, shape));
+        return read(
+                request.options(),
+                options -> knownKeys.call(request.table(), shape -> query(request.withOptions(options), shape)));
     }
 
     private Page query(QueryRequest request, Shape shape) {
@@ -61,6 +71,7 @@ public final class RemotePageReads {
                         .scanIndexForward(request.ascending())
                         .exclusiveStartKey(startKey(options))
                         .returnConsumedCapacity(capacity(request.index()))
+                        .overrideConfiguration(target("Query", request.table(), request.index(), options))
                         .build();
         QueryResponse response =
                 nodes.call(CallEffect.READ, resource(request.table(), request.index()), client -> client.query(wire));
@@ -73,6 +84,10 @@ public final class RemotePageReads {
     }
 
     public Page scan(ScanRequest request) {
+        return read(request.options(), options -> scanOnce(request.withOptions(options)));
+    }
+
+    private Page scanOnce(ScanRequest request) {
         ReadOptions options = request.options();
         boolean whole = request.segment() == 0 && request.totalSegments() == 1;
         ExpressionWriter expressions = new ExpressionWriter();
@@ -91,6 +106,7 @@ public final class RemotePageReads {
                         .limit(limit(options))
                         .exclusiveStartKey(startKey(options))
                         .returnConsumedCapacity(capacity(request.index()))
+                        .overrideConfiguration(target("Scan", request.table(), request.index(), options))
                         .build();
         ScanResponse response =
                 nodes.call(CallEffect.READ, resource(request.table(), request.index()), client -> client.scan(wire));
@@ -100,6 +116,37 @@ public final class RemotePageReads {
                 response.scannedCount(),
                 response.lastEvaluatedKey(),
                 response.consumedCapacity());
+    }
+
+    /**
+     * Repeats a consistent read of a global index as an eventual one if it has reached an older node of a cluster that is
+     * being upgraded. Such a node does not know Partita's own operation, and knows every other read.
+     */
+    private Page read(ReadOptions options, Function<ReadOptions, Page> read) {
+        try {
+            return read.apply(options);
+        } catch (StoreException refused) {
+            if (refused.code() != ErrorCode.NOT_SUPPORTED
+                    || !options.consistent()
+                    || !probe.get().consistentIndexes()) {
+                throw refused;
+            }
+            return read.apply(options.withConsistent(false));
+        }
+    }
+
+    /** Partita's own Query and Scan read a global index consistently. Null for the operation of the protocol. */
+    private @Nullable AwsRequestOverrideConfiguration target(
+            String operation, String table, @Nullable String index, ReadOptions options) {
+        if (index == null
+                || !options.consistent()
+                || !probe.get().consistentIndexes()
+                || knownKeys.of(table).localIndexes().contains(index)) {
+            return null;
+        }
+        AwsRequestOverrideConfiguration.Builder own = AwsRequestOverrideConfiguration.builder();
+        OtherTarget.own(operation).accept(own);
+        return own.build();
     }
 
     /** Who only counts may not project. */

@@ -9,6 +9,7 @@ import io.partita.engine.api.request.RequestToken;
 import io.partita.engine.api.request.TransactGetRequest;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.TransactWriteResponse;
+import io.partita.engine.api.request.TransactionLimit;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.remote.client.CallEffect;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import software.amazon.awssdk.services.dynamodb.model.ConsumedCapacity;
@@ -51,17 +53,34 @@ public final class RemoteTransactions {
      * @throws StoreException UNKNOWN_OUTCOME if no answer came, with a token not to a second request either
      */
     public TransactWriteResponse write(TransactWriteRequest request) {
-        RequestToken token = request.token();
-        Supplier<TransactWriteItemsResponse> call = () -> {
+        TransactWriteItemsResponse response = write(request, tables -> {
             TransactWriteItemsRequest wire = wire(request);
-            String tables = Nodes.resource(request.writes().stream().map(WriteRequest::table));
-            return token == null ? send(wire, tables) : sendUntilKnown(wire, tables);
-        };
+            return () -> nodes.call(CallEffect.WRITE, tables, client -> client.transactWriteItems(wire));
+        });
+        return new TransactWriteResponse(responses(request.writes(), response.consumedCapacity()));
+    }
+
+    /** Writes several items: with TransactWriteItems where they fit, and otherwise in parts. */
+    public Consumed commit(TransactWriteRequest request) {
+        if (CommitParts.fitsOneRequest(request)
+                || probe.get().transactionLimit().equals(TransactionLimit.AMAZON)) {
+            return write(request).consumed();
+        }
+        probe.get().transactionLimit().check(request.writes().size(), 0);
+        return write(request, tables -> new CommitParts(nodes, knownKeys, request, tables)::send);
+    }
+
+    /** @param sender prepares the request for the tables that it names, and returns what sends it once */
+    private <T> T write(TransactWriteRequest request, Function<String, Supplier<T>> sender) {
+        boolean hasToken = request.token() != null;
         Stream<String> keyed = request.writes().stream()
                 .filter(write -> !(write instanceof WriteRequest.Put))
                 .map(WriteRequest::table);
-        TransactWriteItemsResponse response = supported(() -> withShapes(keyed, token == null, call));
-        return new TransactWriteResponse(responses(request.writes(), response.consumedCapacity()));
+        return supported(() -> withShapes(keyed, !hasToken, () -> {
+            Supplier<T> send =
+                    sender.apply(Nodes.resource(request.writes().stream().map(WriteRequest::table)));
+            return hasToken ? sendUntilKnown(send) : send.get();
+        }));
     }
 
     private TransactWriteItemsRequest wire(TransactWriteRequest request) {
@@ -78,23 +97,19 @@ public final class RemoteTransactions {
                 .build();
     }
 
-    private TransactWriteItemsResponse send(TransactWriteItemsRequest wire, String tables) {
-        return nodes.call(CallEffect.WRITE, tables, client -> client.transactWriteItems(wire));
-    }
-
     /**
      * Sends the request once more if nobody knows what has become of it. If that succeeds, it was done once, whichever of the two
      * did it. If it is refused, the first may still be on its way, so that nothing is known.
      */
-    private TransactWriteItemsResponse sendUntilKnown(TransactWriteItemsRequest wire, String tables) {
+    private static <T> T sendUntilKnown(Supplier<T> send) {
         try {
-            return send(wire, tables);
+            return send.get();
         } catch (StoreException unknown) {
             if (unknown.code().outcome() == ErrorCode.Outcome.NOT_DONE) {
                 throw unknown;
             }
             try {
-                return send(wire, tables);
+                return send.get();
             } catch (StoreException second) {
                 unknown.addSuppressed(second);
                 throw unknown;

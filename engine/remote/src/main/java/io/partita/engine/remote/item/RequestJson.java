@@ -21,6 +21,13 @@ final class RequestJson {
         return json.writeEndObject().getBytes();
     }
 
+    /** The structure alone. */
+    static byte[] of(SdkPojo structure) {
+        JsonWriter json = JsonWriter.create();
+        writeStructure(json, structure);
+        return json.getBytes();
+    }
+
     private static void writeStructure(JsonWriter json, SdkPojo structure) {
         json.writeStartObject();
         for (SdkField<?> field : structure.sdkFields()) {

@@ -25,7 +25,6 @@ import software.amazon.awssdk.services.dynamodb.model.ConsumedCapacity;
  * Others take them one by one. Safe to share between threads.
  */
 public final class WritePages {
-    private static final String TARGET = OtherTarget.OWN + "WriteItems";
 
     private final Nodes nodes;
     private final KnownKeys knownKeys;
@@ -84,9 +83,8 @@ public final class WritePages {
             outcomes = outcomes(nodes.call(
                     CallEffect.WRITE,
                     Nodes.resource(page.writes().stream().map(WriteRequest::table)),
-                    client -> client.batchExecuteStatement(request ->
-                            request.overrideConfiguration(call -> call.putExecutionAttribute(OtherTarget.TARGET, TARGET)
-                                    .putExecutionAttribute(OtherTarget.BODY, body)))));
+                    client -> client.batchExecuteStatement(
+                            request -> request.overrideConfiguration(OtherTarget.own("WriteItems", body)))));
         } catch (StoreException failure) {
             return withoutAnswer(page.writes(), failure);
         }

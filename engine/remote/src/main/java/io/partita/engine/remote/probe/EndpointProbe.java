@@ -4,8 +4,12 @@ import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.BatchWriteRequest;
+import io.partita.engine.api.request.TransactionLimit;
 import io.partita.engine.remote.client.Nodes;
+import io.partita.engine.remote.client.OtherTarget;
 import io.partita.engine.remote.error.ServiceErrors;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -84,7 +88,28 @@ public final class EndpointProbe implements Supplier<Capabilities> {
                 product == Product.PARTITA,
                 false,
                 BatchWriteRequest.MAX_WRITES);
-        return new Findings(product, capabilities);
+        return new Findings(product, product == Product.PARTITA ? extended(capabilities) : capabilities);
+    }
+
+    /** A server of release 0.2.0 or older does not know the question, and has none of the extensions. */
+    private Capabilities extended(Capabilities plain) {
+        Map<String, String> answer = new HashMap<>();
+        byte[] nothing = "{}".getBytes(StandardCharsets.UTF_8);
+        ErrorCode refusal = refusal(() -> nodes.firstContact(
+                        client -> client.listTagsOfResource(request -> request.resourceArn(NO_ARN)
+                                .overrideConfiguration(OtherTarget.own("DescribeExtensions", nothing))))
+                .tags()
+                .forEach(tag -> answer.put(tag.key(), tag.value())));
+        if (refusal != null && refusal.retry() != ErrorCode.Retry.NEVER) {
+            throw new StoreException(refusal, nodes.name() + " did not report what it can do; connect again");
+        }
+        try {
+            TransactionLimit limit = new TransactionLimit(
+                    Integer.parseInt(answer.get("TransactionItems")), Long.parseLong(answer.get("TransactionBytes")));
+            return plain.extended(limit, Boolean.parseBoolean(answer.get("ConsistentIndexes")));
+        } catch (NumberFormatException unanswered) {
+            return plain;
+        }
     }
 
     /**

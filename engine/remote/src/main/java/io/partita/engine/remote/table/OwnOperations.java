@@ -20,9 +20,8 @@ final class OwnOperations {
     static void truncate(Nodes nodes, String table) {
         nodes.call(
                 CallEffect.WRITE,
-                client -> client.describeTable(request -> request.tableName(table)
-                        .overrideConfiguration(call ->
-                                call.putExecutionAttribute(OtherTarget.TARGET, OtherTarget.OWN + "TruncateTable"))));
+                client -> client.describeTable(
+                        request -> request.tableName(table).overrideConfiguration(OtherTarget.own("TruncateTable"))));
     }
 
     static void rename(Nodes nodes, String table, String name) {
@@ -30,7 +29,6 @@ final class OwnOperations {
                 CallEffect.WRITE,
                 client -> client.restoreTableToPointInTime(request -> request.sourceTableName(table)
                         .targetTableName(name)
-                        .overrideConfiguration(call ->
-                                call.putExecutionAttribute(OtherTarget.TARGET, OtherTarget.OWN + "RenameTable"))));
+                        .overrideConfiguration(OtherTarget.own("RenameTable"))));
     }
 }

@@ -28,7 +28,7 @@ final class CountItems implements Operation {
     CountItems(ItemStore store, AuthorizedTables tables) {
         this.store = store;
         this.tables = tables;
-        this.scan = new ScanOperation(store, tables);
+        this.scan = new ScanOperation(store, tables, true);
     }
 
     @Override

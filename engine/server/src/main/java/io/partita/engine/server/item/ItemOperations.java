@@ -20,8 +20,8 @@ public final class ItemOperations {
                 new DeleteItem(store, tables),
                 new BatchGetItem(store, tables),
                 new BatchWriteItem(store, tables),
-                new QueryOperation(store, tables),
-                new ScanOperation(store, tables)));
+                new QueryOperation(store, tables, false),
+                new ScanOperation(store, tables, false)));
         if (store.capabilities().transactions()) {
             operations.add(new TransactGetItems(store, tables));
             operations.add(new TransactWriteItems(store, tables));
@@ -30,8 +30,15 @@ public final class ItemOperations {
     }
 
     /** Those that the protocol does not know. */
-    public static List<Operation> own(ItemStore store, TableStates states, Resources resources) {
+    public static List<Operation> own(ItemStore store, TableStates states, Resources resources, Uploads uploads) {
         AuthorizedTables tables = new AuthorizedTables(store, states, resources);
-        return List.of(new WriteItems(store, tables), new CountItems(store, tables));
+
+        return List.of(
+                new DescribeExtensions(store),
+                new WriteItems(store, tables),
+                new CountItems(store, tables),
+                new CommitItems(store, tables, uploads),
+                new QueryOperation(store, tables, true),
+                new ScanOperation(store, tables, true));
     }
 }

@@ -70,8 +70,11 @@ final class QueryOperation implements Operation {
 
     private final ItemStore store;
     private final AuthorizedTables tables;
+    private final boolean consistentIndexes;
 
-    QueryOperation(ItemStore store, AuthorizedTables tables) {
+    /** @param consistentIndexes whether ConsistentRead is allowed on a global index, which is Partita's extension */
+    QueryOperation(ItemStore store, AuthorizedTables tables, boolean consistentIndexes) {
+        this.consistentIndexes = consistentIndexes;
         this.store = store;
         this.tables = tables;
     }
@@ -112,6 +115,9 @@ final class QueryOperation implements Operation {
         KeyCondition condition = key.of(schema);
         checkFilter(request, schema);
         KeyPaths.check(table, projection, filter);
+        if (!consistentIndexes) {
+            Selection.refuseConsistentIndex(request, table);
+        }
         ReadOptions options = selection.options(request, request.get(LIMIT, 0L), filter, startKey);
         QueryRequest query = new QueryRequest(table.name(), index, condition, request.get(FORWARD, true), options);
         return new PageAnswer(request, table, store.query(query), selection.countOnly());

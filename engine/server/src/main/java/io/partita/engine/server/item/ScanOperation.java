@@ -59,8 +59,11 @@ final class ScanOperation implements Operation {
 
     private final ItemStore store;
     private final AuthorizedTables tables;
+    private final boolean consistentIndexes;
 
-    ScanOperation(ItemStore store, AuthorizedTables tables) {
+    /** @param consistentIndexes whether ConsistentRead is allowed on a global index, which is Partita's extension */
+    ScanOperation(ItemStore store, AuthorizedTables tables, boolean consistentIndexes) {
+        this.consistentIndexes = consistentIndexes;
         this.store = store;
         this.tables = tables;
     }
@@ -100,6 +103,9 @@ final class ScanOperation implements Operation {
             StartKeys.check(startKey, table, schema);
         }
         KeyPaths.check(table, projection, filter);
+        if (!consistentIndexes) {
+            Selection.refuseConsistentIndex(request, table);
+        }
         ReadOptions options = selection.options(request, request.get(LIMIT, 0L), filter, startKey);
         ScanRequest scan = new ScanRequest(
                 table.name(),

@@ -4,6 +4,8 @@ import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.ReadOptions;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.wire.Parameters;
 import java.util.function.UnaryOperator;
@@ -48,6 +50,16 @@ record Selection(Projection projection, boolean countOnly) {
     ReadOptions options(Parameters request, long limit, @Nullable Condition filter, @Nullable Item startKey) {
         return new ReadOptions(
                 filter, projection, countOnly, request.get(ItemMembers.CONSISTENT, false), (int) limit, startKey);
+    }
+
+    /** @throws ServiceException VALIDATION if the request reads a global index consistently */
+    static void refuseConsistentIndex(Parameters request, TableDefinition table) {
+        String index = request.get(ItemMembers.INDEX_NAME);
+        if (index != null
+                && request.get(ItemMembers.CONSISTENT, false)
+                && table.index(index).filter(IndexDefinition::isGlobal).isPresent()) {
+            throw ServiceException.validation("Consistent reads are not supported on global secondary indexes");
+        }
     }
 
     private static String unwanted(Parameters request, String select) {

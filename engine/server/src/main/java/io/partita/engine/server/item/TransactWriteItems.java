@@ -44,20 +44,35 @@ final class TransactWriteItems implements Operation {
 
     @Override
     public Answer answer(Call call) throws IOException {
-        TransactWriteMembers members = TransactWriteMembers.checked(call.readUnchecked(TransactWriteMembers.REQUEST));
-        List<TransactedWrite> writes =
-                members.writes().stream().map(TransactedWrite::of).toList();
+        Parameters request = call.readUnchecked(TransactWriteMembers.REQUEST);
+        Allowed allowed = check(call, request);
+        try {
+            TransactWriteResponse response =
+                    store.transactWrite(new TransactWriteRequest(allowed.requests(), token(request)));
+            return new TransactWriteAnswer(request, allowed.writes(), allowed.definitions(), response);
+        } catch (StoreException failure) {
+            throw refusal(failure);
+        }
+    }
+
+    /** The entries of a request, with the table of each and what each asks of the store. */
+    record Allowed(List<TransactedWrite> writes, List<TableDefinition> definitions, List<WriteRequest> requests) {}
+
+    /** Checks a request, and asks the caller's policy about each of its entries. */
+    Allowed check(Call call, Parameters request) {
+        List<TransactedWrite> writes = TransactWriteMembers.checked(request).writes().stream()
+                .map(TransactedWrite::of)
+                .toList();
         List<TableDefinition> definitions = new ArrayList<>(writes.size());
         for (TransactedWrite write : writes) {
-            definitions.add(open(call, members.request(), write));
+            definitions.add(open(call, request, write));
         }
         List<WriteRequest> requests = new ArrayList<>(writes.size());
         for (int i = 0; i < writes.size(); i++) {
             requests.add(writes.get(i).on(definitions.get(i)));
         }
         checkTogether(writes, definitions);
-        TransactWriteResponse response = write(new TransactWriteRequest(requests, token(members.request())));
-        return new TransactWriteAnswer(members.request(), writes, definitions, response);
+        return new Allowed(writes, definitions, requests);
     }
 
     private TableDefinition open(Call call, Parameters request, TransactedWrite write) {
@@ -99,14 +114,6 @@ final class TransactWriteItems implements Operation {
                         text,
                         request.get(ItemMembers.RETURN_CONSUMED_CAPACITY, "NONE") + " "
                                 + request.get(ItemMembers.RETURN_COLLECTION_METRICS, "NONE"));
-    }
-
-    private TransactWriteResponse write(TransactWriteRequest request) {
-        try {
-            return store.transactWrite(request);
-        } catch (StoreException failure) {
-            throw refusal(failure);
-        }
     }
 
     /** An empty key or an item that is too large is no reason of a cancellation: it is the whole call that is refused. */

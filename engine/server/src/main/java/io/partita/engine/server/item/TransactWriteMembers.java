@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param writes its entries, in their order
  */
 record TransactWriteMembers(Parameters request, List<Asked> writes) {
-    private static final Member<List<Entry>> ITEMS = TransactMembers.items(TransactAction.ENTRY);
+    static final Member<List<Entry>> ITEMS = TransactMembers.items(TransactAction.ENTRY);
     private static final Member<List<Entry>> BOUNDED_ITEMS = TransactMembers.bounded(ITEMS);
 
     static final Structure REQUEST = Structure.of(

@@ -57,6 +57,13 @@ public final class Parameters {
         return parameters;
     }
 
+    /** The values of the members that another structure has too. */
+    public Parameters within(Structure other) {
+        Parameters parameters = other.empty();
+        other.forEach((member, index) -> parameters.values[index] = structure.has(member) ? get(member) : null);
+        return parameters;
+    }
+
     /** As the service prints a structure that breaks a constraint. */
     @Override
     public String toString() {

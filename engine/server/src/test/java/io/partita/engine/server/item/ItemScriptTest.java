@@ -56,7 +56,7 @@ class ItemScriptTest {
         states = new TableStates(store, Executors.newSingleThreadScheduledExecutor(), TableStates.Delays.NONE);
         Resources resources = new Resources("eu-west-1", "000000000000");
         operations = new ArrayList<>(ItemOperations.of(store, states, resources));
-        operations.addAll(ItemOperations.own(store, states, resources));
+        operations.addAll(ItemOperations.own(store, states, resources, new Uploads(1 << 20, (delay, task) -> {})));
     }
 
     @AfterAll

@@ -99,6 +99,9 @@ final class GoldenFile {
                 List<String> sorted = new ArrayList<>(lines.subList(0, 1));
                 lines.stream().skip(1).sorted().forEach(sorted::add);
                 lines = sorted;
+            } else if (name.equals("warning")) {
+                // Their order follows that of a scan.
+                lines = lines.stream().sorted().toList();
             }
             sections.put(name, lines);
         });

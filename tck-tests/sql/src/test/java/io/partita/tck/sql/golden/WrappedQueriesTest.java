@@ -28,6 +28,9 @@ class WrappedQueriesTest {
     /** Two forms whose released meaning differs within another query: the star of an index, and the bare name of a table. */
     private static final Pattern OWN_MEANING = Pattern.compile("SELECT (\\* FROM \\S+\\.|(\\w+) FROM \\2 WHERE)");
 
+    /** A locking clause stands only at the end of a whole statement. */
+    private static final Pattern LOCKS = Pattern.compile("\\bFOR (UPDATE|SHARE|KEY SHARE|NO KEY UPDATE)\\b");
+
     private final Random random = new Random(Seeds.orElse(1));
 
     @Test
@@ -40,6 +43,7 @@ class WrappedQueriesTest {
         if (!text.startsWith("SELECT")
                 || text.contains("NEXTVAL")
                 || OWN_MEANING.matcher(text).lookingAt()
+                || LOCKS.matcher(text).find()
                 || ANY_ROWS.matcher(text).matches()) {
             return false;
         }

@@ -113,6 +113,8 @@ public final class Database implements AutoCloseable {
             items.sort(null);
             dump.put(table, items);
         }
+        // Queries take locks, and a timer renews them.
+        dump.remove("partita_row_locks");
         return dump;
     }
 

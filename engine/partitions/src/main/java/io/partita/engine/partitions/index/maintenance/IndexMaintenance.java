@@ -39,6 +39,9 @@ public final class IndexMaintenance implements IndexBacklog, AutoCloseable {
     /** A partition of an index is changing sets. */
     private static final Duration MOVING = Duration.ofMillis(10);
 
+    /** Well below the time that nodes wait for each other. */
+    private static final Duration CATCH_UP = Duration.ofSeconds(1);
+
     private final IndexSource source;
     private final BiConsumer<Table, Index> onFilled;
     private final BackgroundLoop loop;
@@ -206,6 +209,15 @@ public final class IndexMaintenance implements IndexBacklog, AutoCloseable {
 
     @Override
     public void beforeRead(int id) {
+        boolean unused = awaitChanges(id, bounds.indexWait());
+    }
+
+    @Override
+    public boolean catchUp(int id) {
+        return awaitChanges(id, CATCH_UP);
+    }
+
+    private boolean awaitChanges(int id, Duration patience) {
         long start = waits.nanoTime().getAsLong();
         for (Partition partition : source.partitions(id)) {
             long target = source.changes().last(partition.id());
@@ -214,13 +226,14 @@ public final class IndexMaintenance implements IndexBacklog, AutoCloseable {
             // the same.
             Turn turn = Turn.TAKEN;
             while (turn == Turn.TAKEN && !maintenance.hasTakenIn(target)) {
-                long left = bounds.indexWait().toNanos() - (waits.nanoTime().getAsLong() - start);
+                long left = patience.toNanos() - (waits.nanoTime().getAsLong() - start);
                 turn = left <= 0 ? Turn.FAILED : advance(partition.id(), left);
             }
             if (turn == Turn.FAILED) {
-                return;
+                return false;
             }
         }
+        return true;
     }
 
     @Override

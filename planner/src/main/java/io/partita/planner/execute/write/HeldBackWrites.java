@@ -6,6 +6,7 @@ import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.KeySchema;
+import io.partita.planner.execute.read.Contention;
 import io.partita.planner.execute.read.MeteredStore;
 import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -18,11 +19,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Makes a statement wait for global indexes. A store holds a write back only briefly, because requests have deadlines,
- * and then refuses it. Such a write has not happened, and this class sends it again. It gives up when the statement
- * stops, or when the store has admitted nothing in many attempts.
+ * Makes a statement wait for global indexes, and for transactions that are being committed. A store holds a write back
+ * only briefly, because requests have deadlines, and then refuses it. Such a write has not happened, and this class
+ * sends it again. It gives up when the statement stops, or when the store has admitted nothing for a long time.
  */
-final class IndexBackpressure {
+final class HeldBackWrites {
     /** Their pauses add up to about half a minute. */
     private static final int MAX_FUTILE_ATTEMPTS = 60;
 
@@ -35,7 +36,7 @@ final class IndexBackpressure {
     /** Counted over all chunks, so that a batch does not wait again in each. */
     private int futileAttempts;
 
-    IndexBackpressure(MeteredStore store, ReadContext context) {
+    HeldBackWrites(MeteredStore store, ReadContext context) {
         this.store = store;
         this.context = context;
     }
@@ -48,7 +49,7 @@ final class IndexBackpressure {
     /** @param requests to one table */
     List<WriteOutcome> writeEach(List<WriteRequest> requests) {
         List<WriteOutcome> outcomes = store.writeEach(requests);
-        if (outcomes.stream().anyMatch(IndexBackpressure::isHeldBack)) {
+        if (outcomes.stream().anyMatch(HeldBackWrites::isHeldBack)) {
             return repeat(requests, outcomes);
         }
         futileAttempts = 0;
@@ -56,7 +57,13 @@ final class IndexBackpressure {
     }
 
     private static boolean isHeldBack(WriteOutcome outcome) {
-        return outcome instanceof WriteOutcome.Failed failed && failed.failure().isIndexBacklog();
+        return outcome instanceof WriteOutcome.Failed failed
+                && (failed.failure().isIndexBacklog() || isConflict(failed));
+    }
+
+    private static boolean isConflict(WriteOutcome outcome) {
+        return outcome instanceof WriteOutcome.Failed failed
+                && failed.failure().code() == ErrorCode.TRANSACTION_CONFLICT;
     }
 
     private List<WriteOutcome> repeat(List<WriteRequest> requests, List<WriteOutcome> first) {
@@ -64,9 +71,8 @@ final class IndexBackpressure {
         try {
             KeySchema key = context.store().definition(requests.get(0).table()).key();
             List<Integer> open = repeatable(requests, outcomes, key);
-            while (!open.isEmpty() && futileAttempts < MAX_FUTILE_ATTEMPTS) {
-                futileAttempts++;
-                pause();
+            Contention contention = new Contention(context.workers().pause(), context.execution());
+            while (!open.isEmpty() && (isConflict(outcomes.get(open.get(0))) ? contention.pause() : awaitIndexes())) {
                 List<WriteOutcome> again =
                         store.writeEach(open.stream().map(requests::get).toList());
                 for (int i = 0; i < again.size(); i++) {
@@ -118,9 +124,15 @@ final class IndexBackpressure {
         return key.sort() == null ? List.of(key.partition()) : List.of(key.partition(), key.sort());
     }
 
-    private void pause() {
+    /** Returns false, without waiting, if too many attempts were futile. */
+    private boolean awaitIndexes() {
+        if (futileAttempts >= MAX_FUTILE_ATTEMPTS) {
+            return false;
+        }
+        futileAttempts++;
         try {
             context.workers().pause().pause(PAUSE_STEP.multipliedBy(Math.min(futileAttempts, MAX_PAUSE_STEPS)));
+            return true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw QueryException.of(

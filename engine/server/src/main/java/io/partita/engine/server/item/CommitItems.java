@@ -1,0 +1,125 @@
+package io.partita.engine.server.item;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.ItemSize;
+import io.partita.engine.api.request.Consumed;
+import io.partita.engine.api.request.RequestToken;
+import io.partita.engine.api.request.TransactWriteRequest;
+import io.partita.engine.api.request.TransactionLimit;
+import io.partita.engine.server.call.Answer;
+import io.partita.engine.server.call.Call;
+import io.partita.engine.server.call.Operation;
+import io.partita.engine.server.error.ServiceException;
+import io.partita.engine.server.wire.Attributes;
+import io.partita.engine.server.wire.Member;
+import io.partita.engine.server.wire.Parameters;
+import io.partita.engine.server.wire.Shapes;
+import io.partita.engine.server.wire.Structure;
+import java.io.IOException;
+
+/**
+ * Takes one part of a transaction that is larger than TransactWriteItems allows. Each part is checked as a request of
+ * that operation, entry by entry. The part that completes the transaction commits it, and gets its outcome.
+ */
+final class CommitItems implements Operation {
+    /** How many entries the earlier parts have. */
+    private static final Member<Long> OFFSET = Member.of("Offset", Shapes.INTEGER);
+
+    /** How many entries all parts have. */
+    private static final Member<Long> TOTAL = Member.of("Total", Shapes.INTEGER);
+
+    private static final Structure REQUEST =
+            Structure.of("CommitItemsInput", TransactWriteMembers.ITEMS, TransactMembers.CLIENT_TOKEN, OFFSET, TOTAL);
+
+    /** Estimates of the heap that an entry takes beside its values, and that a character of an expression takes. */
+    private static final int ENTRY_HEAP = 400;
+
+    private static final int CHARACTER_HEAP = 10;
+
+    private final ItemStore store;
+    private final TransactWriteItems parts;
+    private final Uploads uploads;
+
+    CommitItems(ItemStore store, AuthorizedTables tables, Uploads uploads) {
+        this.store = store;
+        this.parts = new TransactWriteItems(store, tables);
+        this.uploads = uploads;
+    }
+
+    @Override
+    public String name() {
+        return "CommitItems";
+    }
+
+    @Override
+    public Answer answer(Call call) throws IOException {
+        Parameters request = call.readUnchecked(REQUEST);
+        String token = request.get(TransactMembers.CLIENT_TOKEN);
+        long offset = request.get(OFFSET, -1L);
+        long total = request.get(TOTAL, 0L);
+        if (token == null || offset < 0) {
+            throw ServiceException.validation("A part needs ClientRequestToken, Offset and Total");
+        }
+        TransactionLimit limit = store.capabilities().transactionLimit();
+        limit.check(total, 0);
+        Uploads.Part part = part(parts.check(call, request.within(TransactWriteMembers.REQUEST)));
+        long end = offset + part.writes().size();
+        if (end > total) {
+            throw ServiceException.validation("The part ends at entry " + end + ", but Total is " + total);
+        }
+        uploads.add(token, (int) offset, part, limit);
+        return answer(end == total ? commit(token, (int) total) : Consumed.NOTHING);
+    }
+
+    private static Uploads.Part part(TransactWriteItems.Allowed allowed) {
+        long bytes = 0;
+        long beside = 0;
+        for (TransactedWrite write : allowed.writes()) {
+            Attributes values = write.request().get(ItemMembers.VALUES);
+            bytes += ItemSize.of(write.item());
+            beside += ENTRY_HEAP
+                    + (values == null ? 0 : ItemSize.of(values.checked()))
+                    + CHARACTER_HEAP * (length(write, ItemMembers.CONDITION) + length(write, ItemMembers.UPDATE));
+        }
+        return new Uploads.Part(allowed.requests(), bytes, bytes + beside);
+    }
+
+    private static long length(TransactedWrite write, Member<String> expression) {
+        return write.request().hasMember(expression)
+                ? write.request().get(expression, "").length()
+                : 0;
+    }
+
+    /** The upload stays after a failure at which the client sends the last part again. */
+    private Consumed commit(String token, int total) {
+        boolean isRepeated = false;
+        try {
+            return store.commit(new TransactWriteRequest(uploads.writes(token, total), new RequestToken(token)));
+        } catch (StoreException failure) {
+            isRepeated = failure.code() == ErrorCode.THROTTLED || failure.code() == ErrorCode.UNAVAILABLE;
+            throw failure;
+        } finally {
+            if (!isRepeated) {
+                uploads.remove(token);
+            }
+        }
+    }
+
+    private static Answer answer(Consumed consumed) {
+        return json -> {
+            json.writeStartObject();
+            json.writeArrayFieldStart("ConsumedCapacity");
+            json.writeStartObject();
+            // A repeated commit only reads.
+            boolean isRead = consumed.readUnits() > 0;
+            double units = isRead ? consumed.readUnits() : consumed.writeUnits();
+            json.writeNumberField("CapacityUnits", units);
+            json.writeNumberField(isRead ? "ReadCapacityUnits" : "WriteCapacityUnits", units);
+            json.writeEndObject();
+            json.writeEndArray();
+            json.writeEndObject();
+        };
+    }
+}

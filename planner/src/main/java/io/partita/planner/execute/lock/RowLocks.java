@@ -1,0 +1,150 @@
+package io.partita.planner.execute.lock;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.ReadOptions;
+import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.WriteOutcome;
+import io.partita.engine.api.request.WriteRequest;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+
+/**
+ * The table of locks, as one query engine uses it. While its transactions hold locks, it renews their leases, and from
+ * time to time deletes the items that dead clients have left. Safe to share between threads.
+ */
+public final class RowLocks {
+    /** How long the lock of a dead client is waited for. */
+    static final Duration LEASE = Duration.ofSeconds(10);
+
+    private static final Duration RENEWAL = Duration.ofSeconds(3);
+    private static final Duration SWEEP = Duration.ofMinutes(1);
+
+    private final ItemStore store;
+    private final InstantSource clock;
+    private final BiConsumer<Duration, Runnable> timer;
+    private final Set<LockOwner> owners = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean isScheduled = new AtomicBoolean();
+    private volatile long nextSweep = Long.MIN_VALUE;
+
+    /**
+     * The locks of a store.
+     *
+     * @param timer runs a task after a delay
+     */
+    public RowLocks(ItemStore store, InstantSource clock, BiConsumer<Duration, Runnable> timer) {
+        this.store = store;
+        this.clock = clock;
+        this.timer = timer;
+    }
+
+    /**
+     * An owner without locks.
+     *
+     * @param id that no other owner has
+     */
+    public LockOwner owner(String id) {
+        return new LockOwner(this, id);
+    }
+
+    long now() {
+        return clock.millis();
+    }
+
+    /** The lock as it is now. */
+    LockItem read(String id) {
+        Item item = store.get(LockItem.read(id)).item();
+        return item == null ? LockItem.free(id) : LockItem.of(item);
+    }
+
+    /** Returns false if the write has to be made anew, because another owner came first or the table was not there. */
+    boolean tryWrite(WriteRequest write) {
+        try {
+            store.write(write);
+            return true;
+        } catch (StoreException failure) {
+            switch (failure.code()) {
+                case CONDITIONAL_CHECK_FAILED, TRANSACTION_CONFLICT -> {}
+                case RESOURCE_NOT_FOUND -> createTable();
+                default -> throw failure;
+            }
+            return false;
+        }
+    }
+
+    private void createTable() {
+        try {
+            store.createTable(LockItem.TABLE);
+        } catch (StoreException failure) {
+            if (failure.code() == ErrorCode.ACCESS_DENIED) {
+                throw new StoreException(
+                        ErrorCode.ACCESS_DENIED,
+                        failure.getMessage()
+                                + "; locks need this table, so have an administrator run CREATE TABLE "
+                                + LockItem.TABLE.name()
+                                + " (id STRING PARTITION KEY)",
+                        failure);
+            } else if (failure.code() != ErrorCode.RESOURCE_IN_USE) {
+                throw failure;
+            }
+        }
+    }
+
+    /** Makes writes whose failure only leaves a lease to expire. */
+    void writeQuietly(List<WriteRequest> writes) {
+        if (!writes.isEmpty()) {
+            List<WriteOutcome> unused = store.writeEach(writes);
+        }
+    }
+
+    /** Renews the leases of an owner from now on. */
+    void watch(LockOwner owner) {
+        owners.add(owner);
+        schedule();
+    }
+
+    void forget(LockOwner owner) {
+        owners.remove(owner);
+    }
+
+    private void schedule() {
+        if (!owners.isEmpty() && isScheduled.compareAndSet(false, true)) {
+            timer.accept(RENEWAL, this::tend);
+        }
+    }
+
+    private void tend() {
+        try {
+            owners.forEach(LockOwner::renew);
+            if (now() >= nextSweep) {
+                nextSweep = now() + SWEEP.toMillis();
+                sweep();
+            }
+        } finally {
+            isScheduled.set(false);
+            schedule();
+        }
+    }
+
+    /** Reads one page, so that renewals are not delayed for long. The next sweep finds what is left. */
+    private void sweep() {
+        try {
+            long now = now();
+            writeQuietly(
+                    store.scan(new ScanRequest(LockItem.TABLE.name(), null, 0, 1, ReadOptions.DEFAULT)).items().stream()
+                            .map(LockItem::of)
+                            .filter(lock -> lock.rivals("", now).isEmpty())
+                            .map(LockItem::sweep)
+                            .toList());
+        } catch (StoreException notAllowed) {
+            // An expired item blocks no transaction, and another client may be allowed to delete it.
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package io.partita.planner.execute.read;
+
+import io.partita.planner.model.session.Execution;
+import java.time.Duration;
+
+/** The growing pauses of a statement that waits for other writers, up to the session's lock time-out. For one thread. */
+public final class Contention {
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(2);
+    private static final int MOST_DOUBLINGS = 5;
+
+    private final Workers.Pause pause;
+    private final Execution execution;
+    private final Duration patience;
+    private Duration waited = Duration.ZERO;
+    private int doublings;
+
+    public Contention(Workers.Pause pause, Execution execution) {
+        this(pause, execution, execution.options().transactions().lockTimeout());
+    }
+
+    /** The same with another time-out. */
+    public Contention(Workers.Pause pause, Execution execution, Duration patience) {
+        this.pause = pause;
+        this.execution = execution;
+        this.patience = patience;
+    }
+
+    /**
+     * Waits before the next attempt. Returns false, without waiting, if the time is up.
+     *
+     * @throws io.partita.planner.model.error.QueryException CANCELLED or TIMED_OUT
+     */
+    public boolean pause() {
+        if (waited.compareTo(patience) >= 0) {
+            return false;
+        }
+        Duration next = pause.spread(FIRST_PAUSE.multipliedBy(1L << doublings));
+        doublings = Math.min(MOST_DOUBLINGS, doublings + 1);
+        pause.inSteps(next, execution);
+        spend(next);
+        return true;
+    }
+
+    /** Counts the time of a failed attempt towards the time-out. */
+    public void spend(Duration time) {
+        waited = waited.plus(time.abs());
+    }
+
+    public Duration waited() {
+        return waited;
+    }
+}

@@ -1,0 +1,36 @@
+package io.partita.planner.model.session;
+
+import io.partita.engine.api.Capabilities;
+import io.partita.engine.api.request.TransactionLimit;
+import java.time.Duration;
+
+/**
+ * What a session decides about its transactions, those of single statements included.
+ *
+ * @param hasAmazonLimits whether every store refuses what Amazon DynamoDB refuses
+ * @param lockTimeout how long a statement waits for a lock, or repeats after conflicts
+ */
+public record TransactionOptions(boolean hasAmazonLimits, AtomicStatements atomicStatements, Duration lockTimeout) {
+    public static final TransactionOptions DEFAULT =
+            new TransactionOptions(false, AtomicStatements.AUTO, Duration.ofSeconds(30));
+
+    /** Whether a statement that writes several rows with autocommit is one transaction. */
+    public enum AtomicStatements {
+        /** On Partita's engine. A statement that cannot commit there is written row by row, with a warning. */
+        AUTO,
+        TRUE,
+        FALSE
+    }
+
+    /** The largest transaction of the session on a store. */
+    public TransactionLimit limit(Capabilities store) {
+        return hasAmazonLimits ? TransactionLimit.AMAZON : store.transactionLimit();
+    }
+
+    /** Whether the statements of the session are atomic on a store. */
+    public boolean areStatementsAtomic(Capabilities store) {
+        return atomicStatements == AtomicStatements.AUTO
+                ? !limit(store).equals(TransactionLimit.AMAZON)
+                : atomicStatements == AtomicStatements.TRUE;
+    }
+}
