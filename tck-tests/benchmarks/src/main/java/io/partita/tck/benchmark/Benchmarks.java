@@ -88,6 +88,12 @@ public final class Benchmarks {
         if (settings.wants("transactions")) {
             new Transactions(settings, report, directory.resolve("transactions")).run();
         }
+        if (settings.wants("large")) {
+            new LargeTransactions(settings, report, directory).run();
+        }
+        if (settings.wants("release")) {
+            new BesideRelease(settings, report, directory).run();
+        }
         if (settings.wants("statements")) {
             new Statements(settings, report, Contender.all(directory)).run();
         }

@@ -49,9 +49,7 @@ final class PooledConnections {
         }
         try (PreparedStatement insert = connection.prepareStatement("INSERT INTO benchmark VALUES (?, ?, ?)")) {
             for (int row = 0; row < ROWS; row++) {
-                insert.setString(1, Rows.customer(row / Settings.ROWS_PER_KEY));
-                insert.setInt(2, row % Settings.ROWS_PER_KEY);
-                insert.setString(3, Rows.payload(row));
+                Rows.bind(insert, 0, row);
                 insert.addBatch();
             }
             insert.executeBatch();

@@ -1,5 +1,7 @@
 package io.partita.tck.benchmark;
 
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
 import java.util.SplittableRandom;
 
 /** The rows of the benchmark, each a function of its number. */
@@ -15,6 +17,13 @@ final class Rows {
     /** The partition key of the n-th collection of {@link Settings#ROWS_PER_KEY} rows. */
     static String customer(long collection) {
         return "customer-" + collection;
+    }
+
+    /** Binds customer, line and payload of a row, after so many other parameters. */
+    static void bind(PreparedStatement insert, int before, long row) throws SQLException {
+        insert.setString(before + 1, customer(row / Settings.ROWS_PER_KEY));
+        insert.setInt(before + 2, (int) (row % Settings.ROWS_PER_KEY));
+        insert.setString(before + 3, payload(row));
     }
 
     /** 200 bytes that do not compress well. */

@@ -59,9 +59,7 @@ final class Statements {
         try (PreparedStatement insert =
                 connection.prepareStatement("INSERT INTO benchmark (customer, line, payload) VALUES (?, ?, ?)")) {
             for (int row = 0; row < settings.rows(); row++) {
-                insert.setString(1, Rows.customer(row / Settings.ROWS_PER_KEY));
-                insert.setInt(2, row % Settings.ROWS_PER_KEY);
-                insert.setString(3, Rows.payload(row));
+                Rows.bind(insert, 0, row);
                 insert.addBatch();
                 if (row % BATCH == BATCH - 1 || row == settings.rows() - 1) {
                     insert.executeBatch();

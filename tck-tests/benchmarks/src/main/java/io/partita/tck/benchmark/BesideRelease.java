@@ -1,0 +1,159 @@
+package io.partita.tck.benchmark;
+
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Driver;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Properties;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * This build beside the jar of a release, each in a class loader of its own. The release runs twice, so that its ratio
+ * to itself shows the noise of the run.
+ */
+final class BesideRelease {
+    /** Differences of a few percent need many turns. */
+    private static final int TURNS_A_ROUND = 7;
+
+    private static final int BATCH = 500;
+
+    private final Settings settings;
+    private final Report report;
+    private final Path directory;
+
+    private record Build(String name, Driver driver) {}
+
+    private interface Work {
+        Workload.Operation on(Connection connection, AtomicLong fresh) throws SQLException;
+    }
+
+    BesideRelease(Settings settings, Report report, Path directory) {
+        this.settings = settings;
+        this.report = report;
+        this.directory = directory;
+    }
+
+    void run() throws Exception {
+        String released = System.getProperty("released.jar");
+        if (released == null) {
+            report.heading("no comparison with a release: name its jar with -Dreleased.jar=PATH");
+            return;
+        }
+        URL old = Path.of(released).toUri().toURL();
+        URL own = BesideRelease.class.getProtectionDomain().getCodeSource().getLocation();
+        List<Build> builds = List.of(load("release", old), load("this build", own), load("release again", old));
+        for (Workload workload : List.of(Workload.POINT, Workload.QUERY)) {
+            Work reads = (connection, fresh) -> workload.operation(connection, settings.rows(), 1, fresh);
+            compare(workload.title(), builds, false, reads);
+            compare(workload.title(), builds, true, reads);
+        }
+        compare(
+                Workload.INSERT.title(),
+                builds,
+                true,
+                (connection, fresh) -> Workload.INSERT.operation(connection, settings.rows(), 1, fresh));
+        compare("rows in batches of " + BATCH, builds, true, (connection, fresh) -> new Inserts(connection, fresh, 1));
+        compare(
+                "rows in statements of " + BATCH,
+                builds,
+                true,
+                (connection, fresh) -> new Inserts(connection, fresh, BATCH));
+    }
+
+    private static Build load(String name, URL jar) throws ReflectiveOperationException {
+        ClassLoader loader = new URLClassLoader(new URL[] {jar}, ClassLoader.getPlatformClassLoader());
+        return new Build(
+                name,
+                loader.loadClass("io.partita.jdbc.PartitaDriver")
+                        .asSubclass(Driver.class)
+                        .getConstructor()
+                        .newInstance());
+    }
+
+    private void compare(String title, List<Build> builds, boolean onDisk, Work work) throws Exception {
+        List<Connection> connections = new ArrayList<>();
+        try {
+            List<Workload.Operation> operations = new ArrayList<>();
+            for (Build build : builds) {
+                String store = onDisk ? "file:" + Files.createTempDirectory(directory, "release") : "mem:";
+                Connection connection = build.driver().connect("jdbc:partita:" + store, new Properties());
+                connections.add(connection);
+                operations.add(work.on(connection, fill(connection)));
+            }
+            List<Series> all =
+                    builds.stream().map(build -> new Series(build.name())).toList();
+            for (Workload.Operation operation : operations) {
+                Round.run(List.of(operation), settings.warmUp().multipliedBy(5));
+            }
+            for (int turn = 0; turn < settings.rounds() * TURNS_A_ROUND * builds.size(); turn++) {
+                int build = turn % builds.size();
+                all.get(build)
+                        .add(Round.run(
+                                List.of(operations.get(build)), settings.round().dividedBy(2)));
+            }
+            report.table(title + (onDisk ? ", on disk" : ", in memory"), true, all);
+            all.stream()
+                    .skip(1)
+                    .forEach(each -> report.line(
+                            "  %s / release = %.2f",
+                            each.name(), each.perSecond() / all.get(0).perSecond()));
+        } finally {
+            for (Connection connection : connections) {
+                connection.close();
+            }
+        }
+    }
+
+    /** Fills the table, and returns the number of its next row. */
+    private AtomicLong fill(Connection connection) throws SQLException {
+        AtomicLong next = new AtomicLong();
+        try (Statement create = connection.createStatement()) {
+            create.execute(Rows.DEFINITION);
+        }
+        try (Inserts inserts = new Inserts(connection, next, 1)) {
+            while (next.get() < settings.rows()) {
+                inserts.run();
+            }
+        }
+        return next;
+    }
+
+    /** Inserts {@link #BATCH} rows with one call. */
+    private static final class Inserts implements Workload.Operation {
+        private final PreparedStatement insert;
+        private final AtomicLong next;
+        private final int rowsAStatement;
+
+        Inserts(Connection connection, AtomicLong next, int rowsAStatement) throws SQLException {
+            this.insert = connection.prepareStatement("INSERT INTO benchmark VALUES "
+                    + String.join(", ", Collections.nCopies(rowsAStatement, "(?, ?, ?)")));
+            this.next = next;
+            this.rowsAStatement = rowsAStatement;
+        }
+
+        @Override
+        public long run() throws SQLException {
+            for (int i = 0; i < BATCH; i++) {
+                Rows.bind(insert, 3 * (i % rowsAStatement), next.getAndIncrement());
+                if ((i + 1) % rowsAStatement == 0) {
+                    insert.addBatch();
+                }
+            }
+            return Arrays.stream(insert.executeBatch()).sum();
+        }
+
+        @Override
+        public void close() throws SQLException {
+            insert.close();
+        }
+    }
+}
