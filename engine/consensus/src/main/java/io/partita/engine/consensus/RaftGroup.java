@@ -174,7 +174,7 @@ public final class RaftGroup implements ConsensusGroup {
         checkLeading();
         List<byte[]> encoded = new ArrayList<>(commands.size());
         for (Command command : commands) {
-            encoded.add(CommandEncoding.encode(command));
+            encoded.add(encode(command));
         }
         List<Pending<Result>> proposals = new ArrayList<>(commands.size());
         List<RaftProposal> together = new ArrayList<>();
@@ -200,6 +200,15 @@ public final class RaftGroup implements ConsensusGroup {
         return proposals;
     }
 
+    /** More numbers than an entry has would be those of the next entries, whose commands would then count as applied. */
+    private static byte[] encode(Command command) {
+        if (command.numbers() > CommandNumbers.MOST) {
+            throw StoreException.validation("A command of the log changes " + command.numbers()
+                    + " items, and the most is " + CommandNumbers.MOST);
+        }
+        return CommandEncoding.encode(command);
+    }
+
     private static int weight(byte[] command) {
         return Math.max(command.length, ConsensusOptions.LEAST_BYTES);
     }
@@ -217,7 +226,7 @@ public final class RaftGroup implements ConsensusGroup {
     @Override
     public Pending<Result> begin(Command command) {
         checkLeading();
-        byte[] encoded = CommandEncoding.encode(command);
+        byte[] encoded = encode(command);
         int weight = weight(encoded);
         if (!inFlight.tryTake(weight)) {
             return Pending.refused();

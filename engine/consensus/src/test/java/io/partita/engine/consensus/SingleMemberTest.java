@@ -12,7 +12,11 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.partitions.command.ItemCommand.DeleteItem;
 import io.partita.engine.partitions.command.Result;
+import io.partita.engine.partitions.command.TransactionCommand.FinishItems;
+import io.partita.engine.partitions.command.TransactionId;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -88,6 +92,9 @@ class SingleMemberTest {
             StoreException refused = catchThrowableOfType(
                     StoreException.class, () -> group.apply(Rows.put(group.replica(), "large", Samples.text(3 << 20))));
             assertThat(refused.code()).isEqualTo(ErrorCode.VALIDATION);
+            List<byte[]> keys = Collections.nCopies(CommandNumbers.MOST + 1, new byte[] {1});
+            assertThatThrownBy(() -> group.apply(new FinishItems(new TransactionId(1, 1), keys, true)))
+                    .hasMessageContaining("1025 items, and the most is 1024");
             assertThat(group.apply(Rows.put(group.replica(), "fits", Samples.text(1 << 20))))
                     .isInstanceOf(Result.Written.class);
         }

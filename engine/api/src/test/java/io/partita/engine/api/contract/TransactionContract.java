@@ -158,6 +158,22 @@ interface TransactionContract extends StoreUnderTest {
     }
 
     @Test
+    default void writesGoOnAfterACommitOfThousands() {
+        requireLargeCommits();
+        String table = table(PK_SK);
+        int count = Math.min(5_000, store().capabilities().transactionLimit().items());
+        List<WriteRequest> writes = IntStream.range(0, count)
+                .mapToObj(i -> putting(table, item("pk", "a", "sk", i)))
+                .toList();
+
+        store().commit(new TransactWriteRequest(writes, null));
+        put(table, item("pk", "a", "sk", count));
+
+        assertThat(scanAll(new ScanRequest(table, null, 0, 1, ReadOptions.DEFAULT.withConsistent(true))))
+                .hasSize(count + 1);
+    }
+
+    @Test
     default void noPartOfALargeCommitHappensIfOneWriteIsRefused() {
         requireLargeCommits();
         String table = table(PK);

@@ -36,8 +36,8 @@ public final class Coordinator {
     /** One command writes all items, and no log entry has to carry it. */
     private static final TransactionLimit IN_ONE_PROCESS = new TransactionLimit(100_000, 64L << 20);
 
-    /** The share of each replica set is one log entry, and has to be applied within {@link Recovery#PATIENCE}. */
-    private static final TransactionLimit IN_A_CLUSTER = new TransactionLimit(10_000, TransactWriteRequest.MAX_BYTES);
+    /** The share of a replica set is one log entry, which can number 1,024 changes. */
+    private static final TransactionLimit IN_A_CLUSTER = new TransactionLimit(1_000, TransactWriteRequest.MAX_BYTES);
 
     private final TransactionLimit limit;
     private final LedgerClient ledger;
