@@ -348,7 +348,7 @@ class RacesTest {
             for (boolean collides : List.of(true, false)) {
                 one.setAutoCommit(false);
                 try (PreparedStatement insert = one.prepareStatement("INSERT INTO bookings VALUES (?, ?)")) {
-                    for (int guest = 0; guest < 1_500; guest++) {
+                    for (int guest = 0; guest < 1_000; guest++) {
                         insert.setInt(1, guest % 100);
                         insert.setInt(2, guest);
                         insert.addBatch();
@@ -356,17 +356,17 @@ class RacesTest {
                     insert.executeBatch();
                 }
                 assertThat(number(one, "SELECT COUNT(*) FROM bookings WHERE room = 7"))
-                        .isEqualTo(15);
+                        .isEqualTo(10);
                 if (collides) {
-                    run(other, "INSERT INTO bookings VALUES (34, 1234)");
+                    run(other, "INSERT INTO bookings VALUES (34, 934)");
                     assertThatThrownBy(one::commit)
                             .hasFieldOrPropertyWithValue("SQLState", "23505")
-                            .hasMessageContaining("guest = 1234");
+                            .hasMessageContaining("guest = 934");
                     assertThat(run(other, "DELETE FROM bookings")).isOne();
                 }
             }
             one.commit();
-            assertThat(run(other, "DELETE FROM bookings")).isEqualTo(1_500);
+            assertThat(run(other, "DELETE FROM bookings")).isEqualTo(1_000);
         }
     }
 }

@@ -28,8 +28,8 @@ class WrappedQueriesTest {
     /** Two forms whose released meaning differs within another query: the star of an index, and the bare name of a table. */
     private static final Pattern OWN_MEANING = Pattern.compile("SELECT (\\* FROM \\S+\\.|(\\w+) FROM \\2 WHERE)");
 
-    /** A locking clause stands only at the end of a whole statement. */
-    private static final Pattern LOCKS = Pattern.compile("\\bFOR (UPDATE|SHARE|KEY SHARE|NO KEY UPDATE)\\b");
+    /** A locking clause stands only at the end of a whole statement, and without one there is no table of locks. */
+    private static final Pattern LOCKS = Pattern.compile("FOR (UPDATE|SHARE|KEY SHARE|NO KEY)|partita_row_locks");
 
     private final Random random = new Random(Seeds.orElse(1));
 
