@@ -80,6 +80,10 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <excludedGroups>${excluded.dynalite},${excluded.cluster},${excluded.postgresql}</excludedGroups>
+          <systemPropertyVariables>
+            <!-- Recorded plans must not change because a slow run learns the sizes of its tables half-way. -->
+            <partita.refreshMillis>86400000</partita.refreshMillis>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
     </plugins>

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * name that matches without case, and is ambiguous if two do.
  */
 public final class SqlCatalog {
-    /** How long descriptions are believed before they are asked for again. */
-    static final long REFRESH_MILLIS = 30_000;
+    /** How long descriptions are believed before they are asked for again. Tests that record plans set it. */
+    static final long REFRESH_MILLIS = Long.getLong("partita.refreshMillis", 30_000);
 
     private final ItemStore store;
     private final InstantSource clock;
