@@ -11,8 +11,11 @@ public final class FeatureLevel {
     /** Release 0.2.0 adds transactions, string sizes in UTF-16 code units, and the times of throughput changes. */
     public static final int TRANSACTIONS = 2;
 
+    /** Release 0.3.0 adds commit times, snapshots, commits without a central ledger, and schema records. */
+    public static final int COMMIT_TIMES = 3;
+
     /** The highest level that this program supports. */
-    public static final int CURRENT = TRANSACTIONS;
+    public static final int CURRENT = COMMIT_TIMES;
 
     private FeatureLevel() {}
 }
