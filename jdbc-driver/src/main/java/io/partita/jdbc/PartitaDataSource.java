@@ -171,6 +171,14 @@ public class PartitaDataSource extends Unwrappable implements DataSource {
         return Integer.parseInt(get(ConnectionProperty.LOCK_TIMEOUT));
     }
 
+    public void setSnapshotAge(int value) {
+        put(properties, ConnectionProperty.SNAPSHOT_AGE, String.valueOf(value));
+    }
+
+    public int getSnapshotAge() {
+        return Integer.parseInt(get(ConnectionProperty.SNAPSHOT_AGE));
+    }
+
     public void setMaxIntermediateBytes(long value) {
         put(properties, ConnectionProperty.MAX_INTERMEDIATE_BYTES, String.valueOf(value));
     }

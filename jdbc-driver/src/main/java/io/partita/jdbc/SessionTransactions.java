@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,7 @@ final class SessionTransactions {
     private final LongSupplier nanoClock;
     private final ReentrantLock lock = new ReentrantLock();
     private volatile boolean autoCommit = true;
+    private volatile BooleanSupplier isConnectionReadOnly = () -> false;
     private volatile Isolation isolation = Isolation.READ_COMMITTED;
     private volatile @Nullable Current current;
     /** Guarded by the lock: whether the connection was closed. */
@@ -117,7 +119,16 @@ final class SessionTransactions {
         if (known == null && !autoCommit) {
             known = begun();
         }
-        return known == null ? null : known.transaction();
+        if (known == null) {
+            return null;
+        }
+        known.transaction().setReadOnly(known.isReadOnly() || isConnectionReadOnly.getAsBoolean());
+        return known.transaction();
+    }
+
+    /** Sets what says whether the connection is read-only. */
+    void follow(BooleanSupplier readOnly) {
+        isConnectionReadOnly = readOnly;
     }
 
     private Current begun() {
@@ -131,6 +142,7 @@ final class SessionTransactions {
     }
 
     private Current begin(boolean isExplicit, boolean isReadOnly, Isolation level) {
+        rollback();
         Transaction transaction = engine.begin(level);
         Current begun = new Current(transaction, new SavepointStack(transaction), isExplicit, isReadOnly);
         current = begun;
@@ -308,7 +320,7 @@ final class SessionTransactions {
         try {
             if (newIsolation != isolation) {
                 requireNothingInProgress("the isolation stays as it is");
-                current = null;
+                rollback();
                 isolation = newIsolation;
             }
         } finally {

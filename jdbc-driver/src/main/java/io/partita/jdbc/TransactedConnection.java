@@ -14,6 +14,7 @@ abstract class TransactedConnection extends ConnectionState implements PartitaCo
 
     TransactedConnection(boolean readOnly, SessionTransactions transactions) {
         super(readOnly);
+        transactions.follow(super::refusesWrites);
         this.transactions = transactions;
     }
 

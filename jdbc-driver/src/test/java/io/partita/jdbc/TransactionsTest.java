@@ -18,9 +18,12 @@ import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Properties;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Transactions as programs and pools use them. */
 final class TransactionsTest {
@@ -289,11 +292,23 @@ final class TransactionsTest {
         assertRefused("40001", connection::commit);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"limits", "snapshotAge"})
+    void aSerializableTransactionReadsNoRangesThatItsCommitCannotCheck(String property) throws SQLException {
+        Properties properties = new Properties();
+        properties.setProperty(property, property.equals("limits") ? "amazon" : "0");
+        try (Connection limited =
+                DriverManager.getConnection(connection.getMetaData().getURL(), properties)) {
+            execute(limited, "BEGIN ISOLATION LEVEL SERIALIZABLE");
+            assertRefused("0AP01", () -> execute(limited, "SELECT sum(balance) FROM accounts"));
+        }
+    }
+
     @Test
     void aSerializableTransactionChecksWhatItHasRead() throws SQLException {
         connection.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
         assertThat(balance(connection, "a")).isEqualTo(100);
-        assertRefused("0AP01", () -> execute(connection, "SELECT sum(balance) FROM accounts"));
+
         assertRefused("25001", () -> connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED));
         execute(other, "UPDATE accounts SET balance = 10 WHERE id = 'a'");
         assertThat(balance(connection, "a")).isEqualTo(100);

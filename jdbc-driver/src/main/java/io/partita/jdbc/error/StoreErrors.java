@@ -30,7 +30,13 @@ final class StoreErrors {
             case DUPLICATE_ITEM -> new SQLIntegrityConstraintViolationException(message, "23505", outer);
             case CONDITIONAL_CHECK_FAILED -> new SQLIntegrityConstraintViolationException(message, "23P01", outer);
             case ITEM_COLLECTION_SIZE_LIMIT_EXCEEDED -> new SQLNonTransientException(message, "54000", outer);
-            case TRANSACTION_CONFLICT, TRANSACTION_CANCELED ->
+            case SNAPSHOT_GONE ->
+                new SQLTransientException(
+                        message
+                                + ". Run the statement or its transaction again; if it takes longer than snapshotAge, raise that",
+                        "72000",
+                        outer);
+            case TRANSACTION_CONFLICT, TRANSACTION_CANCELED, GUARDED ->
                 new SQLTransactionRollbackException(message, "40001", outer);
             case TRANSACTION_IN_PROGRESS -> new SQLTransientException(message, "55006", outer);
             case TOKEN_MISMATCH -> new SQLNonTransientException(message, "42000", outer);

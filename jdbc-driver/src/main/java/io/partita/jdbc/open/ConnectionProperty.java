@@ -87,6 +87,12 @@ public enum ConnectionProperty {
             0,
             86_400,
             "Seconds for which a statement waits for the lock of a row, or is repeated after conflicts."),
+    SNAPSHOT_AGE(
+            "snapshotAge",
+            "3600",
+            0,
+            86_400,
+            "Seconds for which a statement or transaction may read its snapshot; 0 reads the current state with each request."),
     MAX_INTERMEDIATE_BYTES(
             "maxIntermediateBytes",
             String.valueOf(SessionOptions.DEFAULT.maxIntermediateBytes()),

@@ -88,6 +88,7 @@ public final class ConnectionSettings {
                         text(ConnectionProperty.LIMITS).equals("amazon"),
                         TransactionOptions.AtomicStatements.valueOf(
                                 text(ConnectionProperty.ATOMIC_STATEMENTS).toUpperCase(Locale.ROOT)),
-                        Duration.ofSeconds(number(ConnectionProperty.LOCK_TIMEOUT))));
+                        Duration.ofSeconds(number(ConnectionProperty.LOCK_TIMEOUT)),
+                        Duration.ofSeconds(number(ConnectionProperty.SNAPSHOT_AGE))));
     }
 }

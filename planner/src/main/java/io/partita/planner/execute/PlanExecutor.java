@@ -1,5 +1,6 @@
 package io.partita.planner.execute;
 
+import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Statement.ExplainFormat;
@@ -7,7 +8,9 @@ import io.partita.planner.execute.explain.Actual;
 import io.partita.planner.execute.explain.PlanExplanation;
 import io.partita.planner.execute.explain.StepRows;
 import io.partita.planner.execute.read.BatchBackoff;
+import io.partita.planner.execute.read.Demand;
 import io.partita.planner.execute.read.ReadContext;
+import io.partita.planner.execute.read.ReadState;
 import io.partita.planner.execute.read.StatementScans;
 import io.partita.planner.execute.read.Workers;
 import io.partita.planner.execute.transaction.AtomicStatement;
@@ -23,10 +26,13 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.plan.RowTree;
+import io.partita.planner.model.plan.TableAccess;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.plan.WritePlan.Returned;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
+import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import java.time.Duration;
@@ -102,7 +108,8 @@ public final class PlanExecutor {
      */
     public Outcome execute(Plan plan, Arguments arguments, Execution execution) {
         if (plan instanceof Plan.Reading reading) {
-            return new Outcome.Rows(RowOpener.open(reading, catalog, context(arguments, execution)));
+            return new Outcome.Rows(
+                    rows(reading, context(arguments, execution), in -> RowOpener.open(reading, catalog, in)));
         } else if (plan instanceof Plan.Writing writing) {
             return write(writing, arguments, execution);
         } else if (plan instanceof Plan.Locking locking) {
@@ -201,21 +208,52 @@ public final class PlanExecutor {
                 arguments,
                 execution,
                 new StatementScans(execution.options().scanLimitUnits(), catalog::latest),
-                isOfWrite);
+                isOfWrite,
+                ReadState.CURRENT);
+    }
+
+    /** Opens the rows of a query in the state that it has to see. */
+    private RowCursor rows(Plan.Reading query, ReadContext context, Function<ReadContext, RowCursor> opening) {
+        ReadState state = state(RowTree.accesses(query.root()), RowTree.isReadOnce(query.root()), context);
+        return RowsInState.open(state, () -> opening.apply(context.in(state)));
+    }
+
+    private RowCursor allRows(Plan.Reading query, ReadContext context) {
+        return rows(query, context, in -> RowOpener.openAll(query, catalog, in));
+    }
+
+    private ReadState state(List<TableAccess> accesses, boolean isReadOnce, ReadContext context) {
+        SessionOptions options = context.execution().options();
+        Capabilities capabilities = store.capabilities();
+        if (!options.transactions().hasSnapshots(capabilities)) {
+            return ReadState.CURRENT;
+        }
+        boolean isNeeded = ReadState.isNeeded(capabilities, accesses, options, context.isOfWrite());
+        ReadState shared = transaction == null ? null : transaction.sharedState(isNeeded);
+        if (shared != null) {
+            return shared;
+        }
+        return isNeeded
+                ? ReadState.ofStatement(
+                        transactions.store(),
+                        accesses,
+                        isReadOnce,
+                        options.transactions().snapshotAge())
+                : ReadState.CURRENT;
     }
 
     /** With autocommit, the locks end with the statement. */
     private RowCursor lock(Plan.Locking plan, Arguments arguments, Execution execution) {
         if (transaction != null) {
-            return new LockedRows(
-                            plan,
-                            demand ->
-                                    RowOpener.open(plan.query(), demand, catalog, context(arguments, execution, true)),
-                            transaction,
-                            transactions.store(),
-                            context(arguments, execution, true))
+            // Each run of the query has its own scans, and a state with the locks that were taken before it.
+            Function<Demand, RowCursor> query = demand -> rows(
+                    plan.query(),
+                    context(arguments, execution, true),
+                    in -> RowOpener.open(plan.query(), demand, catalog, in));
+            return new LockedRows(plan, query, transaction, transactions.store(), context(arguments, execution, true))
                     .open();
         }
+
         Transaction own = transactions.begin(Isolation.READ_COMMITTED);
         try {
             return own.execute(
@@ -262,16 +300,20 @@ public final class PlanExecutor {
             return WriteExecutor.execute(
                     found,
                     () -> new QueriedItems(
-                            RowOpener.openAll(
-                                    found.query(), catalog, context(context.arguments(), context.execution(), true)),
+                            allRows(found.query(), context(context.arguments(), context.execution(), true)),
                             found.attributes()),
                     context);
         }
         if (!(write instanceof WritePlan.PutEach put)) {
-            return WriteExecutor.execute(write, context, catalog.sequences());
+            WritePlan.Search search = write instanceof WritePlan.UpdateEach update
+                    ? update.search()
+                    : write instanceof WritePlan.DeleteEach delete ? delete.search() : null;
+            try (ReadState state =
+                    search == null ? ReadState.CURRENT : state(List.of(search.access()), true, context)) {
+                return WriteExecutor.execute(write, context.in(state), catalog.sequences());
+            }
         }
-        try (QueriedItems items =
-                new QueriedItems(RowOpener.openAll(put.query(), catalog, context), put.attributes())) {
+        try (QueriedItems items = new QueriedItems(allRows(put.query(), context), put.attributes())) {
             return WriteExecutor.execute(put, items, context, catalog.sequences());
         }
     }
@@ -300,7 +342,7 @@ public final class PlanExecutor {
         }
         ReadContext context = context(arguments, execution, true);
         return writing.write() instanceof WritePlan.PutEach each && each.put().update() == null
-                ? count(new Outcome.Rows(RowOpener.openAll(each.query(), catalog, context)))
+                ? count(new Outcome.Rows(allRows(each.query(), context)))
                 : written(writing.write(), context).items();
     }
 
@@ -321,7 +363,8 @@ public final class PlanExecutor {
         Instant begin = clock.instant();
         StepRows steps = new StepRows();
         Outcome outcome = plan instanceof Plan.Reading reading
-                ? new Outcome.Rows(RowOpener.open(reading, catalog, context(arguments, execution), steps))
+                ? new Outcome.Rows(
+                        rows(reading, context(arguments, execution), in -> RowOpener.open(reading, catalog, in, steps)))
                 : execute(plan, arguments, execution);
         long rows = count(outcome);
         Duration taken = Duration.between(begin, clock.instant());

@@ -3,6 +3,7 @@ package io.partita.planner.execute;
 import io.partita.planner.execute.operator.grouping.RowCount;
 import io.partita.planner.execute.read.Demand;
 import io.partita.planner.execute.read.ReadContext;
+import io.partita.planner.execute.read.ReadState;
 import io.partita.planner.execute.read.ScanGate;
 import io.partita.planner.execute.read.TableReader;
 import io.partita.planner.model.expression.SubqueryFunction;
@@ -30,7 +31,8 @@ final class PlannedScans {
                 context.arguments(),
                 context.execution(),
                 context.scans().afresh(),
-                context.isOfWrite());
+                context.isOfWrite(),
+                ReadState.CURRENT);
     }
 
     /**

@@ -52,8 +52,8 @@ public final class Bench implements AutoCloseable {
     public static final KeySchema KEY = schema("p", AttributeType.S, "s", AttributeType.N);
 
     /** A session whose statements write row by row, as they do at Amazon and above the limit of a transaction. */
-    public static final SessionOptions ROW_BY_ROW = SessionOptions.DEFAULT.withTransactions(
-            new TransactionOptions(false, TransactionOptions.AtomicStatements.FALSE, Duration.ofSeconds(1)));
+    public static final SessionOptions ROW_BY_ROW = SessionOptions.DEFAULT.withTransactions(new TransactionOptions(
+            false, TransactionOptions.AtomicStatements.FALSE, Duration.ofSeconds(1), Duration.ofHours(1)));
 
     private final ObservedStore store;
     private final ExecutorService threads = Executors.newFixedThreadPool(4);

@@ -1,5 +1,6 @@
 package io.partita.engine.api;
 
+import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.TransactionLimit;
 
 /**
@@ -16,6 +17,7 @@ import io.partita.engine.api.request.TransactionLimit;
  * @param transactionLimit the largest transaction that {@link ItemStore#commit} takes
  * @param consistentIndexes whether global indexes can be read consistently: the read waits until the index has every
  *     acknowledged write
+ * @param snapshots whether several reads can see one state
  */
 public record Capabilities(
         String endpoint,
@@ -26,7 +28,8 @@ public record Capabilities(
         boolean asynchronous,
         int maxBatchWrite,
         TransactionLimit transactionLimit,
-        boolean consistentIndexes) {
+        boolean consistentIndexes,
+        Snapshot.Support snapshots) {
 
     /** The capabilities of an endpoint that has none of Partita's extensions. */
     public Capabilities(
@@ -46,11 +49,12 @@ public record Capabilities(
                 asynchronous,
                 maxBatchWrite,
                 TransactionLimit.AMAZON,
-                false);
+                false,
+                Snapshot.Support.NONE);
     }
 
     /** The same with Partita's extensions. */
-    public Capabilities extended(TransactionLimit limit, boolean readsIndexesConsistently) {
+    public Capabilities extended(TransactionLimit limit, boolean readsIndexesConsistently, Snapshot.Support support) {
         return new Capabilities(
                 endpoint,
                 indexProjection,
@@ -60,6 +64,7 @@ public record Capabilities(
                 asynchronous,
                 maxBatchWrite,
                 limit,
-                readsIndexesConsistently);
+                readsIndexesConsistently,
+                support);
     }
 }

@@ -10,6 +10,8 @@ import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.Snapshot;
+import io.partita.engine.api.request.SnapshotRequest;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.request.TransactGetRequest;
 import io.partita.engine.api.request.TransactWriteRequest;
@@ -57,6 +59,26 @@ public abstract class ForwardingStore implements ItemStore {
     @Override
     public OptionalLong count(String table, @Nullable String index, boolean consistent) {
         return delegate.count(table, index, consistent);
+    }
+
+    @Override
+    public OptionalLong count(String table, @Nullable String index, Snapshot snapshot) {
+        return delegate.count(table, index, snapshot);
+    }
+
+    @Override
+    public Snapshot openSnapshot(SnapshotRequest request) {
+        return delegate.openSnapshot(request);
+    }
+
+    @Override
+    public void renew(Snapshot snapshot) {
+        delegate.renew(snapshot);
+    }
+
+    @Override
+    public void release(Snapshot snapshot) {
+        delegate.release(snapshot);
     }
 
     @Override

@@ -12,6 +12,8 @@ import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.Snapshot;
+import io.partita.engine.api.request.SnapshotRequest;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.request.TransactGetRequest;
 import io.partita.engine.api.request.TransactWriteRequest;
@@ -60,6 +62,26 @@ public interface ItemStore extends AutoCloseable {
     default OptionalLong count(String table, @Nullable String index, boolean consistent) {
         return OptionalLong.empty();
     }
+
+    /** The same number in a snapshot. */
+    default OptionalLong count(String table, @Nullable String index, Snapshot snapshot) {
+        return OptionalLong.empty();
+    }
+
+    /**
+     * Opens a snapshot, which the caller has to {@link #release}.
+     *
+     * @throws StoreException NOT_SUPPORTED unless {@link Capabilities#snapshots} says so, and while a cluster has a node of an older release
+     */
+    default Snapshot openSnapshot(SnapshotRequest request) {
+        throw new StoreException(ErrorCode.NOT_SUPPORTED, capabilities().endpoint() + " has no snapshots");
+    }
+
+    /** Starts the lease of a snapshot again, if it is still open. It does not wait. */
+    default void renew(Snapshot snapshot) {}
+
+    /** Ends a snapshot, if it is still open. It does not wait. */
+    default void release(Snapshot snapshot) {}
 
     /**
      * Puts, updates or deletes one item.

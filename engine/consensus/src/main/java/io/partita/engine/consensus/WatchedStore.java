@@ -67,6 +67,41 @@ final class WatchedStore implements UnloggedStore {
         return new WatchedEntries(watched(() -> store.range(from, to, descending)));
     }
 
+    @Override
+    public State freeze() {
+        return new WatchedState(watched(store::freeze));
+    }
+
+    /** A state of the store, whose damage is reported too. */
+    private final class WatchedState implements State {
+
+        private final State state;
+
+        WatchedState(State state) {
+            this.state = state;
+        }
+
+        @Override
+        public byte @Nullable [] get(byte[] key) {
+            return watched(() -> state.get(key));
+        }
+
+        @Override
+        public List<byte @Nullable []> multiGet(List<byte[]> keys) {
+            return watched(() -> state.multiGet(keys));
+        }
+
+        @Override
+        public Entries range(byte[] from, byte[] to, boolean descending) {
+            return new WatchedEntries(watched(() -> state.range(from, to, descending)));
+        }
+
+        @Override
+        public void close() {
+            state.close();
+        }
+    }
+
     /** A walk over them. */
     private final class WatchedEntries implements Entries {
         private final Entries entries;

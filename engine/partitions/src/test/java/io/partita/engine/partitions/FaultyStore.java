@@ -42,6 +42,11 @@ public final class FaultyStore implements OrderedStore {
     }
 
     @Override
+    public State freeze() {
+        return store.freeze();
+    }
+
+    @Override
     public synchronized void commit(WriteBatch batch) {
         ErrorCode error = failure;
         if (error != null && commitsBefore-- <= 0) {

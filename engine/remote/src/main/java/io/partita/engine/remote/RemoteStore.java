@@ -12,6 +12,8 @@ import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.Snapshot;
+import io.partita.engine.api.request.SnapshotRequest;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.request.TransactGetRequest;
 import io.partita.engine.api.request.TransactWriteRequest;
@@ -29,6 +31,7 @@ import io.partita.engine.remote.item.FailedConditions;
 import io.partita.engine.remote.item.RemoteItemReads;
 import io.partita.engine.remote.item.RemoteItemWrites;
 import io.partita.engine.remote.item.RemotePageReads;
+import io.partita.engine.remote.item.RemoteSnapshots;
 import io.partita.engine.remote.item.RemoteTransactions;
 import io.partita.engine.remote.item.WritePages;
 import io.partita.engine.remote.probe.EndpointProbe;
@@ -43,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A store behind an endpoint. Every call is a request, or a few; nothing is read ahead, and nothing is remembered but
- * the keys of tables, the tags that it has just written, and what the endpoint can do.
+ * the keys of tables, the tags that it has just written, its open snapshots, and what the endpoint can do.
  */
 final class RemoteStore implements ItemStore {
     /** Of independent writes at a time: what one caller may have of the connections. */
@@ -59,6 +62,7 @@ final class RemoteStore implements ItemStore {
     private final BatchWrites batches;
     private final WritePages independent;
     private final RemoteTransactions transactions;
+    private final RemoteSnapshots snapshots;
     private final RemoteTableControl tables;
 
     /**
@@ -77,33 +81,54 @@ final class RemoteStore implements ItemStore {
         this.batches = new BatchWrites(nodes, knownKeys);
         this.independent = new WritePages(
                 nodes, knownKeys, probe, new ConcurrentWrites(writes, knownKeys, workers, WRITE_PARALLELISM));
-        this.transactions = new RemoteTransactions(nodes, knownKeys, probe);
+        this.transactions = new RemoteTransactions(nodes, knownKeys, probe, pages);
+        this.snapshots = new RemoteSnapshots(nodes, probe, nanoTime);
         this.tables = new RemoteTableControl(nodes, knownKeys, probe, backoff, nanoTime);
     }
 
     @Override
     public GetResponse get(GetRequest request) {
+        snapshots.check(request.snapshot());
         return items.get(request);
     }
 
     @Override
     public BatchGetResponse batchGet(BatchGetRequest request) {
+        snapshots.check(request.snapshot());
         return items.batchGet(request);
     }
 
     @Override
     public Page query(QueryRequest request) {
+        snapshots.check(request.options().snapshot());
         return pages.query(request);
     }
 
     @Override
     public Page scan(ScanRequest request) {
+        snapshots.check(request.options().snapshot());
         return pages.scan(request);
     }
 
     @Override
     public OptionalLong count(String table, @Nullable String index, boolean consistent) {
-        return counts.count(table, index, consistent);
+        return counts.count(table, index, consistent, null);
+    }
+
+    @Override
+    public OptionalLong count(String table, @Nullable String index, Snapshot snapshot) {
+        snapshots.check(snapshot);
+        return counts.count(table, index, false, snapshot);
+    }
+
+    @Override
+    public Snapshot openSnapshot(SnapshotRequest request) {
+        return snapshots.open(request);
+    }
+
+    @Override
+    public void release(Snapshot snapshot) {
+        snapshots.release(snapshot);
     }
 
     @Override
@@ -173,6 +198,7 @@ final class RemoteStore implements ItemStore {
 
     @Override
     public void close() {
+        snapshots.close();
         workers.shutdown();
         nodes.close();
     }

@@ -80,6 +80,8 @@ class GuardedOperationsTest {
         assertThat(operations).hasSizeGreaterThan(20);
         // It describes the server and no table, and drivers ask it when they connect.
         assertThat(operations.remove("Partita_20261101.DescribeExtensions")).isTrue();
+        // Only the client that has opened a snapshot knows its id.
+        assertThat(operations.remove("Partita_20261101.KeepSnapshots")).isTrue();
         assertThat(refused).containsAll(operations);
     }
 

@@ -1,8 +1,5 @@
 package io.partita.engine.storage;
 
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-
 /**
  * Byte strings by byte string, in unsigned lexicographic order: what one replica keeps its data in.
  *
@@ -15,22 +12,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Failures are {@link io.partita.engine.api.error.StoreException}s: CORRUPTION, STORAGE_FULL or UNAVAILABLE, and of a
  * commit UNKNOWN_OUTCOME, after which reads show a state with or without it.
  */
-public interface OrderedStore extends AutoCloseable {
+public interface OrderedStore extends OrderedReads, AutoCloseable {
 
-    /** The value of a key, or null. */
-    byte @Nullable [] get(byte[] key);
-
-    /** The values of some keys, in their order, null where there is none. */
-    List<byte @Nullable []> multiGet(List<byte[]> keys);
-
-    /**
-     * The entries from one key (inclusive) to another (exclusive), as they were when this was called.
-     * Must be closed.
-     *
-     * @param to the end; here and wherever a range ends, an empty one means that it ends behind the last key
-     * @param descending whether to begin at the end
-     */
-    Entries range(byte[] from, byte[] to, boolean descending);
+    /** The state as it is now, which later commits do not change. Must be closed. */
+    State freeze();
 
     /**
      * Applies all changes of the batch, or none of them, in its order, and makes them durable.
@@ -52,6 +37,13 @@ public interface OrderedStore extends AutoCloseable {
 
     @Override
     void close();
+
+    /** One state of a store. Its reads fail with UNAVAILABLE after it or the store was closed. */
+    interface State extends OrderedReads, AutoCloseable {
+
+        @Override
+        void close();
+    }
 
     /** A walk over entries, for one thread. Starts before the first. */
     interface Entries extends AutoCloseable {

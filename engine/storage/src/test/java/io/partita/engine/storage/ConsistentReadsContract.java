@@ -1,7 +1,9 @@
 package io.partita.engine.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.partita.engine.api.error.StoreException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -51,6 +53,30 @@ public abstract class ConsistentReadsContract {
                 assertThat(threads.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
             }
         }
+    }
+
+    @Test
+    void aFrozenStateStaysAsItWasUntilItOrItsStoreIsClosed() {
+        List<byte[]> keys =
+                IntStream.range(0, 50).mapToObj(i -> bytes("key" + i)).toList();
+        OrderedStore.State left;
+        try (OrderedStore store = newStore()) {
+            commitNumber(store, keys, 1);
+            OrderedStore.State first = store.freeze();
+            assertThat(number(first.get(keys.get(0)))).isOne();
+            commitNumber(store, keys.subList(0, 10), 3);
+            assertThat(number(store.get(keys.get(0)))).isEqualTo(3);
+            assertThat(number(first.get(keys.get(0)))).isOne();
+            assertThat(first.multiGet(keys)).allMatch(value -> number(value) == 1);
+            try (OrderedStore.Entries entries = first.range(bytes("key"), bytes("kez"), true)) {
+                assertThat(entries.next()).isTrue();
+                assertThat(number(entries.value())).isOne();
+            }
+            first.close();
+            assertThatThrownBy(() -> first.get(keys.get(0))).isInstanceOf(StoreException.class);
+            left = store.freeze();
+        }
+        left.close();
     }
 
     private static void commitNumber(OrderedStore store, List<byte[]> keys, int number) {

@@ -38,7 +38,8 @@ class NameWatchingStore extends ForwardingStore {
     @Override
     public GetResponse get(GetRequest request) {
         Projection wide = widened(request.table(), request.projection());
-        GetResponse response = super.get(new GetRequest(request.table(), request.key(), wide, request.consistent()));
+        GetResponse response = super.get(
+                new GetRequest(request.table(), request.key(), wide, request.consistent(), request.snapshot()));
         Item item = response.item();
         if (item == null) {
             return response;
@@ -52,8 +53,8 @@ class NameWatchingStore extends ForwardingStore {
     @Override
     public BatchGetResponse batchGet(BatchGetRequest request) {
         Projection wide = widened(request.table(), request.projection());
-        BatchGetResponse response =
-                super.batchGet(new BatchGetRequest(request.table(), request.keys(), wide, request.consistent()));
+        BatchGetResponse response = super.batchGet(
+                new BatchGetRequest(request.table(), request.keys(), wide, request.consistent(), request.snapshot()));
         response.items().forEach(item -> missing.observe(request.table(), item));
         return new BatchGetResponse(
                 response.items().stream().map(request.projection()::apply).toList(),
@@ -92,7 +93,8 @@ class NameWatchingStore extends ForwardingStore {
                 false,
                 options.consistent(),
                 options.limit(),
-                options.startKey()));
+                options.startKey(),
+                options.snapshot()));
         List<Item> items = new ArrayList<>();
         for (Item item : page.items()) {
             missing.observe(table, item);

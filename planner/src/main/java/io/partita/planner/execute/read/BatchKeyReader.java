@@ -61,6 +61,7 @@ final class BatchKeyReader {
         boolean consistent = read.isConsistent(null);
         BatchRead batch = new BatchRead(
                 read.store(),
+                keys.size() <= BatchGetRequest.MAX_KEYS,
                 read.workers().pause(),
                 schema,
                 chunk -> new BatchGetRequest(path.table().name(), chunk, projection, consistent));

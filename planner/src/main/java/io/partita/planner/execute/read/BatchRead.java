@@ -16,15 +16,17 @@ import java.util.function.Function;
  * growing pauses, for as long as the store gets on.
  *
  * @param request of one table; its projection holds the key attributes
+ * @param isOnly whether one batch is all that the access reads
  */
 record BatchRead(
         MeteredStore store,
+        boolean isOnly,
         Workers.Pause pause,
         KeySchema schema,
         Function<List<PrimaryKey>, BatchGetRequest> request) {
 
     List<Item> read(List<PrimaryKey> keys) {
-        BatchGetResponse response = store.batchGet(request.apply(keys));
+        BatchGetResponse response = store.batchGet(request.apply(keys), isOnly);
         if (response.unprocessed().isEmpty()) {
             return response.items();
         }
@@ -36,7 +38,7 @@ record BatchRead(
         while (!unprocessed.isEmpty()) {
             backoff.after(sent, unprocessed.size());
             sent = unprocessed.size();
-            response = store.batchGet(request.apply(unprocessed));
+            response = store.batchGet(request.apply(unprocessed), false);
             collect(response.items(), found);
             unprocessed = response.unprocessed();
         }

@@ -55,6 +55,7 @@ final class FetchedItems implements ItemCursor {
                         && indexes.stream().anyMatch(index -> read.isCurrent(table, index)));
         BatchRead batch = new BatchRead(
                 read.store(),
+                false,
                 read.workers().pause(),
                 schema,
                 keys -> new BatchGetRequest(table.name(), keys, projection, consistent));

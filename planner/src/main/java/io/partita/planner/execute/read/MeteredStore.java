@@ -10,6 +10,7 @@ import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -18,6 +19,8 @@ import io.partita.planner.model.session.Execution;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +35,7 @@ public final class MeteredStore {
     private final Execution execution;
     private final double maxReadUnits;
     private final @Nullable ScanGate gate;
+    private final ReadState state;
 
     /**
      * The store for an execution.
@@ -39,10 +43,11 @@ public final class MeteredStore {
      * @param maxReadUnits budget of the statement, or 0 for none
      */
     public MeteredStore(ItemStore store, Execution execution, double maxReadUnits) {
-        this(store, execution, maxReadUnits, null);
+        this(store, execution, maxReadUnits, null, ReadState.CURRENT);
     }
 
-    private MeteredStore(ItemStore store, Execution execution, double maxReadUnits, @Nullable ScanGate gate) {
+    MeteredStore(ItemStore store, Execution execution, double maxReadUnits, @Nullable ScanGate gate, ReadState state) {
+        this.state = state;
         this.store = store;
         this.execution = execution;
         this.maxReadUnits = maxReadUnits;
@@ -51,7 +56,7 @@ public final class MeteredStore {
 
     /** The same for a scan, which ends where its policy ends it. */
     MeteredStore behind(ScanGate scan) {
-        return new MeteredStore(store, execution, maxReadUnits, scan);
+        return new MeteredStore(store, execution, maxReadUnits, scan, state);
     }
 
     /** Whether it answers without a network between: such stores read without keeping callers waiting. */
@@ -69,10 +74,12 @@ public final class MeteredStore {
         return store instanceof UndoingStore undoing && undoing.undoesFailures();
     }
 
+    /** An access that is alone in its plan reads only one item so, which is one state as it is. */
     GetResponse get(GetRequest request) {
         checkRead();
         try {
-            GetResponse response = execution.apply(() -> store.get(request));
+            GetResponse response =
+                    execution.apply(() -> store.get(state.allowsOwnState() ? request : request.in(state.snapshot())));
             tally(response.consumed(), 1, response.item() == null ? 0 : 1);
             return response;
         } catch (StoreException failure) {
@@ -80,10 +87,13 @@ public final class MeteredStore {
         }
     }
 
-    BatchGetResponse batchGet(BatchGetRequest request) {
+    /** @param isOnly whether the access has no other keys and no other reads */
+    BatchGetResponse batchGet(BatchGetRequest request, boolean isOnly) {
         checkRead();
         try {
-            BatchGetResponse response = execution.apply(() -> store.batchGet(request));
+            BatchGetResponse response = read(
+                    snapshot -> store.batchGet(request.in(snapshot)),
+                    isOnly ? answer -> answer.unprocessed().isEmpty() : null);
             int read = request.keys().size() - response.unprocessed().size();
             tally(response.consumed(), read, response.items().size());
             return response;
@@ -92,10 +102,14 @@ public final class MeteredStore {
         }
     }
 
-    Page query(QueryRequest request) {
+    /** @param isLast whether a first page is all that the access reads; null if the access has other reads */
+    Page query(QueryRequest request, @Nullable Predicate<Page> isLast) {
         checkRead();
         try {
-            return tallied(execution.apply(() -> store.query(request)));
+            return tallied(read(
+                    snapshot ->
+                            store.query(request.withOptions(request.options().in(snapshot))),
+                    isLast));
         } catch (StoreException failure) {
             throw QueryException.of(failure);
         }
@@ -104,7 +118,9 @@ public final class MeteredStore {
     Page scan(ScanRequest request) {
         checkRead();
         try {
-            return tallied(execution.apply(() -> store.scan(request)));
+            Page page = read(
+                    snapshot -> store.scan(request.withOptions(request.options().in(snapshot))), null);
+            return tallied(page);
         } catch (StoreException failure) {
             throw QueryException.of(failure);
         }
@@ -114,7 +130,11 @@ public final class MeteredStore {
     OptionalLong count(String table, @Nullable String index, boolean consistent) {
         execution.checkRunning();
         try {
-            OptionalLong count = execution.apply(() -> store.count(table, index, consistent));
+            OptionalLong count = read(
+                    snapshot -> snapshot == null
+                            ? store.count(table, index, consistent)
+                            : store.count(table, index, snapshot),
+                    unused -> true);
             if (count.isPresent()) {
                 execution.addRequest(Consumed.NOTHING, 0, 0);
             }
@@ -122,6 +142,24 @@ public final class MeteredStore {
         } catch (StoreException failure) {
             throw QueryException.of(failure);
         }
+    }
+
+    /**
+     * Sends a read in the state of the statement. If it may be the only one, it first reads a state of its own. That answer is dropped if more
+     * has to be read after all.
+     *
+     * @param isComplete whether an answer needs no other; null if every answer does
+     */
+    private <T> T read(Function<@Nullable Snapshot, T> read, @Nullable Predicate<T> isComplete) {
+        return execution.apply(() -> {
+            if (isComplete != null && state.allowsOwnState()) {
+                T answer = read.apply(Snapshot.OF_REQUEST);
+                if (isComplete.test(answer) || state.snapshot() == null) {
+                    return answer;
+                }
+            }
+            return read.apply(state.snapshot());
+        });
     }
 
     /**

@@ -4,6 +4,7 @@ import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.table.IndexDefinition;
@@ -143,8 +144,10 @@ final class QueryReader {
                 branch.key(),
                 branch.ascending(),
                 options.withConsistent(read.isCurrent(branch.table(), index)));
+        Predicate<Page> isLast =
+                branches.size() > 1 || fetches ? null : page -> page.lastKey() == null || size.isEnough(page.count());
         return new PageSequence(
-                pageOptions -> read.store().query(request.withOptions(pageOptions)), request.options(), size);
+                pageOptions -> read.store().query(request.withOptions(pageOptions), isLast), request.options(), size);
     }
 
     private PageSize pageSize(@Nullable Condition filter) {

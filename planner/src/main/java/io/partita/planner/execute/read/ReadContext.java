@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * scans of the statement.
  *
  * @param isOfWrite whether the reads find the rows of a write, and so must see every acknowledged write
+ * @param state belongs to the caller
  */
 public record ReadContext(
         ItemStore store,
@@ -22,7 +23,8 @@ public record ReadContext(
         Arguments arguments,
         Execution execution,
         StatementScans scans,
-        boolean isOfWrite) {
+        boolean isOfWrite,
+        ReadState state) {
 
     /** The context of a statement whose tables are as its plan has them. */
     public ReadContext(ItemStore store, Workers workers, Arguments arguments, Execution execution) {
@@ -32,12 +34,18 @@ public record ReadContext(
                 arguments,
                 execution,
                 new StatementScans(execution.options().scanLimitUnits(), UnaryOperator.identity()),
-                false);
+                false,
+                ReadState.CURRENT);
     }
 
     /** The same with other arguments. */
     public ReadContext with(Arguments others) {
-        return new ReadContext(store, workers, others, execution, scans, isOfWrite);
+        return new ReadContext(store, workers, others, execution, scans, isOfWrite, state);
+    }
+
+    /** The same in another state. */
+    public ReadContext in(ReadState other) {
+        return new ReadContext(store, workers, arguments, execution, scans, isOfWrite, other);
     }
 
     SessionOptions options() {
@@ -62,6 +70,6 @@ public record ReadContext(
     MeteredStore metered(AccessHints hints) {
         double budget =
                 hints.maxReadUnits() > 0 ? hints.maxReadUnits() : options().maxReadUnits();
-        return new MeteredStore(store, execution, budget);
+        return new MeteredStore(store, execution, budget, null, state);
     }
 }

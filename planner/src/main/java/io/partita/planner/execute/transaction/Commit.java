@@ -2,14 +2,17 @@ package io.partita.planner.execute.transaction;
 
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.Consumed;
+import io.partita.engine.api.request.RangeReads;
 import io.partita.engine.api.request.RequestToken;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.execute.lock.LockOwner;
+import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -32,15 +35,21 @@ public final class Commit {
     private final @Nullable ReadValidation validation;
 
     private final @Nullable LockOwner locks;
+    private final @Nullable TransactionSnapshot snapshot;
     private final Set<String> tables = new LinkedHashSet<>();
 
-    /** @param locks their owner, or null if no statement has asked for one */
+    /**
+     * @param locks their owner, or null if no statement has asked for one
+     * @param snapshot which the commit releases, or null
+     */
     Commit(
             List<TrackedItem> items,
             UsedTables used,
             @Nullable LockOwner locks,
+            @Nullable TransactionSnapshot snapshot,
             String token,
             Capabilities capabilities) {
+        RangeReads reads = snapshot == null ? null : snapshot.reads();
         items.forEach(item -> tables.add(item.id().table()));
         tables.forEach(used::requireUnchanged);
         List<KeySchema> schemas = new ArrayList<>(items.size());
@@ -54,7 +63,8 @@ public final class Commit {
             writes.addAll(locks.endInCommit());
         }
         this.token = token;
-        this.request = new TransactWriteRequest(writes, new RequestToken(token));
+        this.request = new TransactWriteRequest(writes, new RequestToken(token), reads);
+        this.snapshot = snapshot;
         this.failures = new CommitFailures(items, schemas);
         this.isRepeatable = capabilities.transactions();
         this.locks = locks;
@@ -99,6 +109,10 @@ public final class Commit {
             }
             return consumed;
         } catch (StoreException failure) {
+            if (isOfRanges(failure)) {
+                throw QueryException.of(
+                        QueryErrorCode.TRANSACTION_CONFLICT, failure.getMessage() + CommitFailures.AGAIN, failure);
+            }
             // Reads leave nothing unknown.
             boolean isReadFailure = validation != null && failure.reasons().isEmpty();
             throw isReadFailure ? QueryException.of(failure) : failures.of(failure);
@@ -106,7 +120,16 @@ public final class Commit {
             if (locks != null) {
                 locks.close();
             }
+            if (snapshot != null) {
+                snapshot.release();
+            }
         }
+    }
+
+    /** Whether the store has refused it for its ranges. It checks them only after it has found the token unused. */
+    private boolean isOfRanges(StoreException failure) {
+        return request.reads() != null
+                && (failure.code() == ErrorCode.TRANSACTION_CONFLICT || failure.code() == ErrorCode.SNAPSHOT_GONE);
     }
 
     /**
@@ -121,7 +144,9 @@ public final class Commit {
             store.commit(request);
             return Resolution.COMMITTED;
         } catch (StoreException failure) {
-            return CommitFailures.isProof(failure) ? Resolution.NOT_COMMITTED : Resolution.UNKNOWN;
+            return CommitFailures.isProof(failure) || isOfRanges(failure)
+                    ? Resolution.NOT_COMMITTED
+                    : Resolution.UNKNOWN;
         }
     }
 

@@ -52,7 +52,13 @@ record MergedRead(
                 ? Projection.of(keyNames.stream().map(Path::of).toList())
                 : withKeys(options.projection(), keyNames);
         return new ReadOptions(
-                options.filter(), projection, false, options.consistent(), options.limit(), start.storeKey());
+                options.filter(),
+                projection,
+                false,
+                options.consistent(),
+                options.limit(),
+                start.storeKey(),
+                options.snapshot());
     }
 
     /** A projection that also has the attributes which tell one item from another. */

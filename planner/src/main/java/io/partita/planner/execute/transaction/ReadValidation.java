@@ -9,6 +9,9 @@ import io.partita.engine.api.request.TransactGetRequest;
 import io.partita.engine.api.request.TransactWriteRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The commit of a transaction that changes nothing: its items are read again, all at one moment, and have to be as they were. Unlike
@@ -38,6 +41,21 @@ record ReadValidation(List<TrackedItem> items) {
         if (!isValid) {
             throw StoreException.cancelled(reasons);
         }
+    }
+
+    /** One of the items that a snapshot has in another state than it was read in, or null. */
+    @Nullable
+    ItemId changedIn(StoredItems snapshot, UsedTables tables) {
+        items.stream()
+                .map(TrackedItem::id)
+                .collect(Collectors.groupingBy(ItemId::table, Collectors.mapping(ItemId::key, Collectors.toList())))
+                .forEach((table, keys) ->
+                        snapshot.fetch(table, tables.used(table).key(), keys));
+        return items.stream()
+                .filter(item -> !Objects.equals(item.before(), snapshot.take(item.id())))
+                .map(TrackedItem::id)
+                .findFirst()
+                .orElse(null);
     }
 
     private List<GetResponse> read(ItemStore store) {

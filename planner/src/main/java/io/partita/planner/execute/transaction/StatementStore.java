@@ -18,6 +18,7 @@ import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
@@ -83,11 +84,16 @@ final class StatementStore implements UndoingStore {
         beforeRead();
         ItemId id = new ItemId(request.table(), request.key());
         if (!isKept(id)) {
-            return store.get(request);
+            return store.get(request.in(snapshot(request.snapshot())));
         }
-        StoredItems stored = new StoredItems(store);
+        StoredItems stored = new StoredItems(store, transaction.snapshotOfKeys());
         Item item = kept(id, SeenAttributes.of(null, request.projection()), stored);
         return new GetResponse(item == null ? null : request.projection().apply(item), stored.takeConsumed());
+    }
+
+    /** The snapshot of a read by key. A cursor that outlasts a SERIALIZABLE transaction stays in its snapshot. */
+    private @Nullable Snapshot snapshot(@Nullable Snapshot asked) {
+        return asked == null ? transaction.snapshotOfKeys() : asked;
     }
 
     /** Whether the transaction answers for the item, and not the store. */
@@ -124,10 +130,10 @@ final class StatementStore implements UndoingStore {
         List<PrimaryKey> others = new ArrayList<>(request.keys());
         others.removeIf(key -> isKept(new ItemId(request.table(), key)));
         if (others.size() == request.keys().size()) {
-            return store.batchGet(request);
+            return store.batchGet(request.in(snapshot(request.snapshot())));
         }
         KeySchema schema = transaction.tables().current(request.table()).key();
-        StoredItems stored = new StoredItems(store);
+        StoredItems stored = new StoredItems(store, transaction.snapshotOfKeys());
         Map<PrimaryKey, Item> found = kept(request, schema, stored);
         BatchGetResponse rest = others.isEmpty()
                 ? new BatchGetResponse(List.of(), List.of(), Consumed.NOTHING)
@@ -135,7 +141,8 @@ final class StatementStore implements UndoingStore {
                         request.table(),
                         others,
                         MergedRead.withKeys(request.projection(), OwnEntries.names(schema)),
-                        request.consistent()));
+                        request.consistent(),
+                        snapshot(request.snapshot())));
         rest.items().forEach(item -> found.put(KeyValues.of(schema, item), item));
         List<Item> items = request.keys().stream()
                 .map(found::get)
@@ -172,12 +179,35 @@ final class StatementStore implements UndoingStore {
     @Override
     public Page query(QueryRequest request) {
         beforeRead();
-        requireRangesAllowed(request.table());
+
         if (!before.writes(request.table())) {
-            return store.query(request);
+            return stored(request);
         }
         return merged(request.withOptions(ReadOptions.DEFAULT), request.options(), () -> merged(request))
-                .page(request.options(), options -> store.query(request.withOptions(options)));
+                .page(request.options(), options -> stored(request.withOptions(options)));
+    }
+
+    /** A page as the store has it. The commit of a SERIALIZABLE transaction checks it. */
+    private Page stored(QueryRequest request) {
+        if (!transaction.checksReads()) {
+            return store.query(request);
+        }
+        TransactionSnapshot snapshot = transaction.snapshotOfRanges(request.table());
+        Page page = store.query(
+                request.withOptions(request.options().in(snapshot.shared().ifOpen())));
+        snapshot.keep(request, page);
+        return page;
+    }
+
+    private Page stored(ScanRequest request) {
+        if (!transaction.checksReads()) {
+            return store.scan(request);
+        }
+        TransactionSnapshot snapshot = transaction.snapshotOfRanges(request.table());
+        Page page = store.scan(
+                request.withOptions(request.options().in(snapshot.shared().ifOpen())));
+        snapshot.keep(request, page);
+        return page;
     }
 
     private MergedRead merged(QueryRequest request) {
@@ -202,9 +232,9 @@ final class StatementStore implements UndoingStore {
     @Override
     public Page scan(ScanRequest request) {
         beforeRead();
-        requireRangesAllowed(request.table());
+
         if (!before.writes(request.table())) {
-            return store.scan(request);
+            return stored(request);
         }
         // The first segment has what the transaction has written.
         MergedRead merged = request.segment() == 0
@@ -213,7 +243,7 @@ final class StatementStore implements UndoingStore {
                         request.options(),
                         () -> merged(request, before.written(request.table(), null, null)))
                 : merged(request, List.of());
-        return merged.page(request.options(), options -> store.scan(request.withOptions(options)));
+        return merged.page(request.options(), options -> stored(request.withOptions(options)));
     }
 
     private MergedRead merged(ScanRequest request, List<TrackedItem> written) {
@@ -244,15 +274,6 @@ final class StatementStore implements UndoingStore {
                 order);
     }
 
-    private void requireRangesAllowed(String table) {
-        if (transaction.checksReads() && !transaction.hasEnded()) {
-            throw TransactionRefusals.notPossible(
-                    "a SERIALIZABLE transaction reads items by their whole key only, because those can be"
-                            + " checked when it commits, and this statement reads more of table \"" + table
-                            + "\": give the whole key in WHERE, or take READ_COMMITTED");
-        }
-    }
-
     private @Nullable IndexDefinition index(String table, @Nullable String name) {
         return name == null
                 ? null
@@ -275,17 +296,24 @@ final class StatementStore implements UndoingStore {
     /** Unknown as soon as the transaction has written to the table: the store's number is then another one. */
     @Override
     public OptionalLong count(String table, @Nullable String index, boolean consistent) {
+        return isCounted(table) ? store.count(table, index, consistent) : OptionalLong.empty();
+    }
+
+    @Override
+    public OptionalLong count(String table, @Nullable String index, Snapshot snapshot) {
+        return isCounted(table) ? store.count(table, index, snapshot) : OptionalLong.empty();
+    }
+
+    private boolean isCounted(String table) {
         beforeRead();
-        return transaction.checksReads() || before.writes(table)
-                ? OptionalLong.empty()
-                : store.count(table, index, consistent);
+        return !transaction.checksReads() && !before.writes(table);
     }
 
     // ---- writes ----
 
     @Override
     public WriteResponse write(WriteRequest request) {
-        return writes.write(request, new StoredItems(store));
+        return writes.write(request, new StoredItems(store, transaction.snapshotOfKeys()));
     }
 
     @Override

@@ -85,9 +85,10 @@ final class StatementWrites {
      * @param isEnd tests a failure; the write that it accepts, and all after it, have no outcome
      */
     List<WriteOutcome> writeUntil(List<WriteRequest> writes, Predicate<StoreException> isEnd) {
-        StoredItems stored = new StoredItems(store);
+        StoredItems stored;
         List<WriteOutcome> outcomes = new ArrayList<>(writes.size());
         try {
+            stored = new StoredItems(store, transaction.snapshotOfKeys());
             if (writes.size() > 1 && !isOptimistic) {
                 fetch(writes, stored);
             }

@@ -9,6 +9,7 @@ import io.partita.engine.api.request.BatchGetResponse;
 import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.GetResponse;
+import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.execute.read.KeyValues;
 import java.util.HashMap;
@@ -22,11 +23,18 @@ import org.jspecify.annotations.Nullable;
 /** Whole items as the store has them, read strongly; those that are asked for together come in few requests. For one thread. */
 public final class StoredItems {
     private final ItemStore store;
+    private final @Nullable Snapshot snapshot;
     private final Map<ItemId, Optional<Item>> fetched = new HashMap<>();
     private Consumed consumed = Consumed.NOTHING;
 
     public StoredItems(ItemStore store) {
+        this(store, null);
+    }
+
+    /** @param snapshot the state to read, or null for the current one */
+    StoredItems(ItemStore store, @Nullable Snapshot snapshot) {
         this.store = store;
+        this.snapshot = snapshot;
     }
 
     /** The item, or null if there is none. Each is read anew once it was taken. */
@@ -35,7 +43,7 @@ public final class StoredItems {
         if (known != null) {
             return known.orElse(null);
         }
-        GetResponse response = store.get(new GetRequest(id.table(), id.key(), Projection.ALL, true));
+        GetResponse response = store.get(new GetRequest(id.table(), id.key(), Projection.ALL, true, snapshot));
         consumed = consumed.plus(response.consumed());
         return response.item();
     }
@@ -44,7 +52,8 @@ public final class StoredItems {
     public void fetch(String table, KeySchema schema, List<PrimaryKey> keys) {
         for (int begin = 0; begin < keys.size(); begin += BatchGetRequest.MAX_KEYS) {
             List<PrimaryKey> some = keys.subList(begin, Math.min(keys.size(), begin + BatchGetRequest.MAX_KEYS));
-            BatchGetResponse response = store.batchGet(new BatchGetRequest(table, some, Projection.ALL, true));
+            BatchGetResponse response =
+                    store.batchGet(new BatchGetRequest(table, some, Projection.ALL, true, snapshot));
             consumed = consumed.plus(response.consumed());
             Set<PrimaryKey> absent = new HashSet<>(some);
             response.unprocessed().forEach(absent::remove);

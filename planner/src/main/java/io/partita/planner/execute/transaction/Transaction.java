@@ -1,11 +1,16 @@
 package io.partita.planner.execute.transaction;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.TransactionLimit;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.planner.execute.lock.LockOwner;
+import io.partita.planner.execute.read.ReadState;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.TransactionOptions;
 import java.util.ArrayList;
@@ -42,6 +47,14 @@ public final class Transaction {
 
     private volatile TrackedItems items = TrackedItems.NONE;
     private volatile @Nullable LockOwner locks;
+    private volatile @Nullable TransactionSnapshot snapshot;
+
+    /** Whether the items that were read before the snapshot have been compared with it, and one that differed. */
+    private volatile boolean isCompared;
+
+    private volatile @Nullable ItemId changedItem;
+    private volatile boolean isReadOnly;
+    private volatile boolean checksRanges;
     private volatile Isolation isolation;
     private volatile TransactionLimit limit = TransactionLimit.AMAZON;
     private volatile int statements;
@@ -94,6 +107,10 @@ public final class Transaction {
     StatementStore begin(StatementOrigin origin, boolean isOptimistic, TransactionOptions options) {
         statements = origin.number();
         limit = options.limit(store.capabilities());
+        checksRanges = !options.hasAmazonLimits();
+        if (snapshot == null && (isReadOnly || checksReads()) && options.hasSnapshots(store.capabilities())) {
+            snapshot = new TransactionSnapshot(store, options.snapshotAge());
+        }
         return new StatementStore(store, this, save(), new StatementWrites(store, this, origin, isOptimistic));
     }
 
@@ -105,6 +122,23 @@ public final class Transaction {
     /** Only before the first statement. */
     public void setIsolation(Isolation level) {
         isolation = level;
+    }
+
+    /** Says whether the next statements are those of a read-only transaction, which all read one snapshot. */
+    public void setReadOnly(boolean readOnly) {
+        isReadOnly = readOnly;
+    }
+
+    /**
+     * The state that a statement shares with the transaction, or null if it has its own.
+     *
+     * @param isNeeded whether the statement has to see one state
+     */
+    public @Nullable ReadState sharedState(boolean isNeeded) {
+        TransactionSnapshot own = snapshot;
+        return own != null && (checksReads() || (isReadOnly && isNeeded))
+                ? ReadState.ofTransaction(own.shared(), !checksReads())
+                : null;
     }
 
     /** The state to which {@link #restore} returns. */
@@ -138,7 +172,14 @@ public final class Transaction {
         try {
             ended = true;
             LockOwner owner = locks;
-            return hasWork() ? new Commit(items.all(), tables, owner, token, store.capabilities()) : null;
+            ItemId changed = changedItem;
+            if (changed != null) {
+                throw changedBeforeSnapshot(changed);
+            } else if (items.size() + lockCount() == 0 || hasOnlyReadItsSnapshot()) {
+                releaseSnapshot();
+                return null;
+            }
+            return new Commit(items.all(), tables, owner, snapshot, token, store.capabilities());
         } catch (RuntimeException failure) {
             discard();
             throw failure;
@@ -147,18 +188,31 @@ public final class Transaction {
         }
     }
 
+    private boolean hasOnlyReadItsSnapshot() {
+        return isCompared && lockCount() == 0 && items.all().stream().allMatch(TrackedItem::isUnchanged);
+    }
+
+    private void releaseSnapshot() {
+        TransactionSnapshot own = snapshot;
+        if (own != null) {
+            own.release();
+        }
+    }
+
     /** Ends the transaction without writing anything; may be called while a statement is executed. */
     public void discard() {
         ended = true;
+        releaseSnapshot();
         LockOwner owner = locks;
         if (owner != null) {
             owner.close();
         }
     }
 
-    /** Whether anything would be sent if it ended now. */
+    /** Whether it has written, locked or read anything that its commit depends on. */
     public boolean hasWork() {
-        return items.size() + lockCount() > 0;
+        TransactionSnapshot own = snapshot;
+        return items.size() + lockCount() > 0 || (own != null && own.hasPages());
     }
 
     // ---- for statements that lock rows ----
@@ -209,6 +263,57 @@ public final class Transaction {
 
     boolean checksReads() {
         return isolation == Isolation.SERIALIZABLE;
+    }
+
+    /**
+     * The snapshot in which a SERIALIZABLE transaction reads items by key, or null for the current state. One that may write reads the current
+     * state until it reads a range.
+     */
+    @Nullable
+    Snapshot snapshotOfKeys() {
+        TransactionSnapshot own = snapshot;
+        return own != null && checksReads() && (isCompared || (isReadOnly && !ended)) ? open(own) : null;
+    }
+
+    /**
+     * The snapshot in which a SERIALIZABLE transaction reads a range of a table.
+     *
+     * @throws StoreException if the commit could not check the range
+     */
+    TransactionSnapshot snapshotOfRanges(String table) {
+        TransactionSnapshot own = snapshot;
+        if (own == null || !checksRanges || open(own) == null) {
+            throw TransactionRefusals.notPossible(
+                    "a SERIALIZABLE transaction reads items by their whole key only, because those can be"
+                            + " checked when it commits, and this statement reads more of table \"" + table
+                            + "\": give the whole key in WHERE, or take READ_COMMITTED");
+        }
+        return own;
+    }
+
+    /** All that the transaction sees has to be one state, so the items that it has read before must be the same in the snapshot. */
+    private @Nullable Snapshot open(TransactionSnapshot own) {
+        Snapshot opened = own.shared().get();
+        if (opened != null && !isCompared) {
+            changedItem = new ReadValidation(items.all().stream()
+                            .filter(item -> item.isRead() && item.onlyWrite() == null)
+                            .toList())
+                    .changedIn(new StoredItems(store, opened), tables);
+            isCompared = true;
+        }
+        ItemId changed = changedItem;
+        if (changed != null) {
+            QueryException conflict = changedBeforeSnapshot(changed);
+            throw new StoreException(ErrorCode.TRANSACTION_CONFLICT, String.valueOf(conflict.getMessage()), conflict);
+        }
+        return opened;
+    }
+
+    private QueryException changedBeforeSnapshot(ItemId id) {
+        return new QueryException(
+                QueryErrorCode.TRANSACTION_CONFLICT,
+                "the item " + id.text(tables.used(id.table()).key())
+                        + ", which the transaction has read, was changed by another" + CommitFailures.AGAIN);
     }
 
     UsedTables tables() {

@@ -11,6 +11,33 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface AccessPath {
 
+    /**
+     * A table or index that a path reads.
+     *
+     * @param index null for the table itself
+     */
+    record Target(SqlTable table, @Nullable String index) {}
+
+    /** All that it reads. */
+    default List<Target> targets() {
+        if (this instanceof KeyLookup lookup) {
+            return List.of(new Target(lookup.table(), null));
+        } else if (this instanceof BatchKeyLookup lookup) {
+            return List.of(new Target(lookup.table(), null));
+        } else if (this instanceof KeyQuery query) {
+            return List.of(new Target(query.table(), null));
+        } else if (this instanceof IndexQuery query) {
+            return List.of(new Target(query.table(), query.index()));
+        } else if (this instanceof SegmentedScan scan) {
+            return List.of(new Target(scan.table(), scan.index()));
+        }
+        return this instanceof FanOut fanOut
+                ? fanOut.branches().stream()
+                        .flatMap(branch -> branch.targets().stream())
+                        .toList()
+                : List.of();
+    }
+
     /** One item by its primary key: GetItem. */
     record KeyLookup(
             SqlTable table, Scalar partition, @Nullable Scalar sort) implements AccessPath {}

@@ -74,6 +74,15 @@ public final class RowTree {
                 : accesses(node).stream().anyMatch(access -> access.path() instanceof AccessPath.SegmentedScan);
     }
 
+    /** Whether no access at or below a node runs again for each row of another input. */
+    public static boolean isReadOnce(RowNode node) {
+        if (node instanceof RowNode.LookupJoin || node instanceof RowNode.WithSubqueries) {
+            return false;
+        }
+        RowNode input = input(node);
+        return input != null ? isReadOnce(input) : inputs(node).stream().allMatch(RowTree::isReadOnce);
+    }
+
     private static void collect(RowNode node, List<TableAccess> accesses) {
         if (node instanceof RowNode.Access access) {
             accesses.add(access.access());

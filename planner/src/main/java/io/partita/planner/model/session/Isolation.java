@@ -4,6 +4,6 @@ package io.partita.planner.model.session;
 public enum Isolation {
     /** What its writes depend on. */
     READ_COMMITTED,
-    /** Also every item that it has read. Only items that are read by key can be checked. */
+    /** Also all that it has read. Ranges can be checked only on Partita's engine. */
     SERIALIZABLE
 }

@@ -1,6 +1,7 @@
 package io.partita.planner.model.session;
 
 import io.partita.engine.api.Capabilities;
+import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.TransactionLimit;
 import java.time.Duration;
 
@@ -9,10 +10,12 @@ import java.time.Duration;
  *
  * @param hasAmazonLimits whether every store refuses what Amazon DynamoDB refuses
  * @param lockTimeout how long a statement waits for a lock, or repeats after conflicts
+ * @param snapshotAge how long a statement or transaction may read its snapshot; zero if it reads the current state instead
  */
-public record TransactionOptions(boolean hasAmazonLimits, AtomicStatements atomicStatements, Duration lockTimeout) {
+public record TransactionOptions(
+        boolean hasAmazonLimits, AtomicStatements atomicStatements, Duration lockTimeout, Duration snapshotAge) {
     public static final TransactionOptions DEFAULT =
-            new TransactionOptions(false, AtomicStatements.AUTO, Duration.ofSeconds(30));
+            new TransactionOptions(false, AtomicStatements.AUTO, Duration.ofSeconds(30), Duration.ofHours(1));
 
     /** Whether a statement that writes several rows with autocommit is one transaction. */
     public enum AtomicStatements {
@@ -32,5 +35,10 @@ public record TransactionOptions(boolean hasAmazonLimits, AtomicStatements atomi
         return atomicStatements == AtomicStatements.AUTO
                 ? !limit(store).equals(TransactionLimit.AMAZON)
                 : atomicStatements == AtomicStatements.TRUE;
+    }
+
+    /** Whether the reads of the session can use snapshots on a store. */
+    public boolean hasSnapshots(Capabilities store) {
+        return !snapshotAge.isZero() && store.snapshots() != Snapshot.Support.NONE;
     }
 }

@@ -45,7 +45,8 @@ final class AtomicStatementTest {
     private Execution execution = Execution.of(AUTO);
 
     private static SessionOptions options(TransactionOptions.AtomicStatements atomic) {
-        return SessionOptions.DEFAULT.withTransactions(new TransactionOptions(false, atomic, Duration.ofSeconds(1)));
+        return SessionOptions.DEFAULT.withTransactions(
+                new TransactionOptions(false, atomic, Duration.ofSeconds(1), Duration.ofHours(1)));
     }
 
     @BeforeEach

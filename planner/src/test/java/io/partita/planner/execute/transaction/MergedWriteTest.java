@@ -269,8 +269,8 @@ final class MergedWriteTest {
     @Test
     void itemsOfTooManyBytesAreRefusedAtTheStatement() {
         String large = "x".repeat(390_000);
-        options = options.withTransactions(
-                new TransactionOptions(true, TransactionOptions.AtomicStatements.AUTO, Duration.ZERO));
+        options = options.withTransactions(new TransactionOptions(
+                true, TransactionOptions.AtomicStatements.AUTO, Duration.ZERO, Duration.ofHours(1)));
         for (int i = 0; i < 10; i++) {
             inTransaction("INSERT INTO accounts (id, text) VALUES ('l" + i + "', '" + large + "')");
         }

@@ -10,6 +10,7 @@ import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.replication.ReplicationGroup;
+import io.partita.faults.defect.Defect;
 import io.partita.faults.network.Network;
 import io.partita.faults.schedule.Scheduler;
 import java.time.Duration;
@@ -35,7 +36,7 @@ final class OpenMember implements ConsensusGroup {
         this.scheduler = set.network().scheduler();
         this.beforeProposing = beforeProposing;
         ReplicationGroup sound = new SimulatedGroup(set, member);
-        this.log = set.defect().group(sound, this::replica);
+        this.log = set.defect() == Defect.NONE ? sound : new BelowStamps(sound, set.defect(), this::replica);
         member.open();
         member.onLeadership(leads -> {
             if (leads) {

@@ -292,4 +292,12 @@ public final class SimulatedSet {
         }
         return text.toString();
     }
+
+    /** How many entries its log has had. */
+    public long entries() {
+        return members().stream()
+                .mapToLong(member -> member.store().applied())
+                .max()
+                .orElse(0);
+    }
 }

@@ -8,7 +8,7 @@ import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.command.ItemCommand.CheckItem;
 import io.partita.engine.partitions.command.ItemCommand.UpdateItem;
 import io.partita.engine.partitions.command.Result;
-import io.partita.engine.partitions.command.TransactionCommand.PrepareItems;
+import io.partita.engine.partitions.command.TransactionCommand.PrepareShare;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.replication.ReplicationGroup;
 import java.util.List;
@@ -26,7 +26,7 @@ public final class EarlyConditions implements Defect {
             }
 
             private Pending<Result> proposeOne(Command command) {
-                if (!(command instanceof PrepareItems prepare)) {
+                if (!(command instanceof PrepareShare prepare)) {
                     return super.propose(List.of(command)).get(0);
                 } else if (!prepare.writes().stream().allMatch(write -> holds(write, replica.get()))) {
                     return Pending.failed(StoreException.conflict());
@@ -36,7 +36,8 @@ public final class EarlyConditions implements Defect {
                 List<ItemCommand> writes = prepare.writes().stream()
                         .map(EarlyConditions::withoutCondition)
                         .toList();
-                return super.propose(List.of(new PrepareItems(prepare.id(), writes)))
+                return super.propose(
+                                List.of(new PrepareShare(prepare.id(), prepare.plan(), writes, prepare.guards(), null)))
                         .get(0);
             }
         };

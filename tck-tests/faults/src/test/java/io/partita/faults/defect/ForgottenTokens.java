@@ -4,8 +4,6 @@ import io.partita.engine.api.Pending;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.command.TransactionCommand;
-import io.partita.engine.partitions.command.TransactionCommand.BeginTransaction;
-import io.partita.engine.partitions.command.TransactionCommand.DecideTransaction;
 import io.partita.engine.partitions.command.TransactionCommand.WriteTogether;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.replication.ReplicationGroup;
@@ -27,10 +25,12 @@ public final class ForgottenTokens implements Defect {
     }
 
     private static Command withoutToken(Command command) {
-        if (command instanceof BeginTransaction begin) {
-            return new BeginTransaction(begin.id(), null);
-        } else if (command instanceof DecideTransaction decide) {
-            return new DecideTransaction(decide.id(), decide.commit(), decide.storageKeys(), null, List.of());
+        if (command instanceof TransactionCommand.InEpoch) {
+            return WrappedGroup.within(command, ForgottenTokens::withoutToken);
+        } else if (command instanceof TransactionCommand.PrepareShare piece
+                && !piece.writes().isEmpty()) {
+            return new TransactionCommand.PrepareShare(piece.id(), piece.plan(), piece.writes(), piece.guards(), null);
+
         } else if (command instanceof TransactionCommand.CloseClaim close) {
             return new TransactionCommand.CloseClaim(close.request(), close.claim(), List.of());
         } else if (command instanceof TransactionCommand.WriteClaimed claimed) {

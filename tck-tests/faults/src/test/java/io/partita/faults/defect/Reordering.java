@@ -34,7 +34,8 @@ public final class Reordering implements Defect {
         int count = apply.mutations().size();
         for (int i = 0; i < count; i++) {
             Mutation other = apply.mutations().get(count - 1 - i);
-            mutations.add(new Mutation(apply.mutations().get(i).sequence(), other.storageKey(), other.entry()));
+            mutations.add(
+                    new Mutation(apply.mutations().get(i).sequence(), other.storageKey(), other.entry(), other.time()));
         }
         return new ApplyChanges(apply.route(), apply.range(), mutations);
     }

@@ -24,11 +24,19 @@ import org.jspecify.annotations.Nullable;
 final class JdbcTransactionClient {
     static final int ITEMS = 12;
 
+    private static final int FILLER = 450;
+
     private final Connection connection;
     private final ListHistory history;
     private final Random random;
+    private final long seed;
 
-    JdbcTransactionClient(Connection connection, ListHistory history, long seed) {
+    /** False while the cluster has a node of an older release. */
+    private final boolean hasSnapshots;
+
+    JdbcTransactionClient(Connection connection, ListHistory history, long seed, boolean hasSnapshots) {
+        this.seed = seed;
+        this.hasSnapshots = hasSnapshots;
         this.connection = connection;
         this.history = history;
         this.random = new Random(seed);
@@ -36,13 +44,16 @@ final class JdbcTransactionClient {
 
     /** @throws SQLException if the connection cannot be used any more */
     void step() throws SQLException {
-        switch (random.nextInt(8)) {
+        switch (random.nextInt(12)) {
             case 0, 1 -> transact(0, 2 + random.nextInt(2));
             case 2 -> transact(0, 1);
             case 3 -> transact(1, 0);
             case 4 -> transact(3, 0);
             case 5 -> transact(2, 1);
             case 6 -> transfer();
+            case 7, 8 -> readRange(random.nextInt(2));
+            case 9 -> lockAndAppend();
+            case 10 -> appendMany();
             default -> audit();
         }
     }
@@ -58,21 +69,98 @@ final class JdbcTransactionClient {
     /** Reads some lists, and appends to some. A single statement runs without a transaction. */
     private void transact(int readCount, int appendCount) throws SQLException {
         Map<String, List<Integer>> reads = new HashMap<>();
-        Map<String, Integer> appends = new HashMap<>();
-        items(appendCount).forEach(list -> appends.put(list, history.newElement()));
+        Map<String, Integer> appends = newElements(appendCount);
         long called = history.call();
         Request.Outcome outcome = attempt(readCount + appendCount > 1, readCount > 0, () -> {
             for (String list : items(readCount)) {
                 reads.put(list, read(list));
             }
-            for (Map.Entry<String, Integer> append : appends.entrySet()) {
-                update("UPDATE lists SET l = list_append(l, [?]) WHERE id = ?", append.getValue(), append.getKey());
-            }
+            append(appends);
         });
+        note(outcome, called, reads, appends);
+    }
+
+    private void note(
+            Request.Outcome outcome, long called, Map<String, List<Integer>> reads, Map<String, Integer> appends) {
         if (outcome == Request.Outcome.DONE) {
             history.answered(called, reads, appends);
         } else if (outcome == Request.Outcome.UNKNOWN) {
             history.unknown(called, reads, appends);
+        }
+    }
+
+    /** Reads all lists with one statement, in the table or in its index. To add an element after that takes a SERIALIZABLE transaction. */
+    private void readRange(int appendCount) throws SQLException {
+        if (!hasSnapshots) {
+            return;
+        }
+        String source = random.nextInt(4) == 0
+                ? "/*+ CONSISTENT SCAN(allow) */ id, l FROM lists WHERE kind || '' = 'list'"
+                : "/*+ CONSISTENT */ id, l FROM \"lists\".\"by_kind\" WHERE kind = 'list'";
+        Map<String, List<Integer>> reads = new HashMap<>();
+        Map<String, Integer> appends = newElements(appendCount);
+        long called = history.call();
+        Request.Outcome outcome = attempt(appendCount > 0, true, () -> {
+            try (Statement statement = connection.createStatement()) {
+                statement.setFetchSize(ITEMS / 2);
+                for (ResultSet rows = statement.executeQuery("SELECT " + source); rows.next(); ) {
+                    reads.put(rows.getString(1), numbers(rows.getObject(2, List.class)));
+                }
+            }
+            assertThat(reads).hasSize(ITEMS);
+            append(appends);
+        });
+        note(outcome, called, reads, appends);
+    }
+
+    /** The element depends on the locked list, although the transaction is READ COMMITTED. */
+    private void lockAndAppend() throws SQLException {
+        if (!hasSnapshots) {
+            return;
+        }
+        String list = items(1).get(0);
+        Map<String, List<Integer>> reads = new HashMap<>();
+        Map<String, Integer> appends = newElements(1);
+        long called = history.call();
+        Request.Outcome outcome = attempt(true, false, () -> {
+            reads.put(
+                    list,
+                    numbers(value("SELECT l FROM lists WHERE id = '" + list + "' FOR UPDATE NOWAIT", List.class)));
+            append(appends);
+        });
+        note(outcome, called, reads, appends);
+    }
+
+    /** So many other items make the share of each replica set several pieces. */
+    private void appendMany() throws SQLException {
+        if (!hasSnapshots || random.nextInt(4) > 0) {
+            return;
+        }
+        Map<String, Integer> appends = newElements(2);
+        long called = history.call();
+        String client = Long.toString(seed);
+        Request.Outcome outcome = attempt(true, false, () -> {
+            try (PreparedStatement upsert = connection.prepareStatement("UPSERT INTO filler VALUE {'id': ?}")) {
+                for (int i = 0; i < FILLER; i++) {
+                    upsert.setString(1, client + "-" + i);
+                    upsert.addBatch();
+                }
+                upsert.executeBatch();
+            }
+            append(appends);
+        });
+        note(outcome, called, Map.of(), appends);
+    }
+
+    private Map<String, Integer> newElements(int count) {
+        Map<String, Integer> appends = new HashMap<>();
+        items(count).forEach(list -> appends.put(list, history.newElement()));
+        return appends;
+    }
+
+    private void append(Map<String, Integer> appends) throws SQLException {
+        for (Map.Entry<String, Integer> append : appends.entrySet()) {
+            update("UPDATE lists SET l = list_append(l, [?]) WHERE id = ?", append.getValue(), append.getKey());
         }
     }
 
@@ -123,7 +211,9 @@ final class JdbcTransactionClient {
             }
             return Request.Outcome.DONE;
         } catch (SQLException e) {
-            if (!(e instanceof SQLTransientException) && !e.getSQLState().startsWith("08")) {
+            if (!(e instanceof SQLTransientException)
+                    && !e.getSQLState().startsWith("08")
+                    && !e.getSQLState().equals("55P03")) {
                 throw e;
             } else if (together) {
                 connection.rollback();
@@ -141,7 +231,10 @@ final class JdbcTransactionClient {
     }
 
     private List<Integer> read(String list) throws SQLException {
-        List<?> elements = value("SELECT l FROM lists WHERE id = '" + list + "'", List.class);
+        return numbers(value("SELECT l FROM lists WHERE id = '" + list + "'", List.class));
+    }
+
+    private static List<Integer> numbers(List<?> elements) {
         return elements.stream().map(element -> ((Number) element).intValue()).toList();
     }
 

@@ -74,7 +74,7 @@ class RollingRestartTest {
     }
 
     private static void checkTransactions(ProcessCluster cluster) throws Exception {
-        try (TransactionLoad transactions = new TransactionLoad(cluster, 1)) {
+        try (TransactionLoad transactions = new TransactionLoad(cluster, 1, false)) {
             transactions.awaitAnswers(WRITES);
             transactions.check();
         }

@@ -27,16 +27,19 @@ final class TransactionLoad implements AutoCloseable {
     private final ListHistory history = new ListHistory();
     private final List<CompletableFuture<Void>> ends = new ArrayList<>();
     private final AtomicInteger padded = new AtomicInteger();
+    private final boolean hasSnapshots;
     private volatile boolean stopped;
 
-    TransactionLoad(ProcessCluster cluster, long seed) throws SQLException {
+    TransactionLoad(ProcessCluster cluster, long seed, boolean hasSnapshots) throws SQLException {
         this.cluster = cluster;
+        this.hasSnapshots = hasSnapshots;
         try (Connection connection = DriverManager.getConnection(cluster.urlFrom(0));
                 Statement statement = connection.createStatement()) {
-            statement.execute("CREATE TABLE lists (id STRING PARTITION KEY)");
+            statement.execute("CREATE TABLE lists (id STRING PARTITION KEY, kind STRING, INDEX by_kind (kind))");
+            statement.execute("CREATE TABLE filler (id STRING PARTITION KEY)");
             statement.execute("CREATE TABLE accounts (id STRING PARTITION KEY, n NUMBER)");
             for (int i = 0; i < JdbcTransactionClient.ITEMS; i++) {
-                statement.execute("INSERT INTO lists VALUE {'id': '" + i + "', 'l': []}");
+                statement.execute("INSERT INTO lists VALUE {'id': '" + i + "', 'kind': 'list', 'l': []}");
                 statement.execute("INSERT INTO accounts VALUE {'id': '" + i + "', 'n': 0}");
             }
         }
@@ -47,7 +50,7 @@ final class TransactionLoad implements AutoCloseable {
 
     private void run(int node, long seed) {
         try (Connection connection = DriverManager.getConnection(cluster.urlFrom(node))) {
-            JdbcTransactionClient client = new JdbcTransactionClient(connection, history, seed);
+            JdbcTransactionClient client = new JdbcTransactionClient(connection, history, seed, hasSnapshots);
             while (!stopped) {
                 client.step();
                 pad(connection);
@@ -95,7 +98,7 @@ final class TransactionLoad implements AutoCloseable {
         stopped = true;
         ends.forEach(CompletableFuture::join);
         try (Connection connection = DriverManager.getConnection(cluster.urlFrom(0))) {
-            JdbcTransactionClient reader = new JdbcTransactionClient(connection, history, 0);
+            JdbcTransactionClient reader = new JdbcTransactionClient(connection, history, 0, hasSnapshots);
             long deadline = System.nanoTime() + PATIENCE.toNanos();
             Map<String, List<Integer>> last = reader.readAll();
             while (last == null || !reader.audit()) {

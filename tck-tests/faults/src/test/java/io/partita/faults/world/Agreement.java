@@ -38,10 +38,11 @@ final class Agreement {
     void await() {
         Scheduler scheduler = cluster.network().scheduler();
         for (int glance = 0; glance < MOST_GLANCES; glance++) {
-            if (cluster.sets().stream().allMatch(SimulatedSet::isSettled)
-                    && cluster.sets().stream().allMatch(Agreement::indexesKeepUp)
+            if (cluster.sets().stream().allMatch(Agreement::indexesKeepUp)
                     && cluster.sets().stream().allMatch(Agreement::isMapAtRest)
+                    && cluster.sets().stream().allMatch(Agreement::hasNoShares)
                     && cluster.isAdministrated()) {
+                cluster.sets().forEach(this::awaitSettled);
                 return;
             }
             scheduler.pause(GLANCE);
@@ -53,6 +54,21 @@ final class Agreement {
                                 .map(replica -> replica.changes().waiting())
                                 .toList())
                         .toList());
+    }
+
+    /** Each set closes its time now and then, so all of them are seldom idle at once. */
+    private void awaitSettled(SimulatedSet set) {
+        for (int glance = 0; !set.isSettled(); glance++) {
+            if (glance == MOST_GLANCES) {
+                throw new AssertionError("The cluster does not come to rest: " + cluster);
+            }
+            cluster.network().scheduler().pause(GLANCE);
+        }
+    }
+
+    private static boolean hasNoShares(SimulatedSet set) {
+        return set.replicas().stream()
+                .allMatch(replica -> replica.shares().all().isEmpty());
     }
 
     private static boolean indexesKeepUp(SimulatedSet set) {
@@ -111,6 +127,7 @@ final class Agreement {
 
     void checkReplicas() {
         for (SimulatedSet set : cluster.sets()) {
+            awaitSettled(set);
             List<String> first = null;
             for (Replica replica : set.replicas()) {
                 checkHosted(replica);

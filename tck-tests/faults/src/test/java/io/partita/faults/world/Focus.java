@@ -8,6 +8,9 @@ enum Focus {
     TRANSACTIONS,
     /** Splits and moves. */
     PARTITIONS,
+
+    /** Transactions while partitions move, on nodes whose clocks are far apart. */
+    TIMES,
     /** A node that can be spared, and an operator who removes it. */
     REMOVAL
 }

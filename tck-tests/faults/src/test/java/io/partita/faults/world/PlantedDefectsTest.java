@@ -2,21 +2,26 @@ package io.partita.faults.world;
 
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.partita.faults.defect.BlindRecovery;
 import io.partita.faults.defect.Defect;
 import io.partita.faults.defect.DoubleCommit;
 import io.partita.faults.defect.DroppedAtSplit;
 import io.partita.faults.defect.DroppedChange;
 import io.partita.faults.defect.EarlyAcknowledgement;
+import io.partita.faults.defect.EarlyClosing;
 import io.partita.faults.defect.EarlyConditions;
 import io.partita.faults.defect.EarlyDeparture;
 import io.partita.faults.defect.ForgottenInMove;
 import io.partita.faults.defect.ForgottenRequests;
 import io.partita.faults.defect.ForgottenTokens;
+import io.partita.faults.defect.HalfLargeCommit;
 import io.partita.faults.defect.HalfRead;
+import io.partita.faults.defect.LostGuards;
 import io.partita.faults.defect.Reordering;
 import io.partita.faults.defect.SecondFounding;
 import io.partita.faults.defect.StaleStrongRead;
-import io.partita.faults.defect.UnwrittenDecision;
+import io.partita.faults.defect.TimelessMove;
+import io.partita.faults.defect.UnawaitedIndex;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.DynamicTest;
@@ -32,24 +37,29 @@ final class PlantedDefectsTest {
     @TestFactory
     List<DynamicTest> eachDefectIsFound() {
         return List.of(
-                planted(new EarlyAcknowledgement(), 2, Focus.NONE, WRONG_HISTORY),
-                planted(new StaleStrongRead(), 1, Focus.TRANSACTIONS, WRONG_HISTORY),
-                planted(new DroppedChange(), 9, Focus.NONE, WRONG_INDEX),
-                planted(new DroppedAtSplit(), 23, Focus.PARTITIONS, WRONG_INDEX),
+                planted(new EarlyAcknowledgement(), 3, Focus.NONE, WRONG_HISTORY),
+                planted(new StaleStrongRead(), 6, Focus.TRANSACTIONS, WRONG_HISTORY),
+                planted(new DroppedChange(), 21, Focus.NONE, WRONG_INDEX),
+                planted(new DroppedAtSplit(), 36, Focus.PARTITIONS, WRONG_INDEX),
                 planted(new ForgottenInMove(), 1, Focus.PARTITIONS, WRONG_HISTORY + "|" + WRONG_INDEX),
                 planted(new ForgottenRequests(), 2, Focus.NONE, "Replicas of set|" + WRONG_INDEX),
-                planted(new Reordering(), 1, Focus.NONE, WRONG_INDEX),
-                planted(new UnwrittenDecision(), 18, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
-                planted(new ForgottenTokens(), 23, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
-                planted(new EarlyConditions(), 18, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
-                planted(new HalfRead(), 3, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
+                planted(new Reordering(), 2, Focus.NONE, WRONG_INDEX),
+                planted(new BlindRecovery(), 90, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
+                planted(new EarlyClosing(), 1, Focus.TIMES, NOT_SERIALIZABLE),
+                planted(new TimelessMove(), 112, Focus.TIMES, "commit time goes back"),
+                planted(new UnawaitedIndex(), 11, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
+                planted(new HalfLargeCommit(), 2, Focus.TRANSACTIONS, "Half of a transaction|acknowledged is lost"),
+                planted(new LostGuards(), 43, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
+                planted(new ForgottenTokens(), 44, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
+                planted(new EarlyConditions(), 69, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
+                planted(new HalfRead(), 5, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new DoubleCommit(), 1, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(
                         new SecondFounding(),
-                        2,
+                        3,
                         Focus.REMOVAL,
                         "does not come to rest.*ReplaceMember|" + WRONG_HISTORY),
-                planted(new EarlyDeparture(), 2, Focus.REMOVAL, "deletes a replica whose vote still counts"));
+                planted(new EarlyDeparture(), 3, Focus.REMOVAL, "deletes a replica whose vote still counts"));
     }
 
     /**

@@ -31,6 +31,7 @@ public final class World {
     private final WorldCluster cluster;
     private final Histories histories = new Histories();
     private final ListHistory listHistory = new ListHistory();
+    private final CommitTimes commitTimes = new CommitTimes();
     private final Random random;
     private final Focus focus;
 
@@ -100,7 +101,8 @@ public final class World {
         untilDone(World::awaitFilled);
         new RandomClient(cluster, histories, PARTITION_KEYS).readAll();
         histories.check();
-        listHistory.check(new TransactionClient(cluster, listHistory).last());
+        commitTimes.check();
+        listHistory.check(new TransactionClient(cluster, listHistory, commitTimes).last());
         untilDone(Agreement::checkIndexes);
         untilDone(Agreement::checkLateIndex);
         // Housekeeping goes on, so everybody may have to apply something again.
@@ -123,19 +125,19 @@ public final class World {
                 ended.complete(true);
             });
         }
-        for (int i = focus == Focus.TRANSACTIONS ? 5 : random.nextInt(5); i > 1; i--) {
+        for (int i = focus == Focus.TRANSACTIONS || focus == Focus.TIMES ? 5 : random.nextInt(5); i > 1; i--) {
             CompletableFuture<Boolean> ended = new CompletableFuture<>();
             done.add(ended);
             int transactions = 10 + random.nextInt(30);
             scheduler.start(group, "transactions " + i, () -> {
-                new TransactionClient(cluster, listHistory).use(transactions);
+                new TransactionClient(cluster, listHistory, commitTimes).use(transactions);
                 ended.complete(true);
             });
         }
         if (random.nextBoolean()) {
             scheduler.start(group, "index maker", () -> new IndexMaker(cluster).use(1 + random.nextInt(4)));
         }
-        if (focus == Focus.PARTITIONS || random.nextBoolean()) {
+        if (focus == Focus.PARTITIONS || focus == Focus.TIMES || random.nextBoolean()) {
             scheduler.start(group, "map maker", () -> new MapMaker(cluster).use(1 + random.nextInt(20)));
         }
         if (focus == Focus.REMOVAL || (cluster.hasFewPartitions() && random.nextInt(3) == 0)) {

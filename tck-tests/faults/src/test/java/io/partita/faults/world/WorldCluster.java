@@ -40,10 +40,24 @@ final class WorldCluster {
     private Consumer<Site> transactionFault = site -> {};
 
     WorldCluster(Scheduler scheduler, Defect defect, Focus focus) {
+        this(
+                scheduler,
+                defect,
+                FEWEST_SITES + spareSites(scheduler.random(), focus),
+                randomOptions(scheduler.random(), focus));
         Random random = scheduler.random();
-        this.network = new Network(scheduler, FEWEST_SITES + spareSites(random, focus));
+        for (Site site : sites) {
+            if (focus == Focus.TIMES || random.nextInt(4) == 0) {
+                site.jump(Duration.ofSeconds(random.nextInt(-3_600, 3_600)));
+            }
+        }
+    }
+
+    WorldCluster(Scheduler scheduler, Defect defect, int size, NodeOptions options) {
+        Random random = scheduler.random();
+        this.network = new Network(scheduler, size);
         this.sets = new SimulatedSets(network, defect);
-        this.options = randomOptions(random, focus);
+        this.options = options;
         this.founders =
                 IntStream.range(0, FEWEST_SITES).mapToObj(Network::address).toList();
         for (int number = 0; number < network.sites(); number++) {
@@ -58,7 +72,7 @@ final class WorldCluster {
         return switch (focus) {
             case NONE -> random.nextInt(3);
             case REMOVAL -> 1;
-            case TRANSACTIONS, PARTITIONS -> 0;
+            case TRANSACTIONS, PARTITIONS, TIMES -> 0;
         };
     }
 
@@ -129,7 +143,9 @@ final class WorldCluster {
     /** Whether no task is left, all nodes are ready or gone, and sets have the number and members that they should. */
     boolean isAdministrated() {
         return state().tasks().isEmpty()
-                && sets().size() <= 1 + PlacementPolicy.mostDataSets(state())
+                // A surplus set ends only when its tokens have expired, which takes too long to simulate.
+                && (sets().size() <= 1 + PlacementPolicy.mostDataSets(state())
+                        || !state().tokenHomes().earlier().isEmpty())
                 && sets().stream().allMatch(this::hasItsMembers)
                 && sites.stream().allMatch(Site::isSettled);
     }

@@ -45,6 +45,12 @@ public enum ErrorCode {
     UNAVAILABLE(Fault.STORE, Retry.LATER, Outcome.NOT_DONE),
     /** What was asked for is kept elsewhere. Said between the parts of a store, which look there; callers do not see it. */
     MOVED(Fault.CALLER, Retry.LATER, Outcome.NOT_DONE),
+    /** A transaction that has read the range is being committed. Said between the parts of a store, which wait for it; callers do not see it. */
+    GUARDED(Fault.CALLER, Retry.LATER, Outcome.NOT_DONE),
+
+    /** The snapshot of a read is too old, was lost with its node, or is older than the table or index. */
+    SNAPSHOT_GONE(Fault.CALLER, Retry.NEVER, Outcome.NOT_DONE),
+
     /** The write may or may not have happened. */
     UNKNOWN_OUTCOME(Fault.STORE, Retry.NEVER, Outcome.UNKNOWN),
     /** A defect of the store. */

@@ -10,6 +10,12 @@ public final class RefusalTexts {
     public static final String NO_TRANSACTIONS_YET =
             "This cluster has no transactions yet: they begin when every node runs a release that has them, and has answered";
 
+    public static final String NO_RANGE_CHECKS =
+            "TransactWriteItems checks no ranges; only a commit on Partita's engine does";
+
+    public static final String SNAPSHOT_IN_TRANSACT_GET =
+            "TransactGetItems reads the current state, and cannot use a snapshot";
+
     private RefusalTexts() {}
 
     public static String keyUpdated(String attribute) {

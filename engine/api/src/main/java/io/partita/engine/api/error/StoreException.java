@@ -49,6 +49,8 @@ public final class StoreException extends RuntimeException {
                                 CORRUPTION,
                                 UNAVAILABLE,
                                 MOVED,
+                                GUARDED,
+                                SNAPSHOT_GONE,
                                 UNKNOWN_OUTCOME,
                                 INTERNAL -> "InternalServerError";
                     };

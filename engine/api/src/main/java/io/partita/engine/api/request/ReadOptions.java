@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  *     where the capabilities of the store say so
  * @param limit the most items to evaluate, or 0 for no limit
  * @param startKey the {@link Page#lastKey} of the page before, or null to begin
+ * @param snapshot the state to read, or null for the current one; {@code consistent} then only sets the price
  */
 public record ReadOptions(
         @Nullable Condition filter,
@@ -22,32 +23,48 @@ public record ReadOptions(
         boolean countOnly,
         boolean consistent,
         int limit,
-        @Nullable Item startKey) {
+        @Nullable Item startKey,
+        @Nullable Snapshot snapshot) {
+
+    /** Options that read the current state. */
+    public ReadOptions(
+            @Nullable Condition filter,
+            Projection projection,
+            boolean countOnly,
+            boolean consistent,
+            int limit,
+            @Nullable Item startKey) {
+        this(filter, projection, countOnly, consistent, limit, startKey, null);
+    }
 
     /** Everything, eventually consistent, from the beginning. */
     public static final ReadOptions DEFAULT = new ReadOptions(null, Projection.ALL, false, false, 0, null);
 
     public ReadOptions withFilter(@Nullable Condition newFilter) {
-        return new ReadOptions(newFilter, projection, countOnly, consistent, limit, startKey);
+        return new ReadOptions(newFilter, projection, countOnly, consistent, limit, startKey, snapshot);
     }
 
     public ReadOptions withProjection(Projection newProjection) {
-        return new ReadOptions(filter, newProjection, countOnly, consistent, limit, startKey);
+        return new ReadOptions(filter, newProjection, countOnly, consistent, limit, startKey, snapshot);
     }
 
     public ReadOptions counting() {
-        return new ReadOptions(filter, projection, true, consistent, limit, startKey);
+        return new ReadOptions(filter, projection, true, consistent, limit, startKey, snapshot);
     }
 
     public ReadOptions withConsistent(boolean newConsistent) {
-        return new ReadOptions(filter, projection, countOnly, newConsistent, limit, startKey);
+        return new ReadOptions(filter, projection, countOnly, newConsistent, limit, startKey, snapshot);
     }
 
     public ReadOptions withLimit(int newLimit) {
-        return new ReadOptions(filter, projection, countOnly, consistent, newLimit, startKey);
+        return new ReadOptions(filter, projection, countOnly, consistent, newLimit, startKey, snapshot);
     }
 
     public ReadOptions startingAfter(@Nullable Item newStartKey) {
-        return new ReadOptions(filter, projection, countOnly, consistent, limit, newStartKey);
+        return new ReadOptions(filter, projection, countOnly, consistent, limit, newStartKey, snapshot);
+    }
+
+    public ReadOptions in(@Nullable Snapshot newSnapshot) {
+        return new ReadOptions(filter, projection, countOnly, consistent, limit, startKey, newSnapshot);
     }
 }

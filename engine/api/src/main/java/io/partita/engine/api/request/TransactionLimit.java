@@ -13,6 +13,9 @@ public record TransactionLimit(int items, long bytes) {
     public static final TransactionLimit AMAZON =
             new TransactionLimit(TransactWriteRequest.MAX_WRITES, TransactWriteRequest.MAX_BYTES);
 
+    /** The limit of a commit on Partita's engine. */
+    public static final TransactionLimit PARTITA = new TransactionLimit(100_000, 64L << 20);
+
     /**
      * Refuses a transaction that is too large.
      *

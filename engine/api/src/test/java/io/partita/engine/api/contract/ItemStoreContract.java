@@ -27,6 +27,7 @@ public abstract class ItemStoreContract
                 GlobalIndexContract,
                 CapacityContract,
                 TransactionContract,
+                SnapshotContract,
                 TableContract,
                 LimitContract {
     private final List<String> names = new ArrayList<>();

@@ -31,6 +31,7 @@ public final class Administrator {
     private final ReplicaSetFormation formation;
     private final ReplicaSetCompletion completion;
     private final ReplicaSetRetirement retirement;
+    private final TokenSpreading tokens;
     private final Rebalance rebalance;
     private final PartitionSplitting splitting;
     private final TaskRunner tasks;
@@ -72,7 +73,8 @@ public final class Administrator {
                 },
                 loads::found);
         this.completion = new ReplicaSetCompletion(metadata, groups);
-        this.retirement = new ReplicaSetRetirement(metadata, watch);
+        this.retirement = new ReplicaSetRetirement(metadata, sets, watch);
+        this.tokens = new TokenSpreading(metadata, sets, watch::nanoTime, retirement::surplus);
         this.tasks = new TaskRunner(
                 metadata,
                 done,
@@ -102,6 +104,7 @@ public final class Administrator {
         done |= attempt(completion::begin);
         done |= attempt(repair::begin);
         done |= attempt(repair::rebuild);
+        done |= attempt(tokens::step);
         done |= attempt(retirement::begin);
         done |= attempt(rebalance::begin);
         if (round % ROUNDS_BETWEEN_LOOKS == 0) {

@@ -6,11 +6,13 @@ import io.partita.engine.partitions.catalog.PartitionPlace;
 import io.partita.engine.partitions.command.MetadataCommand;
 import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.ClusterState;
+import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.metadata.PlacementPolicy;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers.State;
 import io.partita.engine.partitions.metadata.Task;
 import io.partita.engine.partitions.metadata.Work;
+import io.partita.engine.partitions.replicaset.ReplicaSets;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -27,12 +29,14 @@ final class ReplicaSetRetirement implements Worker {
     private static final long FAREWELL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final Metadata metadata;
+    private final ReplicaSets sets;
     private final HeartbeatWatch watch;
 
     /** When each set was first seen empty; the next leader starts to wait again. */
     private final Map<Integer, Long> emptySince = new HashMap<>();
 
-    ReplicaSetRetirement(Metadata metadata, HeartbeatWatch watch) {
+    ReplicaSetRetirement(Metadata metadata, ReplicaSets sets, HeartbeatWatch watch) {
+        this.sets = sets;
         this.metadata = metadata;
         this.watch = watch;
     }
@@ -43,19 +47,26 @@ final class ReplicaSetRetirement implements Worker {
      */
     boolean begin() {
         ClusterState state = metadata.state();
-        boolean settled = state.tasks().isEmpty()
-                && state.nodes().stream()
-                        .filter(node -> node.state() == ClusterNode.State.LEFT)
-                        .allMatch(node -> watch.isLongGone(node.id()));
-        ReplicaSetMembers surplus = settled ? surplus(state) : null;
-        if (surplus == null) {
+        ReplicaSetMembers surplus = state.tasks().isEmpty() ? surplus() : null;
+        if (surplus == null || state.tokenHomes().needs(surplus.id())) {
             return false;
         }
+
         metadata.change(new MetadataCommand.AddTask(state.nextTask(), new Work.RetireSet(surplus.id())));
         return true;
     }
 
-    /** The set whose members belong to the most sets, so that those that are left burden nodes alike; null if none is too many. */
+    /** The set to retire next, or null. */
+    @Nullable
+    ReplicaSetMembers surplus() {
+        ClusterState state = metadata.state();
+        boolean settled = state.nodes().stream()
+                .filter(node -> node.state() == ClusterNode.State.LEFT)
+                .allMatch(node -> watch.isLongGone(node.id()));
+        return settled ? surplus(state) : null;
+    }
+
+    /** A set that is retiring or keeps no tokens comes first. Then the set whose members belong to the most sets, so that those that are left burden nodes alike; null if none is too many. */
     private static @Nullable ReplicaSetMembers surplus(ClusterState state) {
         List<ReplicaSetMembers> sets = state.sets().stream()
                 .filter(set -> set.id() != 0 && set.state() != State.RETIRED)
@@ -64,7 +75,10 @@ final class ReplicaSetRetirement implements Worker {
             return null;
         }
         return sets.stream()
-                .max(Comparator.comparingInt((ReplicaSetMembers set) -> memberships(state, set))
+                .max(Comparator.comparing((ReplicaSetMembers set) -> set.state() == State.RETIRING)
+                        .thenComparing(set -> set.state() == State.ACTIVE
+                                && !state.tokenHomes().current().contains(set.id()))
+                        .thenComparingInt(set -> memberships(state, set))
                         .thenComparing(ReplicaSetMembers::id))
                 .orElse(null);
     }
@@ -86,6 +100,8 @@ final class ReplicaSetRetirement implements Worker {
         List<Integer> hosted = hosted(catalog, set.id());
         if (hosted.isEmpty() && !hasSaidFarewell(set.id())) {
             return new TaskProgress.Waiting("the set is empty, and ends when all nodes know it");
+        } else if (hosted.isEmpty() && hasShares(state, set.id())) {
+            return new TaskProgress.Waiting("the set is empty, and ends when its transactions are finished");
         } else if (hosted.isEmpty()) {
             metadata.change(new MetadataCommand.ChangeSet(set.id(), set.nodes(), State.RETIRED, set.version()));
             return TaskProgress.Finished.FINISHED;
@@ -95,6 +111,12 @@ final class ReplicaSetRetirement implements Worker {
                     new MetadataCommand.AddTask(state.nextTask(), new Work.MovePartition(hosted.get(0), set.id(), to)));
         }
         return new TaskProgress.Waiting("the set hosts " + hosted.size() + " partitions");
+    }
+
+    private boolean hasShares(ClusterState state, int replicaSetId) {
+        return state.featureLevel() >= FeatureLevel.COMMIT_TIMES
+                && TokenSpreading.remains(sets, replicaSetId, state.tokenHomes())
+                        .hasShares();
     }
 
     private boolean hasSaidFarewell(int replicaSetId) {

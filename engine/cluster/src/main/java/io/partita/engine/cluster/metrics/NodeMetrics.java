@@ -79,6 +79,16 @@ public final class NodeMetrics {
                 "Age of the oldest unfinished transaction that has locked items of the replica set.",
                 SET,
                 figures::lockSeconds);
+        family(
+                "partita_snapshots_open",
+                "Snapshots for which this node holds a state of the replica set.",
+                SET,
+                figures::views);
+        family(
+                "partita_closed_time_lag_seconds",
+                "How far the closed time of the replica set is behind the clock of this node.",
+                SET,
+                figures::closedTimeLag);
         gauge("partita_replicas_damaged", "Damaged replicas that this node knows of.", figures::damagedReplicas);
         messages();
         cluster();

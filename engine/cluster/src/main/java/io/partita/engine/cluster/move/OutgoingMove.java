@@ -1,6 +1,5 @@
 package io.partita.engine.cluster.move;
 
-import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.PartitionPlace;
 import io.partita.engine.partitions.catalog.Relocation;
 import io.partita.engine.partitions.command.CatalogCommand.AdvanceMove;
@@ -118,21 +117,13 @@ final class OutgoingMove {
             return true;
         }
         // Before the keys are read that were written: what transactions finish is written, too.
-        boolean locked = hasLocked();
+        boolean locked = source.replica()
+                .isLocked(place.keyspace().range(place.partition().range()));
         List<DirtyKey> dirtyKeys = DirtyKeys.read(source.replica().store(), arrival.partition(), MAX_ENTRIES);
         sendAgain(now, dirtyKeys);
         return relocation(place).frozen()
                 ? finishIfDone(place, now, dirtyKeys.isEmpty(), locked)
                 : freezeIfCalm(place, dirtyKeys.size());
-    }
-
-    /** Whether transactions have locked items of the partition, which are finished here. */
-    private boolean hasLocked() {
-        Catalog catalog = source.replica().catalog();
-        return source.replica().prepared().has(storageKey -> {
-            PartitionPlace of = catalog.place(storageKey);
-            return of != null && of.partition().id() == arrival.partition();
-        });
     }
 
     private MoveAttempt begin() {
@@ -247,7 +238,7 @@ final class OutgoingMove {
                 }
             }
         }
-        return new CompleteMove(arrival, now.number(), replica.appliedIndex(), progress);
+        return new CompleteMove(arrival, now.number(), replica.appliedIndex(), progress, replica.time());
     }
 
     private void advance(PartitionPlace place, MoveStep step) {

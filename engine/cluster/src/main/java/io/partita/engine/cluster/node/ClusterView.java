@@ -148,19 +148,21 @@ final class ClusterView implements CatalogSource, Metadata {
     }
 
     /**
-     * Returns when transactions are allowed; a new cluster allows them soon.
+     * Returns the state when transactions are allowed; a new cluster allows them soon.
      *
      * @throws StoreException UNAVAILABLE if a node does not know them
      */
-    void awaitTransactions() {
-        for (int attempt = 1; featureLevel() < FeatureLevel.TRANSACTIONS; attempt++) {
-            if (refreshedState().featureLevel() >= FeatureLevel.TRANSACTIONS) {
-                return;
-            } else if (attempt == TRANSACTION_ATTEMPTS) {
+    ClusterState awaitTransactions() {
+        for (int attempt = 1;
+                featureLevel() < FeatureLevel.TRANSACTIONS
+                        && refreshedState().featureLevel() < FeatureLevel.TRANSACTIONS;
+                attempt++) {
+            if (attempt == TRANSACTION_ATTEMPTS) {
                 throw new StoreException(ErrorCode.UNAVAILABLE, RefusalTexts.NO_TRANSACTIONS_YET);
             }
             waiting.pause(PAUSE);
         }
+        return state();
     }
 
     private static boolean isActive(ReplicaSetMembers set) {
@@ -182,6 +184,15 @@ final class ClusterView implements CatalogSource, Metadata {
         waiting.pause(MOVING.multipliedBy(attempts));
         catchUp();
         return true;
+    }
+
+    @Override
+    public boolean awaitCommit(int attempts) {
+        Duration pause = CatalogSource.commitPause(attempts);
+        if (pause != null) {
+            waiting.pause(pause);
+        }
+        return pause != null;
     }
 
     @Override

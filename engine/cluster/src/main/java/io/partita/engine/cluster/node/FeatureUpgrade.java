@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Raises the feature level of the cluster when all storage nodes support a higher one. A replica would stop at a
- * command that it does not know.
+ * Raises the feature level of the cluster when all nodes support a higher one. A replica would stop at a command that it
+ * does not know, and a router could not read the items.
  */
 final class FeatureUpgrade {
     private final ClusterView view;
@@ -39,7 +39,7 @@ final class FeatureUpgrade {
     private int commonLevel(ClusterState state) {
         List<Pending<Integer>> answers = new ArrayList<>();
         for (ClusterNode node : state.nodes()) {
-            if (node.state() != ClusterNode.State.LEFT && node.registration().stores()) {
+            if (node.state() != ClusterNode.State.LEFT) {
                 answers.add(client.supportedLevel(
                         HostAndPort.parse(node.registration().messages())));
             }

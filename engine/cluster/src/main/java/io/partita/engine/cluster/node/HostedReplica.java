@@ -1,5 +1,6 @@
 package io.partita.engine.cluster.node;
 
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.cluster.discovery.ReplicaStatus;
 import io.partita.engine.cluster.environment.NodeScheduler;
@@ -8,14 +9,19 @@ import io.partita.engine.cluster.move.OutgoingMoves;
 import io.partita.engine.cluster.node.NodeOptions.IndexWaits;
 import io.partita.engine.consensus.ConsensusGroup;
 import io.partita.engine.partitions.command.CatalogCommand;
+import io.partita.engine.partitions.command.Result;
+import io.partita.engine.partitions.command.TransactionCommand;
 import io.partita.engine.partitions.index.maintenance.IndexMaintenance;
 import io.partita.engine.partitions.index.maintenance.IndexSource;
 import io.partita.engine.partitions.partition.changes.ChangeLog;
 import io.partita.engine.partitions.replicaset.DemandMeter;
+import io.partita.engine.partitions.replicaset.HeldViews;
 import io.partita.engine.partitions.replicaset.LocalReplicaSet;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
-import io.partita.engine.partitions.transaction.LedgerClient;
+import io.partita.engine.partitions.replication.StampingGroup;
+import io.partita.engine.partitions.transaction.Participants;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 
@@ -24,7 +30,12 @@ import java.util.function.LongSupplier;
  * that are to go there.
  */
 final class HostedReplica implements AutoCloseable {
+    /** How far the time of a set without writes falls behind before its leader closes a later one. */
+    private static final long IDLE_MICROS = TimeUnit.SECONDS.toMicros(2);
+
     private final ConsensusGroup group;
+    private final LongSupplier stamps;
+    private final HeldViews views;
     private final ScheduledExecutorService background;
     private final ScheduledExecutorService sending;
     private final IndexMaintenance indexes;
@@ -51,19 +62,25 @@ final class HostedReplica implements AutoCloseable {
                 background,
                 new IndexMaintenance.Bounds(waits.read(), waits.maxBacklog(), waits.write()),
                 new IndexMaintenance.Waits(nanoTime, scheduler::newLock));
+        this.stamps = parts.stamps();
+        this.views = new HeldViews(nanoTime, () -> {});
         this.set = new LocalReplicaSet(
-                group,
+                new StampingGroup(group, stamps),
                 group::readable,
                 indexes,
                 new DemandMeter(nanoTime, parts.environment().random().samples()),
-                new LedgerClient(parts.sets()));
+                new Participants(parts.sets(), other -> parts.metadata().state().isRetired(other)),
+                views);
         this.moves = new OutgoingMoves(
                 new MoveSource(id, group::replica, group::readBarrier, parts.sets()),
                 parts.changes()::accept,
                 sending,
                 nanoTime,
                 parts.rate());
-        group.onReplica(replica -> replica.onChanges(this::wake));
+        group.onReplica(replica -> {
+            views.close();
+            replica.onChanges(this::wake);
+        });
         group.replica().onChanges(this::wake);
         group.onLeadership(this::lead);
         if (group.isLeader()) {
@@ -89,6 +106,31 @@ final class HostedReplica implements AutoCloseable {
             indexes.pause();
             moves.pause();
         }
+    }
+
+    /** Called about once a second. It does not block. */
+    void tend() {
+        group.tend();
+        views.expire();
+        long now = stamps.getAsLong();
+        if (group.isLeader() && now - group.replica().time() > IDLE_MICROS) {
+            try {
+                Pending<Result> unused = group.begin(new TransactionCommand.CloseTime(now));
+            } catch (StoreException noLongerLeading) {
+                // The next leader closes the time.
+                return;
+            }
+        }
+    }
+
+    int views() {
+        return views.count();
+    }
+
+    /** How many seconds the closed time of the set is behind this node's clock. */
+    long closedTimeLag() {
+        long closed = group.replica().closedTime();
+        return closed == 0 ? 0 : TimeUnit.MICROSECONDS.toSeconds(Math.max(0, stamps.getAsLong() - closed));
     }
 
     long leaderships() {
@@ -122,6 +164,7 @@ final class HostedReplica implements AutoCloseable {
         sending.shutdownNow();
         indexes.close();
         background.shutdownNow();
+        views.close();
         group.close();
     }
 }

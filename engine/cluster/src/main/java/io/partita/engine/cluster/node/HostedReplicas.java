@@ -73,7 +73,7 @@ final class HostedReplicas implements HostedReplicaSets, AutoCloseable {
         locks.observe(groups.values().stream()
                 .flatMap(group -> lockHolders(group).stream())
                 .collect(Collectors.toSet()));
-        groups.values().forEach(group -> group.group().tend());
+        groups.values().forEach(HostedReplica::tend);
     }
 
     /** Hands the leadership of everything to others, who learn of it while this process still answers. */

@@ -56,6 +56,16 @@ public final class NodeFigures {
         return seconds;
     }
 
+    /** How many views for snapshots it holds of each of its sets. */
+    public Map<Integer, Long> views() {
+        return hosted.each(HostedReplica::views);
+    }
+
+    /** How many seconds the closed time of each of its sets is behind its clock. */
+    public Map<Integer, Long> closedTimeLag() {
+        return hosted.each(HostedReplica::closedTimeLag);
+    }
+
     /** How many partitions each set hosts, and how many of them are on their way to another, as far as this process knows. */
     public Map<Integer, Long> partitions(boolean onlyMoving) {
         Map<Integer, Long> counts = new TreeMap<>();

@@ -26,6 +26,7 @@ import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.command.MetadataCommand;
 import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.ClusterState;
+import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.metadata.NodeRegistration.Role;
 import io.partita.engine.partitions.metadata.PlacementPolicy;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
@@ -33,7 +34,9 @@ import io.partita.engine.partitions.routing.CatalogChanges;
 import io.partita.engine.partitions.routing.RoutedStore;
 import io.partita.engine.partitions.routing.TableControl;
 import io.partita.engine.partitions.transaction.Coordinator;
+import io.partita.engine.partitions.transaction.Participants;
 import io.partita.engine.partitions.transaction.Recovery;
+import io.partita.engine.partitions.transaction.ShareRecovery;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -116,12 +119,14 @@ public final class NodeProcess implements AutoCloseable {
         this.changes = new AdoptedChanges(
                 new MetadataChanges(metadata, view, scheduler), view, view::formed, new Adoption(sets));
         MoveRate rate = new MoveRate(options.network().moveBytesPerSecond(), nanoTime);
+        BoundedClock bounded = new BoundedClock(environment.clock());
+        LongSupplier stamps = () -> view.featureLevel() < FeatureLevel.COMMIT_TIMES ? 0 : bounded.micros();
         ReplicaKeeper keeper = new ReplicaKeeper(
                 identity,
                 directory,
                 hosted,
                 damagedReplicas,
-                new ReplicaKeeper.Parts(sets, changes::make, view, options, rate, environment));
+                new ReplicaKeeper.Parts(sets, changes::make, view, options, stamps, rate, environment));
         opened.add(hosted);
         listen();
         List<HostAndPort> founders = founders(join);
@@ -144,14 +149,15 @@ public final class NodeProcess implements AutoCloseable {
         begin(
                 new Enrollment(identity, directory, founders, options, view, environment.random(), refusal::complete),
                 keeper);
-        Recovery recovery = new Recovery(sets, view::catalog, nanoTime);
-        scheduler.repeat("finishing transactions", TENDING, () -> recovery.step(hosted.ledReplicas()));
+        beginRecovery(nanoTime);
+
         this.store = new RoutedStore(
                 view,
                 sets,
                 !options.indexes().read().isZero(),
                 new Coordinator(sets, clock, environment.random().ids(), view::awaitTransactions),
                 new TableControl(view, changes, sets, clock, options.partitionsPerTable()),
+                environment.random().ids()::nextLong,
                 opened::close);
     }
 
@@ -279,6 +285,13 @@ public final class NodeProcess implements AutoCloseable {
         scheduler.repeat("handing over leadership", SELDOM, balance::step);
         scheduler.repeat("replica maintenance", TENDING, hosted::tend);
         scheduler.repeat("scrubbing", LIFE, scrubbing::step);
+    }
+
+    private void beginRecovery(LongSupplier nanoTime) {
+        Recovery recovery = new Recovery(sets, view::catalog, nanoTime);
+        scheduler.repeat("keeping the ledger", TENDING, () -> recovery.step(hosted.ledReplicas()));
+        ShareRecovery shares = new ShareRecovery(new Participants(sets, id -> state().isRetired(id)), nanoTime);
+        scheduler.repeat("finishing transactions", TENDING, () -> shares.step(hosted.ledReplicas()));
     }
 
     private void administer() {

@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * Has this process host replicas of the sets of which it is a member by the state of the cluster, and of no others. For one thread
@@ -43,6 +44,7 @@ final class ReplicaKeeper {
      * @param sets where the partitions of indexes are
      * @param changes makes changes of the catalog
      * @param metadata where tasks are
+     * @param stamps the clock by which leaders stamp commands, in microseconds; 0 below the feature level that has stamps
      * @param rate how fast this process sends what partitions hold that move
      */
     record Parts(
@@ -50,6 +52,7 @@ final class ReplicaKeeper {
             Consumer<CatalogCommand> changes,
             Metadata metadata,
             NodeOptions options,
+            LongSupplier stamps,
             MoveRate rate,
             NodeEnvironment environment) {}
 

@@ -8,7 +8,6 @@ import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.api.table.TableDescription.Size;
 import io.partita.engine.consensus.encoding.AnswerEncoding;
 import io.partita.engine.consensus.encoding.CommandEncoding;
-import io.partita.engine.consensus.encoding.ReadEncoding;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.keyspace.HashRange;
@@ -16,6 +15,9 @@ import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.pages.PartialPage;
 import io.partita.engine.partitions.replicaset.PartitionLoad;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
+import io.partita.engine.partitions.replicaset.SetReads;
+import io.partita.engine.partitions.replicaset.ViewStep;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -35,6 +37,7 @@ final class RemoteReplica implements ReplicaSet {
     private final CallerContext caller;
     private final KnownLeader knownLeader;
     private final SeenIndex seen;
+    private final SetReads current;
     private final SharedRequests shared = new SharedRequests(this);
 
     RemoteReplica(
@@ -44,6 +47,7 @@ final class RemoteReplica implements ReplicaSet {
         this.caller = caller;
         this.knownLeader = knownLeader;
         this.seen = seen;
+        this.current = new RemoteReads(replicaSetId, address, read -> await(send(read)));
     }
 
     int replicaSetId() {
@@ -79,46 +83,33 @@ final class RemoteReplica implements ReplicaSet {
 
     @Override
     public @Nullable Item get(byte[] storageKey, boolean consistent) {
-        return getEach(List.of(storageKey), consistent).get(0);
+        return current.get(storageKey, consistent);
     }
 
     @Override
     public List<@Nullable Item> getEach(List<byte[]> storageKeys, boolean consistent) {
-        List<@Nullable Item> items = new ArrayList<>(storageKeys.size());
-        while (items.size() < storageKeys.size()) {
-            List<byte[]> left = storageKeys.subList(items.size(), storageKeys.size());
-            List<@Nullable Item> some = ask(
-                    new ReplicaSetRequest.Items(replicaSetId, left, consistent),
-                    content -> ReadEncoding.decodeItems(content).get());
-            if (some.isEmpty() || some.size() > left.size()) {
-                throw new StoreException(
-                        ErrorCode.CORRUPTION,
-                        "The node at " + address + " answered with " + some.size() + " items for " + left.size()
-                                + " keys");
-            }
-            items.addAll(some);
-        }
-        return items;
+        return current.getEach(storageKeys, consistent);
     }
 
     @Override
     public PartialPage read(PageRequest request, boolean consistent) {
-        return ask(
-                new ReplicaSetRequest.ReadPage(replicaSetId, request, consistent),
-                content -> ReadEncoding.decodePage(content).get());
+        return current.read(request, consistent);
     }
 
-    /** {@inheritDoc} A process of an older version cannot read the question, and so does not know the answer. */
     @Override
     public OptionalLong count(PageRequest request, boolean consistent) {
-        try {
-            return ask(new ReplicaSetRequest.Count(replicaSetId, request, consistent), CountAnswer::decode);
-        } catch (StoreException failure) {
-            if (failure.code() == ErrorCode.CORRUPTION) {
-                return OptionalLong.empty();
-            }
-            throw failure;
-        }
+        return current.count(request, consistent);
+    }
+
+    @Override
+    public Pending<Long> step(ViewStep step) {
+        Pending<byte[]> sent = send(new ReplicaSetRequest.StepView(replicaSetId, step));
+        return Pending.deferred(() -> ByteBuffer.wrap(await(sent)).getLong());
+    }
+
+    @Override
+    public SetReads view(long id) {
+        return new RemoteReads(replicaSetId, address, read -> await(send(new ReplicaSetRequest.InView(id, read))));
     }
 
     @Override
@@ -126,19 +117,11 @@ final class RemoteReplica implements ReplicaSet {
         byte[] unused = ask(new ReplicaSetRequest.AwaitIndexes(replicaSetId, table), content -> content);
     }
 
-    /** {@inheritDoc} A node of an older version cannot read the question; its indexes are read as they are. */
     @Override
     public boolean catchUpIndexes(int table, List<HashRange> ranges) {
-        try {
-            return ask(
-                    new ReplicaSetRequest.CatchUpIndexes(replicaSetId, table, ranges),
-                    content -> content.length == 1 && content[0] == 1);
-        } catch (StoreException failure) {
-            if (failure.code() == ErrorCode.CORRUPTION) {
-                return true;
-            }
-            throw failure;
-        }
+        return ask(
+                new ReplicaSetRequest.CatchUpIndexes(replicaSetId, table, ranges),
+                content -> content.length == 1 && content[0] == 1);
     }
 
     @Override

@@ -13,6 +13,8 @@ import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.pages.PartialPage;
 import io.partita.engine.partitions.replicaset.PartitionLoad;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
+import io.partita.engine.partitions.replicaset.SetReads;
+import io.partita.engine.partitions.replicaset.ViewStep;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RemoteReplicaSet implements ReplicaSet {
     private final MemberReplicas members;
+    private final RemoteViews views;
 
     /**
      * A set, seen from somewhere.
@@ -38,6 +41,7 @@ public final class RemoteReplicaSet implements ReplicaSet {
      */
     public RemoteReplicaSet(int id, Supplier<List<ReplicaLocation>> members, CallerContext caller) {
         this.members = new MemberReplicas(id, members, caller);
+        this.views = new RemoteViews(this.members, caller.patience().waiting());
     }
 
     @Override
@@ -92,6 +96,32 @@ public final class RemoteReplicaSet implements ReplicaSet {
     @Override
     public OptionalLong count(PageRequest request, boolean consistent) {
         return read(consistent, asked -> members.replica(asked).count(request, consistent));
+    }
+
+    /** {@inheritDoc} A view is opened at the known leader at once; only if that fails does the caller search while it waits. */
+    @Override
+    public Pending<Long> step(ViewStep step) {
+        if (!(step instanceof ViewStep.Open open)) {
+            return views.step(step);
+        }
+        HostAndPort leader = members.leader();
+        Pending<Long> first;
+        try {
+            first = leader == null ? Pending.refused() : views.open(leader, open);
+        } catch (StoreException notLeading) {
+            first = Pending.failed(notLeading);
+        }
+        return first.recover(failure -> {
+            if (!mayBeElsewhere(failure)) {
+                throw failure;
+            }
+            return read(true, asked -> views.open(asked, open).get());
+        });
+    }
+
+    @Override
+    public SetReads view(long id) {
+        return views.view(id);
     }
 
     @Override
@@ -183,7 +213,7 @@ public final class RemoteReplicaSet implements ReplicaSet {
     }
 
     /** Whether another member may answer. To read twice does no harm. */
-    private static boolean mayBeElsewhere(StoreException failure) {
+    static boolean mayBeElsewhere(StoreException failure) {
         return failure.code() == ErrorCode.UNAVAILABLE || failure.code() == ErrorCode.UNKNOWN_OUTCOME;
     }
 }

@@ -22,6 +22,9 @@ import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.pages.PartialPage;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
+import io.partita.engine.partitions.replicaset.SetReads;
+import io.partita.engine.partitions.replicaset.ViewStep;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -120,12 +123,17 @@ public final class ReplicaSetHandler implements MessageHandler {
     private byte[] answer(ReplicaSetRequest request, ReplicaSet set) {
         if (request instanceof Rest rest) {
             return rest(rest.ticket());
-        } else if (request instanceof Items items) {
-            return items(set, items);
-        } else if (request instanceof ReadPage read) {
-            return page(set, read);
-        } else if (request instanceof Count count) {
-            return CountAnswer.encode(set.count(count.page(), count.consistent()));
+        } else if (request instanceof Items || request instanceof ReadPage || request instanceof Count) {
+            return read(request, set);
+        } else if (request instanceof ReplicaSetRequest.InView view) {
+            return read(view.read(), set.view(view.view()));
+        } else if (request instanceof ReplicaSetRequest.StepView view) {
+            if (view.step() instanceof ViewStep.Open) {
+                requireLeading(view);
+            }
+            return ByteBuffer.allocate(Long.BYTES)
+                    .putLong(set.step(view.step()).get())
+                    .array();
         } else if (request instanceof AwaitIndexes indexes) {
             requireLeading(indexes);
             set.awaitIndexes(indexes.table());
@@ -140,6 +148,13 @@ public final class ReplicaSetHandler implements MessageHandler {
         }
         // Who leads, which every answer says.
         return new byte[0];
+    }
+
+    private byte[] read(ReplicaSetRequest request, SetReads set) {
+        if (request instanceof Count count) {
+            return CountAnswer.encode(set.count(count.page(), count.consistent()));
+        }
+        return request instanceof Items items ? items(set, items) : page(set, (ReadPage) request);
     }
 
     private byte[] results(List<Pending<Result>> proposals) {
@@ -176,7 +191,7 @@ public final class ReplicaSetHandler implements MessageHandler {
     }
 
     /** As many of the items as fit into an answer, from the first on. */
-    private byte[] items(ReplicaSet set, Items request) {
+    private byte[] items(SetReads set, Items request) {
         List<byte[]> keys = request.storageKeys();
         List<@Nullable Item> items = keys.size() == 1
                 ? singleton(set.get(keys.get(0), request.consistent()))
@@ -196,7 +211,7 @@ public final class ReplicaSetHandler implements MessageHandler {
     }
 
     /** A page; if it does not fit into an answer, a shorter one, as if it had been full earlier. */
-    private byte[] page(ReplicaSet set, ReadPage request) {
+    private byte[] page(SetReads set, ReadPage request) {
         PageRequest asked = request.page();
         PartialPage page = set.read(asked, request.consistent());
         byte[] answer = ReadEncoding.encodePage(new AnswerEncoding.Given<>(page));
@@ -210,7 +225,7 @@ public final class ReplicaSetHandler implements MessageHandler {
         return answer;
     }
 
-    /** Only the leader keeps indexes, so only it knows how far they are. */
+    /** Only the leader keeps indexes and closes times. */
     private void requireLeading(ReplicaSetRequest request) {
         if (!self.equals(sets.leader(request.replicaSetId()))) {
             throw new StoreException(

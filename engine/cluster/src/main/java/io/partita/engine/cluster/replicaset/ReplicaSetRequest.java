@@ -3,6 +3,7 @@ package io.partita.engine.cluster.replicaset;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.partition.pages.PageRequest;
+import io.partita.engine.partitions.replicaset.ViewStep;
 import java.util.List;
 
 /** What a process asks of the replica of a set in another one. */
@@ -31,6 +32,18 @@ sealed interface ReplicaSetRequest {
 
     /** Asks the leader whether global indexes have all changes of these ranges, after a short wait for them. */
     record CatchUpIndexes(int replicaSetId, int table, List<HashRange> ranges) implements ReplicaSetRequest {}
+
+    /** To do a step of a view. */
+    record StepView(int replicaSetId, ViewStep step) implements ReplicaSetRequest {}
+
+    /** For items, a page or a count in a view. */
+    record InView(long view, ReplicaSetRequest read) implements ReplicaSetRequest {
+
+        @Override
+        public int replicaSetId() {
+            return read.replicaSetId();
+        }
+    }
 
     /** For sizes. */
     record Sizes(int replicaSetId, int table) implements ReplicaSetRequest {}

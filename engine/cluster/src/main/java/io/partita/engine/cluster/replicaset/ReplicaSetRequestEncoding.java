@@ -29,6 +29,8 @@ import java.util.List;
  * items, page, count   1 byte: whether consistent; length and bytes of the keys or of what to read
  * indexes, sizes  id of the table
  * catch up        id of the table; number of hash ranges, and the first and last hash of each
+ * step of a view  as {@link ViewStepEncoding} has it
+ * in a view       its id; length and bytes of the whole request
  * load            id of the partition
  * leader          nothing
  * </pre>
@@ -47,6 +49,8 @@ final class ReplicaSetRequestEncoding {
     private static final int LOAD = FIRST_KIND + 7;
     private static final int COUNT = FIRST_KIND + 8;
     private static final int CATCH_UP_INDEXES = FIRST_KIND + 9;
+    private static final int STEP_VIEW = FIRST_KIND + 10;
+    private static final int IN_VIEW = FIRST_KIND + 11;
     private static final int LAST_KIND = FIRST_KIND + 15;
 
     private static final int ROOM = 32;
@@ -80,6 +84,15 @@ final class ReplicaSetRequestEncoding {
             return number(AWAIT_INDEXES, request, indexes.table());
         } else if (request instanceof CatchUpIndexes indexes) {
             return catchUp(indexes);
+        } else if (request instanceof ReplicaSetRequest.StepView view) {
+            ByteWriter writer = begin(STEP_VIEW, view.replicaSetId(), 0);
+            ViewStepEncoding.write(writer, view.step());
+            return writer.toByteArray();
+        } else if (request instanceof ReplicaSetRequest.InView view) {
+            ByteWriter writer = begin(IN_VIEW, view.replicaSetId(), 0);
+            writer.writeSigned(view.view());
+            writer.writeBytes(encode(view.read()));
+            return writer.toByteArray();
         } else if (request instanceof Sizes sizes) {
             return number(SIZES, request, sizes.table());
         } else if (request instanceof Load load) {
@@ -158,11 +171,21 @@ final class ReplicaSetRequestEncoding {
             case CATCH_UP_INDEXES ->
                 new CatchUpIndexes(
                         replicaSetId, reader.readVariableInt(), reader.readList(ReplicaSetRequestEncoding::readRange));
+            case STEP_VIEW -> new ReplicaSetRequest.StepView(replicaSetId, ViewStepEncoding.read(reader));
+            case IN_VIEW -> new ReplicaSetRequest.InView(reader.readSignedLong(), readOfView(reader));
             case SIZES -> new Sizes(replicaSetId, reader.readVariableInt());
             case LOAD -> new Load(replicaSetId, reader.readVariableInt());
             case LEADER -> new Leader(replicaSetId);
             default -> throw reader.corrupt("no request is of the kind " + kind);
         };
+    }
+
+    private static ReplicaSetRequest readOfView(ByteReader reader) {
+        byte[] read = reader.readBytes();
+        if (read.length < 2 || (read[1] != ITEMS && read[1] != READ_PAGE && read[1] != COUNT)) {
+            throw reader.corrupt("what it asks of a view is no read");
+        }
+        return decode(read);
     }
 
     private static byte[] catchUp(CatchUpIndexes request) {

@@ -14,6 +14,7 @@ import io.partita.engine.partitions.index.maintenance.IndexMaintenance;
 import io.partita.engine.partitions.index.maintenance.IndexSource;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.replicaset.DemandMeter;
+import io.partita.engine.partitions.replicaset.HeldViews;
 import io.partita.engine.partitions.replicaset.IndexBacklog;
 import io.partita.engine.partitions.replicaset.LocalReplicaSet;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
@@ -23,7 +24,7 @@ import io.partita.engine.partitions.replication.SingleReplicaGroup;
 import io.partita.engine.partitions.routing.CatalogSource;
 import io.partita.engine.partitions.routing.FixedTables;
 import io.partita.engine.partitions.transaction.Coordinator;
-import io.partita.engine.partitions.transaction.LedgerClient;
+import io.partita.engine.partitions.transaction.Participants;
 import io.partita.engine.storage.OrderedStore;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -67,7 +68,13 @@ final class ThreadedCluster implements ReplicaSets, AutoCloseable {
             List<ScheduledExecutorService> background) {
 
         ReplicaSet hindered(ReplicaSets all) {
-            return new LocalReplicaSet(group, () -> replica, maintenance, meter, new LedgerClient(all));
+            return new LocalReplicaSet(
+                    group,
+                    () -> replica,
+                    maintenance,
+                    meter,
+                    new Participants(all, other -> false),
+                    new HeldViews(System::nanoTime, () -> {}));
         }
     }
 

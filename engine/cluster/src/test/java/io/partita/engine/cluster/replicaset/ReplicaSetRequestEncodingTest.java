@@ -20,11 +20,14 @@ import io.partita.engine.consensus.encoding.AnswerEncoding;
 import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.keyspace.KeyRange;
+import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.replicaset.PartitionLoad;
 import io.partita.engine.partitions.replicaset.PartitionLoad.Demand;
+import io.partita.engine.partitions.replicaset.ViewStep;
 import io.partita.tck.fixtures.Seeds;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +56,15 @@ class ReplicaSetRequestEncodingTest {
             new ReplicaSetRequest.Count(4, PAGE, false),
             new AwaitIndexes(5, 70),
             new ReplicaSetRequest.CatchUpIndexes(5, 70, List.of(HashRange.ALL, HashRange.part(1, 3))),
+            new ReplicaSetRequest.StepView(
+                    5,
+                    new ViewStep.Open(
+                            -7, KeyRanges.of(List.of(PAGE.range())), Duration.ofHours(24), Duration.ofMinutes(1))),
+            new ReplicaSetRequest.StepView(5, new ViewStep.Settle(-7, 1L << 50, List.of(70, 71), true)),
+            new ReplicaSetRequest.StepView(5, new ViewStep.Seal(-7)),
+            new ReplicaSetRequest.StepView(5, new ViewStep.Renew(-7)),
+            new ReplicaSetRequest.StepView(5, new ViewStep.Release(-7)),
+            new ReplicaSetRequest.InView(-7, new ReadPage(4, PAGE, false)),
             new Sizes(6, 80),
             new ReplicaSetRequest.Load(6, 81),
             new Leader(0));

@@ -7,10 +7,12 @@ import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.command.MeasureRows;
 import io.partita.engine.partitions.command.MetadataCommand;
 import io.partita.engine.partitions.command.MoveCommand;
+import io.partita.engine.partitions.command.Stamped;
 import io.partita.engine.partitions.command.TransactionCommand;
 import io.partita.engine.partitions.command.encoding.Envelope;
 import io.partita.engine.partitions.command.encoding.ItemCommandEncoding;
 import io.partita.engine.storage.item.ByteReader;
+import io.partita.engine.storage.item.ByteWriter;
 
 /**
  * Commands as bytes, one entry of a log each; {@link Envelope} says what is around them. Items and index entries stay
@@ -29,6 +31,9 @@ public final class CommandEncoding {
     private static final Envelope ENVELOPE = new Envelope("A command of the log", MAX_BYTES);
     private static final Envelope TRANSACTION = new Envelope("A transaction in the log", MAX_TRANSACTION_BYTES);
 
+    /** The kind of {@link Stamped}: the time, then length and bytes of a whole command. */
+    private static final int STAMPED = 104;
+
     private CommandEncoding() {}
 
     /**
@@ -38,7 +43,13 @@ public final class CommandEncoding {
      *     not well-formed Unicode, or an expression or value in it is nested too deeply
      */
     public static byte[] encode(Command command) {
-        if (command instanceof ItemCommand item) {
+        if (command instanceof Stamped stamped) {
+            byte[] inner = encode(stamped.command());
+            ByteWriter writer = Envelope.begin(STAMPED, inner.length + 4 * Envelope.BYTES);
+            writer.writeVariable(stamped.time());
+            writer.writeBytes(inner);
+            return TRANSACTION.seal(writer);
+        } else if (command instanceof ItemCommand item) {
             return ENVELOPE.seal(ItemCommandEncoding.write(item));
         } else if (command instanceof TransactionCommand transaction) {
             return TRANSACTION.seal(TransactionCommandEncoding.write(transaction));
@@ -63,13 +74,16 @@ public final class CommandEncoding {
      *     it says so when it is read
      */
     public static Command decode(byte[] bytes) {
-        boolean isTransaction = bytes.length > 1 && TransactionCommandEncoding.hasKind(bytes[1]);
+        boolean isTransaction =
+                bytes.length > 1 && (bytes[1] == STAMPED || TransactionCommandEncoding.hasKind(bytes[1]));
         return (isTransaction ? TRANSACTION : ENVELOPE).open(bytes, CommandEncoding::read);
     }
 
     private static Command read(ByteReader reader) {
         int kind = reader.readByte();
-        if (ItemCommandEncoding.hasKind(kind)) {
+        if (kind == STAMPED) {
+            return readStamped(reader);
+        } else if (ItemCommandEncoding.hasKind(kind)) {
             return ItemCommandEncoding.read(kind, reader);
         } else if (TransactionCommandEncoding.hasKind(kind)) {
             return TransactionCommandEncoding.read(kind, reader);
@@ -85,5 +99,14 @@ public final class CommandEncoding {
             return MetadataCommandEncoding.read(kind, reader);
         }
         throw reader.corrupt("no command is of the kind " + kind);
+    }
+
+    private static Command readStamped(ByteReader reader) {
+        long time = reader.readVariableLong();
+        byte[] inner = reader.readBytes();
+        if (inner.length > 1 && inner[1] == STAMPED) {
+            throw reader.corrupt("it is stamped twice");
+        }
+        return new Stamped(time, decode(inner));
     }
 }

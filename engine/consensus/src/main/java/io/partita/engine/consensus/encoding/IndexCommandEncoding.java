@@ -36,6 +36,9 @@ final class IndexCommandEncoding {
     private static final int BEGIN_CHANGES = 37;
     private static final int CORRECT_SIZES = 38;
 
+    /** As APPLY_CHANGES, and then the difference of each commit time to the one before. */
+    private static final int APPLY_TIMED_CHANGES = 39;
+
     private static final int NO_ENTRY = 0;
     private static final int ENTRY = 1;
 
@@ -44,7 +47,7 @@ final class IndexCommandEncoding {
     private IndexCommandEncoding() {}
 
     static boolean hasKind(int kind) {
-        return kind >= APPLY_CHANGES && kind <= CORRECT_SIZES;
+        return kind >= APPLY_CHANGES && kind <= APPLY_TIMED_CHANGES;
     }
 
     static ByteWriter write(IndexCommand command) {
@@ -52,11 +55,16 @@ final class IndexCommandEncoding {
         int capacity = ROOM + Math.min(command.weight(), CommandEncoding.MAX_BYTES);
         ByteWriter writer;
         if (command instanceof ApplyChanges apply) {
-            writer = Envelope.begin(APPLY_CHANGES, capacity);
+            List<Long> times = apply.mutations().stream().map(Mutation::time).toList();
+            boolean isTimed = times.stream().anyMatch(time -> time != 0);
+            writer = Envelope.begin(isTimed ? APPLY_TIMED_CHANGES : APPLY_CHANGES, capacity);
             write(writer, apply.route());
             writer.writeSigned(apply.range().first());
             writer.writeSigned(apply.range().last());
             write(writer, apply.mutations());
+            if (isTimed) {
+                writeSequences(writer, times);
+            }
         } else if (command instanceof FillEntries fill) {
             writer = Envelope.begin(FILL_ENTRIES, capacity);
             write(writer, fill.route());
@@ -150,6 +158,8 @@ final class IndexCommandEncoding {
     static IndexCommand read(int kind, ByteReader reader) {
         return switch (kind) {
             case APPLY_CHANGES -> new ApplyChanges(readRoute(reader), readRange(reader), readMutations(reader));
+            case APPLY_TIMED_CHANGES ->
+                new ApplyChanges(readRoute(reader), readRange(reader), readTimedMutations(reader));
             case FILL_ENTRIES -> new FillEntries(readRoute(reader), reader.readSignedLong(), readMutations(reader));
             case RECORD_FILL -> new RecordFill(reader.readSignedInt(), reader.readSignedInt(), reader.readBytes());
             case TRIM_CHANGES -> new TrimChanges(reader.readSignedInt(), readSequences(reader));
@@ -190,5 +200,18 @@ final class IndexCommandEncoding {
             sequences.add(sequence);
         }
         return sequences;
+    }
+
+    private static List<Mutation> readTimedMutations(ByteReader reader) {
+        List<Mutation> mutations = readMutations(reader);
+        List<Long> times = readSequences(reader);
+        if (times.size() != mutations.size()) {
+            throw reader.corrupt("it has " + times.size() + " times for " + mutations.size() + " entries");
+        }
+        for (int i = 0; i < times.size(); i++) {
+            Mutation untimed = mutations.get(i);
+            mutations.set(i, new Mutation(untimed.sequence(), untimed.storageKey(), untimed.entry(), times.get(i)));
+        }
+        return mutations;
     }
 }

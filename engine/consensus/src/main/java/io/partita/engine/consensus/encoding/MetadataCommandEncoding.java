@@ -6,6 +6,7 @@ import io.partita.engine.partitions.command.MetadataCommand.AddTask;
 import io.partita.engine.partitions.command.MetadataCommand.AdvanceTask;
 import io.partita.engine.partitions.command.MetadataCommand.ChangeNode;
 import io.partita.engine.partitions.command.MetadataCommand.ChangeSet;
+import io.partita.engine.partitions.command.MetadataCommand.ChangeTokenHomes;
 import io.partita.engine.partitions.command.MetadataCommand.CreateSet;
 import io.partita.engine.partitions.command.MetadataCommand.FinishTask;
 import io.partita.engine.partitions.command.MetadataCommand.FoundCluster;
@@ -17,6 +18,7 @@ import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.ClusterStateEncoding;
 import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
+import io.partita.engine.partitions.metadata.TokenHomes;
 import io.partita.engine.storage.item.ByteReader;
 import io.partita.engine.storage.item.ByteWriter;
 import io.partita.engine.storage.item.ItemEncoding;
@@ -38,13 +40,14 @@ final class MetadataCommandEncoding {
     private static final int FINISH_TASK = 87;
     private static final int ALLOW_TRANSACTIONS = 88;
     private static final int RAISE_FEATURE_LEVEL = 89;
+    private static final int CHANGE_TOKEN_HOMES = 90;
 
     private static final int ROOM = 256;
 
     private MetadataCommandEncoding() {}
 
     static boolean hasKind(int kind) {
-        return kind >= FOUND_CLUSTER && kind <= RAISE_FEATURE_LEVEL;
+        return kind >= FOUND_CLUSTER && kind <= CHANGE_TOKEN_HOMES;
     }
 
     static ByteWriter write(MetadataCommand command) {
@@ -81,6 +84,10 @@ final class MetadataCommandEncoding {
             writer.writeSigned(finish.version());
         } else if (command instanceof RaiseFeatureLevel raise && kind(raise) == RAISE_FEATURE_LEVEL) {
             writer.writeSigned(raise.level());
+        } else if (command instanceof ChangeTokenHomes change) {
+            writer.writeSigned(change.homes().epoch());
+            TransactionCommandEncoding.writeNumbers(writer, change.homes().current());
+            TransactionCommandEncoding.writeNumbers(writer, change.homes().earlier());
         }
         return writer;
     }
@@ -111,6 +118,8 @@ final class MetadataCommandEncoding {
             return ADVANCE_TASK;
         } else if (command instanceof FinishTask) {
             return FINISH_TASK;
+        } else if (command instanceof ChangeTokenHomes) {
+            return CHANGE_TOKEN_HOMES;
         } else if (command instanceof RaiseFeatureLevel raise) {
             // Release 0.2.0 reads only the kind without a number.
             return raise.level() == FeatureLevel.TRANSACTIONS ? ALLOW_TRANSACTIONS : RAISE_FEATURE_LEVEL;
@@ -144,6 +153,11 @@ final class MetadataCommandEncoding {
                 new AdvanceTask(
                         reader.readSignedLong(), reader.readSignedInt(), reader.readString(), reader.readSignedLong());
             case FINISH_TASK -> new FinishTask(reader.readSignedLong(), reader.readSignedLong());
+            case CHANGE_TOKEN_HOMES ->
+                new ChangeTokenHomes(new TokenHomes(
+                        reader.readSignedInt(),
+                        reader.readList(ByteReader::readSignedInt),
+                        reader.readList(ByteReader::readSignedInt)));
             case ALLOW_TRANSACTIONS -> new RaiseFeatureLevel(FeatureLevel.TRANSACTIONS);
             case RAISE_FEATURE_LEVEL -> new RaiseFeatureLevel(reader.readSignedInt());
             default -> throw reader.corrupt("no change of the cluster is of the kind " + kind);

@@ -23,6 +23,7 @@ final class MoveCommandEncoding {
     private static final int MOVE_ENTRIES = 41;
     private static final int COMPLETE_MOVE = 42;
     private static final int CLEAR_DIRTY_KEYS = 43;
+    private static final int COMPLETE_TIMED_MOVE = 44;
 
     private static final int MISSING = 0;
     private static final int THERE = 1;
@@ -31,7 +32,7 @@ final class MoveCommandEncoding {
     private MoveCommandEncoding() {}
 
     static boolean hasKind(int kind) {
-        return kind >= BEGIN_MOVE && kind <= CLEAR_DIRTY_KEYS;
+        return kind >= BEGIN_MOVE && kind <= COMPLETE_TIMED_MOVE;
     }
 
     static ByteWriter write(MoveCommand command) {
@@ -51,7 +52,7 @@ final class MoveCommandEncoding {
             }
             writeOptional(writer, move.cursor());
         } else if (command instanceof CompleteMove complete) {
-            writer = Envelope.begin(COMPLETE_MOVE, capacity);
+            writer = Envelope.begin(complete.time() == 0 ? COMPLETE_MOVE : COMPLETE_TIMED_MOVE, capacity);
             write(writer, complete.arrival());
             writer.writeSigned(complete.attempt());
             writer.writeSigned(complete.sequence());
@@ -59,6 +60,9 @@ final class MoveCommandEncoding {
             for (Progress progress : complete.progress()) {
                 writer.writeSigned(progress.source());
                 writer.writeSigned(progress.sequence());
+            }
+            if (complete.time() != 0) {
+                writer.writeVariable(complete.time());
             }
         } else if (command instanceof ClearDirtyKeys forget) {
             writer = Envelope.begin(CLEAR_DIRTY_KEYS, capacity);
@@ -106,12 +110,13 @@ final class MoveCommandEncoding {
                         reader.readSignedLong(),
                         reader.readList(each -> new Entry(each.readBytes(), readOptional(each))),
                         readOptional(reader));
-            case COMPLETE_MOVE ->
+            case COMPLETE_MOVE, COMPLETE_TIMED_MOVE ->
                 new CompleteMove(
                         readArrival(reader),
                         reader.readSignedLong(),
                         reader.readSignedLong(),
-                        reader.readList(each -> new Progress(each.readSignedInt(), each.readSignedLong())));
+                        reader.readList(each -> new Progress(each.readSignedInt(), each.readSignedLong())),
+                        kind == COMPLETE_MOVE ? 0 : reader.readVariableLong());
             case CLEAR_DIRTY_KEYS ->
                 new ClearDirtyKeys(
                         reader.readSignedInt(),

@@ -14,6 +14,7 @@ import io.partita.engine.partitions.command.Result.ReadTogether;
 import io.partita.engine.partitions.command.Result.Repeated;
 import io.partita.engine.partitions.command.Result.Written;
 import io.partita.engine.partitions.command.Result.WrittenTogether;
+import io.partita.engine.partitions.command.ShareState;
 import io.partita.engine.partitions.command.encoding.Envelope;
 import io.partita.engine.storage.item.ByteReader;
 import io.partita.engine.storage.item.ByteWriter;
@@ -34,6 +35,8 @@ import java.util.TreeMap;
  * repeated   number of items, and the size of each
  * decided    0x01 if it was committed, or 0x00
  * read together   number of items, length and bytes of each, or 0x00 for no item; number of versions, and each
+ * prepared   as written together, then the time
+ * barred, vote, remains   their parts in the order of their declaration
  * done, outdated   nothing
  * </pre>
  */
@@ -54,6 +57,10 @@ public final class ResultEncoding {
     private static final int DECIDED = 58;
     private static final int READ_TOGETHER = 59;
     private static final int CLAIMED = 60;
+    private static final int PREPARED = 112;
+    private static final int BARRED = 113;
+    private static final int VOTE = 114;
+    private static final int REMAINS = 115;
 
     private static final int ROOM = 32;
 
@@ -75,10 +82,10 @@ public final class ResultEncoding {
             write(writer, written);
             return writer;
         } else if (result instanceof WrittenTogether together) {
-            return write(together);
+            return write(WRITTEN_TOGETHER, together);
         } else if (result instanceof Repeated repeated) {
             ByteWriter writer = Envelope.begin(REPEATED, ROOM);
-            TransactionCommandEncoding.writeSizes(writer, repeated.sizes());
+            TransactionCommandEncoding.writeNumbers(writer, repeated.sizes());
             return writer;
         } else if (result instanceof Claimed claimed) {
             ByteWriter writer = Envelope.begin(CLAIMED, ROOM);
@@ -111,15 +118,38 @@ public final class ResultEncoding {
         } else if (result instanceof Outdated) {
             return Envelope.begin(OUTDATED, ROOM);
         }
-        throw new IllegalStateException("a result without an encoding: " + result);
+        return writeOfShare(result);
+    }
+
+    private static ByteWriter writeOfShare(Result result) {
+        ByteWriter writer;
+        if (result instanceof Result.Prepared prepared) {
+            writer = write(PREPARED, prepared.writes());
+            writer.writeVariable(prepared.time());
+        } else if (result instanceof Result.Barred barred) {
+            writer = Envelope.begin(BARRED, ROOM);
+            writer.writeSigned(barred.fence());
+        } else if (result instanceof Result.Vote vote) {
+            writer = Envelope.begin(VOTE, ROOM);
+            vote.state().write(writer);
+            writer.writeVariable(vote.time());
+            writer.writeByte(vote.isFinished() ? 1 : 0);
+        } else if (result instanceof Result.Remains remains) {
+            writer = Envelope.begin(REMAINS, ROOM);
+            writer.writeByte(remains.hasTokens() ? 1 : 0);
+            writer.writeByte(remains.hasShares() ? 1 : 0);
+        } else {
+            throw new IllegalStateException("a result without an encoding: " + result);
+        }
+        return writer;
     }
 
     /**
      * Small writes can replace more items than a result holds. The items only serve to count capacity, so those that do
      * not fit are left out.
      */
-    private static ByteWriter write(WrittenTogether together) {
-        ByteWriter writer = Envelope.begin(WRITTEN_TOGETHER, ROOM);
+    private static ByteWriter write(int kind, WrittenTogether together) {
+        ByteWriter writer = Envelope.begin(kind, ROOM);
         writer.writeVariable(together.writes().size());
         long left = MAX_BYTES - (long) ROOM * (together.writes().size() + 1);
         for (Written written : together.writes()) {
@@ -177,7 +207,7 @@ public final class ResultEncoding {
                 switch (kind) {
                     case WRITTEN -> readWritten(reader);
                     case WRITTEN_TOGETHER -> new WrittenTogether(reader.readList(ResultEncoding::readWritten));
-                    case REPEATED -> new Repeated(TransactionCommandEncoding.readSizes(reader));
+                    case REPEATED -> new Repeated(TransactionCommandEncoding.readNumbers(reader));
                     case CLAIMED -> new Claimed(reader.readSignedInt(), reader.readSignedLong(), reader.readFlag());
                     case DECIDED -> new Decided(reader.readFlag());
                     case READ_TOGETHER ->
@@ -186,6 +216,13 @@ public final class ResultEncoding {
                     case MOVE_STARTED ->
                         new MoveStarted(reader.readSignedLong(), MoveCommandEncoding.readOptional(reader));
                     case MEASURED -> MeasureEncoding.readMeasured(reader);
+                    case PREPARED -> {
+                        WrittenTogether writes = new WrittenTogether(reader.readList(ResultEncoding::readWritten));
+                        yield new Result.Prepared(reader.readVariableLong(), writes);
+                    }
+                    case BARRED -> new Result.Barred(reader.readSignedLong());
+                    case VOTE -> new Result.Vote(ShareState.read(reader), reader.readVariableLong(), reader.readFlag());
+                    case REMAINS -> new Result.Remains(reader.readFlag(), reader.readFlag());
                     case DONE -> Done.DONE;
                     case OUTDATED -> Outdated.OUTDATED;
                     default -> throw reader.corrupt("no result is of the kind " + kind);

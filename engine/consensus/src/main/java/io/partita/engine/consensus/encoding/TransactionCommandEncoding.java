@@ -23,7 +23,6 @@ import io.partita.engine.storage.item.ByteReader;
 import io.partita.engine.storage.item.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Steps of transactions: their parts in the order of their declaration. A transaction is the time and the random part of its id; a write is
@@ -49,7 +48,9 @@ final class TransactionCommandEncoding {
     private TransactionCommandEncoding() {}
 
     static boolean hasKind(int kind) {
-        return (kind >= WRITE_TOGETHER && kind <= ADVANCE_LEDGER) || (kind >= CLAIM_TOKEN && kind <= CLOSE_CLAIM);
+        return (kind >= WRITE_TOGETHER && kind <= ADVANCE_LEDGER)
+                || (kind >= CLAIM_TOKEN && kind <= CLOSE_CLAIM)
+                || ShareCommandEncoding.hasKind(kind);
     }
 
     static ByteWriter write(TransactionCommand command) {
@@ -67,14 +68,14 @@ final class TransactionCommandEncoding {
             return writer;
         } else if (command instanceof BeginTransaction begin) {
             ByteWriter writer = begin(BEGIN_TRANSACTION, ROOM, begin.id());
-            writeOptional(writer, begin.request());
+            RepeatableRequest.writeOptional(writer, begin.request());
             return writer;
         } else if (command instanceof DecideTransaction decide) {
             ByteWriter writer = begin(DECIDE_TRANSACTION, ROOM, decide.id());
             writeFlag(writer, decide.commit());
             writer.writeList(decide.storageKeys());
-            writeOptional(writer, decide.request());
-            writeSizes(writer, decide.sizes());
+            RepeatableRequest.writeOptional(writer, decide.request());
+            writeNumbers(writer, decide.sizes());
             return writer;
         } else if (command instanceof AskDecision ask) {
             return begin(ASK_DECISION, ROOM, ask.id());
@@ -108,22 +109,21 @@ final class TransactionCommandEncoding {
         } else if (command instanceof CloseClaim close) {
             ByteWriter writer = begin(CLOSE_CLAIM, close.request());
             writer.writeSigned(close.claim());
-            writeSizes(writer, close.sizes());
+            writeNumbers(writer, close.sizes());
             return writer;
         }
-        throw new IllegalStateException("a step of a transaction without an encoding: " + command);
+        return ShareCommandEncoding.write(command);
     }
 
     private static ByteWriter begin(int kind, int capacity, TransactionId id) {
         ByteWriter writer = Envelope.begin(kind, capacity);
-        writer.writeSigned(id.millis());
-        writer.writeSigned(id.random());
+        id.write(writer);
         return writer;
     }
 
     private static ByteWriter begin(int kind, RepeatableRequest request) {
         ByteWriter writer = Envelope.begin(kind, ROOM);
-        write(writer, request);
+        request.write(writer);
         return writer;
     }
 
@@ -131,16 +131,16 @@ final class TransactionCommandEncoding {
         List<byte[]> writes = encoded(together.writes());
         ByteWriter writer = begin(kind, ROOM + ItemLists.room(writes), together.id());
         writer.writeList(writes);
-        writeOptional(writer, together.request());
+        RepeatableRequest.writeOptional(writer, together.request());
         return writer;
     }
 
-    static void writeSizes(ByteWriter writer, List<Integer> sizes) {
+    static void writeNumbers(ByteWriter writer, List<Integer> sizes) {
         writer.writeVariable(sizes.size());
         sizes.forEach(writer::writeSigned);
     }
 
-    private static List<byte[]> encoded(List<ItemCommand> writes) {
+    static List<byte[]> encoded(List<ItemCommand> writes) {
         return writes.stream().map(CommandEncoding::encode).toList();
     }
 
@@ -148,49 +148,39 @@ final class TransactionCommandEncoding {
         writer.writeByte(flag ? 1 : 0);
     }
 
-    private static void writeOptional(ByteWriter writer, @Nullable RepeatableRequest request) {
-        writeFlag(writer, request != null);
-        if (request != null) {
-            write(writer, request);
-        }
-    }
-
-    private static void write(ByteWriter writer, RepeatableRequest request) {
-        writer.writeString(request.token());
-        writer.writeBytes(request.digest());
-        writer.writeSigned(request.millis());
-    }
-
     static TransactionCommand read(int kind, ByteReader reader) {
         return switch (kind) {
             case WRITE_TOGETHER -> readTogether(reader);
-            case CLAIM_TOKEN -> new ClaimToken(readRequest(reader), reader.readSignedInt());
+            case CLAIM_TOKEN -> new ClaimToken(RepeatableRequest.read(reader), reader.readSignedInt());
             case WRITE_CLAIMED -> new WriteClaimed(readTogether(reader), reader.readSignedLong());
-            case SETTLE_CLAIM -> new SettleClaim(readRequest(reader), reader.readSignedLong());
-            case CLOSE_CLAIM -> new CloseClaim(readRequest(reader), reader.readSignedLong(), readSizes(reader));
-            case PREPARE_ITEMS -> new PrepareItems(readId(reader), readWrites(reader));
-            case FINISH_ITEMS -> new FinishItems(readId(reader), reader.readList(), reader.readFlag());
-            case BEGIN_TRANSACTION -> new BeginTransaction(readId(reader), readOptional(reader));
+            case SETTLE_CLAIM -> new SettleClaim(RepeatableRequest.read(reader), reader.readSignedLong());
+            case CLOSE_CLAIM ->
+                new CloseClaim(RepeatableRequest.read(reader), reader.readSignedLong(), readNumbers(reader));
+            case PREPARE_ITEMS -> new PrepareItems(TransactionId.read(reader), readWrites(reader));
+            case FINISH_ITEMS -> new FinishItems(TransactionId.read(reader), reader.readList(), reader.readFlag());
+            case BEGIN_TRANSACTION ->
+                new BeginTransaction(TransactionId.read(reader), RepeatableRequest.readOptional(reader));
             case DECIDE_TRANSACTION ->
                 new DecideTransaction(
-                        readId(reader), reader.readFlag(), reader.readList(), readOptional(reader), readSizes(reader));
-            case ASK_DECISION -> new AskDecision(readId(reader));
-            case FORGET_DECISION -> new ForgetDecision(readId(reader));
+                        TransactionId.read(reader),
+                        reader.readFlag(),
+                        reader.readList(),
+                        RepeatableRequest.readOptional(reader),
+                        readNumbers(reader));
+            case ASK_DECISION -> new AskDecision(TransactionId.read(reader));
+            case FORGET_DECISION -> new ForgetDecision(TransactionId.read(reader));
             case ADVANCE_LEDGER -> new AdvanceLedger(reader.readSignedLong());
             case READ_ITEMS -> new ReadItems(reader.readList());
-            default -> throw reader.corrupt("no step of a transaction is of the kind " + kind);
+            default -> ShareCommandEncoding.read(kind, reader);
         };
     }
 
     private static WriteTogether readTogether(ByteReader reader) {
-        return new WriteTogether(readId(reader), readWrites(reader), readOptional(reader));
+        return new WriteTogether(
+                TransactionId.read(reader), readWrites(reader), RepeatableRequest.readOptional(reader));
     }
 
-    private static TransactionId readId(ByteReader reader) {
-        return new TransactionId(reader.readSignedLong(), reader.readSignedLong());
-    }
-
-    private static List<ItemCommand> readWrites(ByteReader reader) {
+    static List<ItemCommand> readWrites(ByteReader reader) {
         List<ItemCommand> writes = new ArrayList<>();
         for (byte[] write : reader.readList()) {
             Command command = CommandEncoding.decode(write);
@@ -202,15 +192,7 @@ final class TransactionCommandEncoding {
         return writes;
     }
 
-    private static @Nullable RepeatableRequest readOptional(ByteReader reader) {
-        return reader.readFlag() ? readRequest(reader) : null;
-    }
-
-    private static RepeatableRequest readRequest(ByteReader reader) {
-        return new RepeatableRequest(reader.readString(), reader.readBytes(), reader.readSignedLong());
-    }
-
-    static List<Integer> readSizes(ByteReader reader) {
+    static List<Integer> readNumbers(ByteReader reader) {
         List<Integer> sizes = new ArrayList<>();
         for (int i = reader.readCount(); i > 0; i--) {
             sizes.add(reader.readSignedInt());

@@ -52,6 +52,9 @@ import io.partita.engine.partitions.command.MoveCommand.Progress;
 import io.partita.engine.partitions.command.RepeatableRequest;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.command.Result.Written;
+import io.partita.engine.partitions.command.ShareState;
+import io.partita.engine.partitions.command.Stamped;
+import io.partita.engine.partitions.command.TransactionCommand;
 import io.partita.engine.partitions.command.TransactionCommand.AdvanceLedger;
 import io.partita.engine.partitions.command.TransactionCommand.AskDecision;
 import io.partita.engine.partitions.command.TransactionCommand.BeginTransaction;
@@ -68,6 +71,7 @@ import io.partita.engine.partitions.command.TransactionCommand.WriteTogether;
 import io.partita.engine.partitions.command.TransactionId;
 import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.keyspace.KeyRange;
+import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.keyspace.Space;
 import io.partita.engine.partitions.metadata.ClusterIdentity;
@@ -75,6 +79,7 @@ import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.NodeRegistration;
 import io.partita.engine.partitions.metadata.NodeRegistration.Role;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
+import io.partita.engine.partitions.metadata.TokenHomes;
 import io.partita.engine.partitions.metadata.Work;
 import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.pages.PageRequest.Bounds;
@@ -103,6 +108,7 @@ final class Examples {
     private static final RepeatableRequest REQUEST =
             new RepeatableRequest("token", new byte[] {1, 2, 3}, 1_700_000_000_000L);
 
+    private static final long TIME = 1_700_000_000_000_000L;
     private static final Instant CREATED = Instant.parse("2026-01-02T03:04:05.678901234Z");
 
     private Examples() {}
@@ -171,7 +177,7 @@ final class Examples {
                         List.of(new Entry(KEY, new byte[] {1, 2}), new Entry(new byte[] {1}, null)),
                         new byte[] {3}),
                 new MoveEntries(ARRIVAL, 3, List.of(), null),
-                new CompleteMove(ARRIVAL, 3, 1_005, List.of(new Progress(4, 999))),
+                new CompleteMove(ARRIVAL, 3, 1_005, List.of(new Progress(4, 999)), 0),
                 new ClearDirtyKeys(9, List.of(new DirtyKey(KEY, 1_005))),
                 new ItemCommand.CheckItem(KEY, new Condition.Exists(Path.of("pk")), true),
                 new WriteTogether(TRANSACTION, WRITES, null),
@@ -188,7 +194,26 @@ final class Examples {
                 new AskDecision(TRANSACTION),
                 new AdvanceLedger(5_000),
                 new ForgetDecision(TRANSACTION),
-                new ReadItems(List.of(KEY)));
+                new ReadItems(List.of(KEY)),
+                new Stamped(TIME, new DeleteItem(KEY, null, true)),
+                new ApplyChanges(
+                        ROUTE,
+                        HashRange.ALL,
+                        List.of(new Mutation(1_000, KEY, null, TIME), new Mutation(1_001, KEY, KEY, TIME - 1))),
+                new CompleteMove(ARRIVAL, 3, 1_005, List.of(new Progress(4, 999)), TIME),
+                new TransactionCommand.PrepareShare(
+                        TRANSACTION,
+                        new TransactionCommand.SharePlan(List.of(1, 300), 2, 5),
+                        WRITES,
+                        KeyRanges.of(List.of(KeyRange.ofKey(KEY))),
+                        REQUEST),
+                new TransactionCommand.AskShare(TRANSACTION, TIME, true),
+                new TransactionCommand.FinishShare(TRANSACTION, TIME, 2, List.of(10, 400_000), List.of(TRANSACTION)),
+                new TransactionCommand.CloseTime(TIME),
+                new TransactionCommand.InEpoch(3, new TransactionCommand.CheckToken(REQUEST)),
+                new TransactionCommand.CheckToken(REQUEST),
+                new TransactionCommand.ReportRemains(),
+                new MetadataCommand.ChangeTokenHomes(TokenHomes.INITIAL.movedTo(List.of(1, 300))));
     }
 
     static List<AnswerEncoding<Result>> results() {
@@ -220,6 +245,13 @@ final class Examples {
                 StoreException.Reason.NONE,
                 new StoreException.Reason(StoreException.conditionFailed(Samples.item("pk", "a"))),
                 new StoreException.Reason(StoreException.conflict())))));
+        answers.add(
+                new AnswerEncoding.Given<>(new Result.Prepared(TIME, new Result.WrittenTogether(List.of(written)))));
+        answers.add(new AnswerEncoding.Given<>(new Result.Barred(1_000)));
+        for (ShareState state : ShareState.values()) {
+            answers.add(new AnswerEncoding.Given<>(new Result.Vote(state, TIME, true)));
+        }
+        answers.add(new AnswerEncoding.Given<>(new Result.Remains(true, false)));
         return answers;
     }
 

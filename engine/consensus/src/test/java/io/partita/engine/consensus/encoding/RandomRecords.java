@@ -10,6 +10,10 @@ import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Placement;
 import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.command.Stamped;
+import io.partita.engine.partitions.command.TransactionCommand;
+import io.partita.engine.partitions.keyspace.KeyRange;
+import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.keyspace.Space;
 import io.partita.engine.partitions.metadata.NodeRegistration;
@@ -65,6 +69,7 @@ final class RandomRecords {
         simple.put(StoreException.class, this::refusal);
         simple.put(Table.class, this::table);
         simple.put(NodeRegistration.class, this::registration);
+        simple.put(KeyRanges.class, () -> KeyRanges.of(List.of(next(KeyRange.class), next(KeyRange.class))));
     }
 
     /** Some are decoded, some are encoded already. */
@@ -190,6 +195,11 @@ final class RandomRecords {
     /** At the bottom, only what does not contain its own kind again. */
     private static List<Class<?>> choices(Class<?> sealed, int depth) {
         List<Class<?>> choices = new ArrayList<>(SealedTypes.permitted(sealed));
+        if (depth > 0) {
+            // These never lie within themselves.
+            choices.remove(Stamped.class);
+            choices.remove(TransactionCommand.InEpoch.class);
+        }
         if (depth >= MAX_DEPTH) {
             choices.removeIf(choice -> contains(choice, sealed));
         }

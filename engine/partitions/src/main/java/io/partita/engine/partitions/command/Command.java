@@ -8,7 +8,8 @@ public sealed interface Command
                 MoveCommand,
                 MetadataCommand,
                 TransactionCommand,
-                MeasureRows {
+                MeasureRows,
+                Stamped {
 
     /** About how many bytes it adds to a commit; what bounds the size of one. */
     default int weight() {

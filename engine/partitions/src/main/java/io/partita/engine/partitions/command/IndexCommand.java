@@ -30,9 +30,15 @@ public sealed interface IndexCommand extends Command {
      *
      * @param sequence of the change that it comes from
      * @param entry the encoded entry, or null to remove it
+     * @param time the commit time of the change, or 0
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Mutation(long sequence, byte[] storageKey, byte @Nullable [] entry) {
+    record Mutation(long sequence, byte[] storageKey, byte @Nullable [] entry, long time) {
+
+        public Mutation(long sequence, byte[] storageKey, byte @Nullable [] entry) {
+            this(sequence, storageKey, entry, 0);
+        }
+
         int weight() {
             return 64 + storageKey.length + (entry == null ? 0 : entry.length);
         }
@@ -66,7 +72,10 @@ public sealed interface IndexCommand extends Command {
      */
     record FillEntries(Route route, long asOf, List<Mutation> mutations) implements IndexCommand {
         public FillEntries {
-            mutations = List.copyOf(mutations);
+            // No snapshot has an index that is being filled, so its entries need no time.
+            mutations = mutations.stream()
+                    .map(each -> new Mutation(each.sequence(), each.storageKey(), each.entry()))
+                    .toList();
         }
 
         @Override

@@ -5,6 +5,7 @@ import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.NodeRegistration;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
 import io.partita.engine.partitions.metadata.Task;
+import io.partita.engine.partitions.metadata.TokenHomes;
 import io.partita.engine.partitions.metadata.Work;
 import java.util.List;
 
@@ -84,6 +85,9 @@ public sealed interface MetadataCommand extends Command {
      */
     record FinishTask(long id, long version) implements MetadataCommand {}
 
-    /** Raises the feature level of the cluster. Every storage node must have reported that it supports the level. */
+    /** Raises the feature level of the cluster. Every node must have reported that it supports the level. */
     record RaiseFeatureLevel(int level) implements MetadataCommand {}
+
+    /** Changes the homes of tokens. Nothing happens unless they are the next step after the current ones. */
+    record ChangeTokenHomes(TokenHomes homes) implements MetadataCommand {}
 }

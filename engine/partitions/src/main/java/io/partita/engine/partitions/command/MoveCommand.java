@@ -62,8 +62,10 @@ public sealed interface MoveCommand extends Command {
      * @param sequence the highest number that the partition's changes can have in the old set; the indexes have taken
      *     them in
      * @param progress which changes of other partitions an index partition has taken in
+     * @param time of the old set, or 0; the new set stamps its writes above it
      */
-    record CompleteMove(Arrival arrival, long attempt, long sequence, List<Progress> progress) implements MoveCommand {
+    record CompleteMove(Arrival arrival, long attempt, long sequence, List<Progress> progress, long time)
+            implements MoveCommand {
         public CompleteMove {
             progress = List.copyOf(progress);
         }

@@ -2,6 +2,8 @@ package io.partita.engine.partitions.command;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.storage.item.ByteReader;
+import io.partita.engine.storage.item.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,5 +23,27 @@ public record RepeatableRequest(String token, byte[] digest, long millis) {
                 ErrorCode.TRANSACTION_IN_PROGRESS,
                 "The transaction with the given request token is already in progress",
                 cause);
+    }
+
+    /** Writes a request that may be missing: 0x00, or 0x01 and the request. */
+    public static void writeOptional(ByteWriter writer, @Nullable RepeatableRequest request) {
+        writer.writeByte(request == null ? 0 : 1);
+        if (request != null) {
+            request.write(writer);
+        }
+    }
+
+    public void write(ByteWriter writer) {
+        writer.writeString(token);
+        writer.writeBytes(digest);
+        writer.writeSigned(millis);
+    }
+
+    public static @Nullable RepeatableRequest readOptional(ByteReader reader) {
+        return reader.readFlag() ? read(reader) : null;
+    }
+
+    public static RepeatableRequest read(ByteReader reader) {
+        return new RepeatableRequest(reader.readString(), reader.readBytes(), reader.readSignedLong());
     }
 }

@@ -89,6 +89,28 @@ public sealed interface Result {
      */
     record Claimed(int replicaSetId, long number, boolean granted) implements Result {}
 
+    /**
+     * Of a piece of a share.
+     *
+     * @param time of the replica set when it took the piece
+     * @param writes what is going to be
+     */
+    record Prepared(long time, WrittenTogether writes) implements Result {}
+
+    /** The replica set takes no transaction or claim whose time is at most the fence. */
+    record Barred(long fence) implements Result {}
+
+    /**
+     * What a replica set says of its share.
+     *
+     * @param time when it was prepared, or its commit time once that is known
+     * @param isFinished whether the share locks nothing after this command
+     */
+    record Vote(ShareState state, long time, boolean isFinished) implements Result {}
+
+    /** Whether a replica set has tokens that may not have expired, and shares that are not forgotten. */
+    record Remains(boolean hasTokens, boolean hasShares) implements Result {}
+
     /** Whether a transaction was committed, by the ledger. */
     record Decided(boolean committed) implements Result {}
 

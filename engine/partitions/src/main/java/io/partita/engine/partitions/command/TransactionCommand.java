@@ -1,14 +1,20 @@
 package io.partita.engine.partitions.command;
 
+import io.partita.engine.partitions.keyspace.KeyRanges;
+import io.partita.engine.storage.item.ByteReader;
+import io.partita.engine.storage.item.ByteWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A step of a transaction: writes of several items that happen together or not at all.
  *
- * <p>Items of one replica set are written with {@link WriteTogether}. Otherwise the coordinator prepares the items in each set, has the
- * decision written in the ledger, which lies in the metadata set, and then finishes the items. Between the two an item is locked:
- * reads see it as it was, and other writes are refused. Every step from the decision on may be repeated.
+ * <p>Items of one replica set are written with {@link WriteTogether}. Otherwise each set prepares its share ({@link PrepareShare}), and
+ * then finishes it. Between the two an item is locked: reads see it as it was, and other writes are refused. Every step after the
+ * preparation may be repeated.
+ *
+ * <p>Below feature level 3, a ledger in the metadata set decides instead: {@link BeginTransaction}, {@link PrepareItems}, {@link
+ * DecideTransaction}, {@link FinishItems}.
  */
 public sealed interface TransactionCommand extends Command {
 
@@ -177,6 +183,131 @@ public sealed interface TransactionCommand extends Command {
             return true;
         }
     }
+
+    /**
+     * What all pieces of a share say about it.
+     *
+     * @param participants the replica sets that have a share of the transaction
+     * @param pieces how many this set gets
+     * @param patienceSeconds how long recovery leaves the transaction to its coordinator
+     */
+    record SharePlan(List<Integer> participants, int pieces, int patienceSeconds) {
+
+        public SharePlan {
+            participants = List.copyOf(participants);
+        }
+
+        public void write(ByteWriter writer) {
+            writer.writeVariable(participants.size());
+            participants.forEach(writer::writeSigned);
+            writer.writeSigned(pieces);
+            writer.writeSigned(patienceSeconds);
+        }
+
+        public static SharePlan read(ByteReader reader) {
+            return new SharePlan(
+                    reader.readList(ByteReader::readSignedInt), reader.readSignedInt(), reader.readSignedInt());
+        }
+    }
+
+    /**
+     * Checks a piece of this set's share of a transaction, and locks its items. What comes of it is {@link Result.Prepared}; or,
+     * without any effect, {@link Result.Barred}, {@link Result.Repeated} or {@link Result.Claimed}.
+     *
+     * @param guards ranges that the transaction has read; no other write changes them until the share is finished
+     * @param request whose token this set is the home of, or null
+     */
+    record PrepareShare(
+            TransactionId id,
+            SharePlan plan,
+            List<ItemCommand> writes,
+            KeyRanges guards,
+            @Nullable RepeatableRequest request)
+            implements TransactionCommand {
+
+        public PrepareShare {
+            writes = List.copyOf(writes);
+        }
+
+        @Override
+        public int weight() {
+            return 256 + weightOf(writes);
+        }
+
+        /** A piece with guards is followed by another one, whose sync makes both durable. */
+        @Override
+        public boolean isRepeated() {
+            return !guards.isEmpty();
+        }
+    }
+
+    /**
+     * Asks how far a share has come. What comes of it is {@link Result.Vote}.
+     *
+     * @param closed a time that the set closes first, so that a share that is prepared later commits after it; or 0
+     * @param bars whether a share that is not prepared yet must never be
+     */
+    record AskShare(TransactionId id, long closed, boolean bars) implements TransactionCommand {}
+
+    /**
+     * Writes or gives up some items of a share, and unlocks them. What comes of it is {@link Result.Vote}, with the state before.
+     *
+     * @param commitTime 0 to cancel the transaction
+     * @param numbers the most items to finish; at most those of one piece are
+     * @param sizes of the items of the transaction, for its request when it comes again; may be missing
+     * @param forgotten committed transactions that all participants have finished
+     */
+    record FinishShare(
+            TransactionId id, long commitTime, int numbers, List<Integer> sizes, List<TransactionId> forgotten)
+            implements TransactionCommand {
+
+        public FinishShare {
+            sizes = List.copyOf(sizes);
+            forgotten = List.copyOf(forgotten);
+        }
+
+        @Override
+        public int weight() {
+            return 1024 * numbers;
+        }
+    }
+
+    /** Advances the time of the set, so that only prepared shares can still commit at or before it. */
+    record CloseTime(long time) implements TransactionCommand {
+
+        @Override
+        public boolean isRepeated() {
+            return true;
+        }
+    }
+
+    /**
+     * A step at the home of a token. The set refuses it with MOVED if it knows a later epoch of the homes, and refuses earlier epochs from
+     * now on. A step outside of this has epoch 0.
+     */
+    record InEpoch(int epoch, TransactionCommand step) implements TransactionCommand {
+
+        @Override
+        public List<ItemCommand> writes() {
+            return step.writes();
+        }
+
+        @Override
+        public int weight() {
+            return step.weight();
+        }
+
+        @Override
+        public int numbers() {
+            return step.numbers();
+        }
+    }
+
+    /** Asks the earlier home of a token about it: {@link Result.Done} if it is free, {@link Result.Repeated} or {@link Result.Claimed}. */
+    record CheckToken(RepeatableRequest request) implements TransactionCommand {}
+
+    /** Changes nothing. What comes of it is {@link Result.Remains}. */
+    record ReportRemains() implements TransactionCommand {}
 
     private static int weightOf(List<ItemCommand> writes) {
         return writes.stream().mapToInt(Command::weight).sum();

@@ -1,6 +1,9 @@
 package io.partita.engine.partitions.embedded;
 
+import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.background.BackgroundLoop;
+import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Placement;
 import io.partita.engine.partitions.catalog.Table;
@@ -9,23 +12,33 @@ import io.partita.engine.partitions.index.maintenance.IndexMaintenance;
 import io.partita.engine.partitions.index.maintenance.IndexSource;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.partition.transactions.LedgerState;
+import io.partita.engine.partitions.replicaset.HeldViews;
 import io.partita.engine.partitions.replicaset.IndexBacklog;
 import io.partita.engine.partitions.replicaset.LocalReplicaSet;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
 import io.partita.engine.partitions.replication.GroupLimits;
 import io.partita.engine.partitions.replication.ReplicationGroup;
 import io.partita.engine.partitions.replication.SingleReplicaGroup;
+import io.partita.engine.partitions.replication.StampingGroup;
 import io.partita.engine.partitions.routing.CatalogChanges;
+import io.partita.engine.partitions.routing.CatalogSource;
 import io.partita.engine.partitions.routing.RoutedStore;
 import io.partita.engine.partitions.routing.TableControl;
 import io.partita.engine.partitions.transaction.Coordinator;
+import io.partita.engine.partitions.transaction.Participants;
+import io.partita.engine.partitions.transaction.ShareRecovery;
 import io.partita.engine.storage.OrderedStore;
+import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A store in this process: a replication group of one whose replica holds all partitions of all tables.
@@ -37,6 +50,8 @@ import java.util.concurrent.locks.ReentrantLock;
 public final class EmbeddedStore implements CatalogChanges {
     private static final int SET = 0;
 
+    private static final Duration TENDING = Duration.ofSeconds(1);
+
     private final OrderedStore ordered;
     private final ScheduledExecutorService background;
     private final ReplicationGroup group;
@@ -47,17 +62,23 @@ public final class EmbeddedStore implements CatalogChanges {
     private final IndexMaintenance maintenance;
 
     private final Replica replica;
+    private final Participants participants;
+    private final HeldViews views;
+    private final BackgroundLoop tending;
 
     private EmbeddedStore(
             OrderedStore ordered,
             EmbeddedOptions options,
+            InstantSource clock,
             ScheduledExecutorService background,
             Executor committer,
             boolean readOnly) {
         this.replica = Replica.open(ordered, SET);
         this.ordered = ordered;
         this.background = background;
-        this.group = new SingleReplicaGroup(replica, GroupLimits.DEFAULT, committer);
+        this.group = new StampingGroup(
+                new SingleReplicaGroup(replica, GroupLimits.DEFAULT, committer),
+                () -> TimeUnit.MILLISECONDS.toMicros(clock.millis()));
         this.callers = readOnly ? new ReadOnlyGroup(group) : group;
         ReplicaSet unhindered = new LocalReplicaSet(group, () -> replica, IndexBacklog.IGNORED);
         this.maintenance = new IndexMaintenance(
@@ -67,13 +88,30 @@ public final class EmbeddedStore implements CatalogChanges {
                 options.maintenanceBounds(),
                 new IndexMaintenance.Waits(System::nanoTime, () -> new ReentrantLock(true)));
         replica.onChanges(maintenance::wake);
+        this.participants = new Participants(id -> unhindered, id -> false);
+        ShareRecovery recovery = new ShareRecovery(participants, System::nanoTime);
+        replica.shares().all().forEach(share -> recovery.end(SET, share));
+        this.tending = new BackgroundLoop(background, () -> tend(recovery), failure -> TENDING);
+        this.views = new HeldViews(System::nanoTime, () -> tending.wakeAfter(TENDING));
         maintenance.resume();
+    }
+
+    /** Only transactions that have read a snapshot have shares here, so the same wake-ups serve both. */
+    private @Nullable Duration tend(ShareRecovery recovery) {
+        views.expire();
+        recovery.step(List.of(replica));
+        return views.count() > 0 || !replica.shares().all().isEmpty() ? TENDING : null;
+    }
+
+    /** Holds the generator, which takes some milliseconds to make. */
+    private static final class SnapshotIds {
+        private static final SecureRandom RANDOM = new SecureRandom();
     }
 
     /**
      * The store that lies in an ordered store, which belongs to it from here on, as the executor does.
      *
-     * @param clock says when tables are made, and when request tokens expire
+     * @param clock says when tables are made and items are written, and when request tokens expire
      * @param background does what writes leave to be done later
      * @param committer syncs writes that nobody waits for; it stays the caller's
      */
@@ -83,32 +121,53 @@ public final class EmbeddedStore implements CatalogChanges {
             InstantSource clock,
             ScheduledExecutorService background,
             Executor committer) {
-        return route(new EmbeddedStore(ordered, options, background, committer, false), options, clock);
+        return route(new EmbeddedStore(ordered, options, clock, background, committer, false), options, clock);
     }
 
     /** The same for a store that refuses writes. It still completes the index maintenance that the last writer left. */
     static ItemStore openReadOnly(OrderedStore workingCopy, ScheduledExecutorService background) {
         EmbeddedOptions options = EmbeddedOptions.DEFAULT;
         return route(
-                new EmbeddedStore(workingCopy, options, background, Runnable::run, true),
+                new EmbeddedStore(workingCopy, options, InstantSource.system(), background, Runnable::run, true),
                 options,
                 InstantSource.system());
     }
 
     private static ItemStore route(EmbeddedStore parts, EmbeddedOptions options, InstantSource clock) {
         Replica replica = parts.replica;
-        ReplicaSet set = new LocalReplicaSet(parts.callers, () -> replica, parts.maintenance);
+        ReplicaSet set = new LocalReplicaSet(
+                parts.callers, () -> replica, parts.maintenance, null, parts.participants, parts.views);
         // One coordinator can count its transactions, from a number that differs after a restart.
         AtomicLong numbers = new AtomicLong(replica.appliedIndex());
         Coordinator coordinator =
                 Coordinator.embedded(set, LedgerState.read(parts.ordered), clock, numbers::incrementAndGet);
         return new RoutedStore(
-                replica::catalog,
+                new OwnCatalog(replica),
                 id -> set,
                 true,
                 coordinator,
                 new TableControl(replica::catalog, parts, id -> set, clock, options.partitionsPerTable()),
+                () -> SnapshotIds.RANDOM.nextLong(),
                 parts::close);
+    }
+
+    /** The catalog of the only replica. */
+    private record OwnCatalog(Replica replica) implements CatalogSource {
+
+        @Override
+        public Catalog catalog() {
+            return replica.catalog();
+        }
+
+        @Override
+        public boolean awaitCommit(int attempts) {
+            Duration pause = CatalogSource.commitPause(attempts);
+            if (pause != null) {
+                LockSupport.parkNanos(pause.toNanos());
+                CallLimit.current().check();
+            }
+            return pause != null;
+        }
     }
 
     @Override
@@ -133,6 +192,7 @@ public final class EmbeddedStore implements CatalogChanges {
 
     private void close() {
         maintenance.close();
+        tending.close();
         background.shutdownNow();
         boolean interrupted = false;
         while (!background.isTerminated()) {
@@ -144,6 +204,7 @@ public final class EmbeddedStore implements CatalogChanges {
             }
         }
         group.close();
+        views.close();
         ordered.close();
         if (interrupted) {
             Thread.currentThread().interrupt();

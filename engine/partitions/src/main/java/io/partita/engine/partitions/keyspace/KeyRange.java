@@ -15,6 +15,11 @@ public record KeyRange(byte[] from, byte[] to) {
         return new KeyRange(prefix, KeyBuffer.behindPrefix(prefix));
     }
 
+    /** One key. */
+    public static KeyRange ofKey(byte[] key) {
+        return new KeyRange(key, Arrays.copyOf(key, key.length + 1));
+    }
+
     public boolean isEmpty() {
         return Arrays.compareUnsigned(from, to) >= 0;
     }

@@ -11,6 +11,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -159,5 +160,12 @@ public final class Keyspace {
     /** The hash in a storage key of any keyspace. */
     public static long hashOf(byte[] storageKey) {
         return (long) LONGS.get(storageKey, HASH_AT);
+    }
+
+    /** The first key with another hash in the keyspace of a storage key. */
+    public static byte[] withHash(byte[] storageKey, long hash) {
+        byte[] key = Arrays.copyOf(storageKey, KEY_AT);
+        LONGS.set(key, HASH_AT, hash);
+        return key;
     }
 }

@@ -24,6 +24,10 @@ public final class SystemKeys {
     private static final int LEDGER = 16;
     private static final int TRANSACTIONS = 17;
     private static final int CLAIM_FENCE = 18;
+    private static final int SHARES = 19;
+    private static final int PIECES = 20;
+    private static final int SHARE_FENCE = 21;
+    private static final int TOKEN_EPOCH = 22;
 
     private SystemKeys() {}
 
@@ -32,7 +36,7 @@ public final class SystemKeys {
         return ByteBuffer.wrap(key).getInt(key.length - Integer.BYTES);
     }
 
-    /** The index of the last command that is in the store. */
+    /** The index of the last command that is in the store, and the time of the replica set if it has one. */
     public static byte[] appliedIndex() {
         return Space.SYSTEM.prefix(APPLIED_INDEX);
     }
@@ -196,6 +200,35 @@ public final class SystemKeys {
     /** The number up to which this replica set refuses the claims of tokens. */
     public static byte[] claimFence() {
         return Space.SYSTEM.prefix(CLAIM_FENCE);
+    }
+
+    /** What this replica set has of a transaction that is not forgotten. */
+    public static byte[] share(long millis, long random) {
+        return Space.SYSTEM.begin(SHARES).writeLong(millis).writeLong(random).toByteArray();
+    }
+
+    public static KeyRange shares() {
+        return KeyRange.ofPrefix(Space.SYSTEM.prefix(SHARES));
+    }
+
+    /** The keys of one piece of a large share. */
+    public static byte[] piece(long millis, long random, int number) {
+        return Space.SYSTEM
+                .begin(PIECES)
+                .writeLong(millis)
+                .writeLong(random)
+                .writeInt(number)
+                .toByteArray();
+    }
+
+    /** The time of a transaction id up to which this replica set begins no share. */
+    public static byte[] shareFence() {
+        return Space.SYSTEM.prefix(SHARE_FENCE);
+    }
+
+    /** The epoch below which this replica set refuses tokens. */
+    public static byte[] tokenEpoch() {
+        return Space.SYSTEM.prefix(TOKEN_EPOCH);
     }
 
     private static byte[] row(int kind, int id) {

@@ -33,6 +33,12 @@ final class ClusterParts {
         if (header.featureLevel() > FeatureLevel.TRANSACTIONS) {
             document.put("featureLevel", AttributeValue.of(header.featureLevel()));
         }
+        TokenHomes homes = header.tokenHomes();
+        if (homes.epoch() > 0) {
+            document.put("tokenEpoch", AttributeValue.of(homes.epoch()));
+            document.put("tokenHomes", ids(homes.current()));
+            document.put("earlierTokenHomes", ids(homes.earlier()));
+        }
         return document;
     }
 
@@ -42,7 +48,21 @@ final class ClusterParts {
                 document.number("version"),
                 document.integer("nextSet"),
                 document.number("nextTask"),
-                featureLevel(document));
+                featureLevel(document),
+                document.has("tokenEpoch")
+                        ? new TokenHomes(
+                                document.integer("tokenEpoch"),
+                                ids(document, "tokenHomes"),
+                                ids(document, "earlierTokenHomes"))
+                        : TokenHomes.INITIAL);
+    }
+
+    private static AttributeValue ids(List<Integer> ids) {
+        return texts(ids.stream().map(String::valueOf).toList());
+    }
+
+    private static List<Integer> ids(StoredMap document, String name) {
+        return texts(document, name).stream().map(Integer::valueOf).toList();
     }
 
     private static int featureLevel(StoredMap header) {

@@ -14,12 +14,15 @@ import org.jspecify.annotations.Nullable;
  * is decided only by what the state holds and what the command says, so that every replica comes to the same one.
  */
 public final class ClusterState {
-    /** The replica set that keeps the catalog, this state, and the ledger of transactions. */
+    /** The replica set that keeps the catalog and this state. */
     public static final int METADATA_SET_ID = 0;
 
     /** Of a store that is not (yet) of a cluster. */
     public static final ClusterState EMPTY = new ClusterState(
-            new Header(null, 0, 0, 1, FeatureLevel.INITIAL), new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+            new Header(null, 0, 0, 1, FeatureLevel.INITIAL, TokenHomes.INITIAL),
+            new TreeMap<>(),
+            new TreeMap<>(),
+            new TreeMap<>());
 
     private final Header header;
     private final NavigableMap<String, ClusterNode> nodes;
@@ -43,12 +46,17 @@ public final class ClusterState {
      * @param version how many changes there were
      * @param nextReplicaSetId the id that the next set gets
      * @param nextTask the id that the next task gets
-     * @param featureLevel the level that all storage nodes support
+     * @param featureLevel the level that all nodes support
      */
     record Header(
-            @Nullable ClusterIdentity identity, long version, int nextReplicaSetId, long nextTask, int featureLevel) {
+            @Nullable ClusterIdentity identity,
+            long version,
+            int nextReplicaSetId,
+            long nextTask,
+            int featureLevel,
+            TokenHomes tokenHomes) {
         Header next() {
-            return new Header(identity, version + 1, nextReplicaSetId, nextTask, featureLevel);
+            return new Header(identity, version + 1, nextReplicaSetId, nextTask, featureLevel, tokenHomes);
         }
     }
 
@@ -76,7 +84,7 @@ public final class ClusterState {
         return header.nextTask();
     }
 
-    /** Returns the {@link FeatureLevel} that all storage nodes support. It never falls. */
+    /** Returns the {@link FeatureLevel} that all nodes support. It never falls. */
     public int featureLevel() {
         return header.featureLevel();
     }
@@ -149,7 +157,13 @@ public final class ClusterState {
     public ClusterState withIdentity(ClusterIdentity identity) {
         Header next = header.next();
         return new ClusterState(
-                new Header(identity, next.version(), next.nextReplicaSetId(), next.nextTask(), next.featureLevel()),
+                new Header(
+                        identity,
+                        next.version(),
+                        next.nextReplicaSetId(),
+                        next.nextTask(),
+                        next.featureLevel(),
+                        next.tokenHomes()),
                 nodes,
                 sets,
                 tasks);
@@ -158,10 +172,41 @@ public final class ClusterState {
     public ClusterState withFeatureLevel(int level) {
         Header next = header.next();
         return new ClusterState(
-                new Header(next.identity(), next.version(), next.nextReplicaSetId(), next.nextTask(), level),
+                new Header(
+                        next.identity(),
+                        next.version(),
+                        next.nextReplicaSetId(),
+                        next.nextTask(),
+                        level,
+                        next.tokenHomes()),
                 nodes,
                 sets,
                 tasks);
+    }
+
+    public TokenHomes tokenHomes() {
+        return header.tokenHomes();
+    }
+
+    public ClusterState withTokenHomes(TokenHomes homes) {
+        Header next = header.next();
+        return new ClusterState(
+                new Header(
+                        next.identity(),
+                        next.version(),
+                        next.nextReplicaSetId(),
+                        next.nextTask(),
+                        next.featureLevel(),
+                        homes),
+                nodes,
+                sets,
+                tasks);
+    }
+
+    /** Whether a replica set has ended. */
+    public boolean isRetired(int id) {
+        ReplicaSetMembers set = sets.get(id);
+        return set != null && set.state() == ReplicaSetMembers.State.RETIRED;
     }
 
     /** With a node as it registered. */
@@ -179,7 +224,13 @@ public final class ClusterState {
         all.put(id, new ReplicaSetMembers(id, members, state, next.version()));
         int nextReplicaSetId = Math.max(header.nextReplicaSetId(), id + 1);
         return new ClusterState(
-                new Header(next.identity(), next.version(), nextReplicaSetId, next.nextTask(), next.featureLevel()),
+                new Header(
+                        next.identity(),
+                        next.version(),
+                        nextReplicaSetId,
+                        next.nextTask(),
+                        next.featureLevel(),
+                        next.tokenHomes()),
                 nodes,
                 all,
                 tasks);
@@ -192,7 +243,13 @@ public final class ClusterState {
         all.put(id, new Task(id, work, step, note, next.version()));
         long nextTask = Math.max(header.nextTask(), id + 1);
         return new ClusterState(
-                new Header(next.identity(), next.version(), next.nextReplicaSetId(), nextTask, next.featureLevel()),
+                new Header(
+                        next.identity(),
+                        next.version(),
+                        next.nextReplicaSetId(),
+                        nextTask,
+                        next.featureLevel(),
+                        next.tokenHomes()),
                 nodes,
                 sets,
                 all);

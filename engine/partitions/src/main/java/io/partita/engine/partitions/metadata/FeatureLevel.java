@@ -1,7 +1,7 @@
 package io.partita.engine.partitions.metadata;
 
 /**
- * Numbers the sets of commands that replicas can apply. A cluster rises to the lowest level of its storage nodes, and
+ * Numbers the sets of commands that replicas can apply. A cluster rises to the lowest level of its nodes, and
  * never falls. A release that adds a command, or changes the meaning of one, adds a level.
  */
 public final class FeatureLevel {

@@ -16,9 +16,10 @@ import io.partita.engine.partitions.command.MeasureRows;
 import io.partita.engine.partitions.command.MetadataCommand;
 import io.partita.engine.partitions.command.MoveCommand;
 import io.partita.engine.partitions.command.Result;
+import io.partita.engine.partitions.command.Stamped;
 import io.partita.engine.partitions.command.TransactionCommand;
-import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.keyspace.KeyRange;
+import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.keyspace.SystemKeys;
 import io.partita.engine.partitions.metadata.ClusterState;
@@ -29,18 +30,24 @@ import io.partita.engine.partitions.partition.items.GlobalIndexWriter;
 import io.partita.engine.partitions.partition.items.ItemVersions;
 import io.partita.engine.partitions.partition.items.ItemWriter;
 import io.partita.engine.partitions.partition.items.PreparedItems;
+import io.partita.engine.partitions.partition.items.Share;
+import io.partita.engine.partitions.partition.items.Shares;
 import io.partita.engine.partitions.partition.membership.ClusterWriter;
 import io.partita.engine.partitions.partition.moves.MoveWriter;
 import io.partita.engine.partitions.partition.moves.PartitionInheritance;
 import io.partita.engine.partitions.partition.pages.PartitionReader;
 import io.partita.engine.partitions.partition.sizes.ItemCollections;
 import io.partita.engine.partitions.partition.sizes.Statistics;
+import io.partita.engine.partitions.partition.staging.ServedRanges;
 import io.partita.engine.partitions.partition.staging.StagedCatalog;
 import io.partita.engine.partitions.partition.staging.StagedCluster;
+import io.partita.engine.partitions.partition.staging.StagedTime;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
 import io.partita.engine.partitions.partition.tables.CatalogWriter;
 import io.partita.engine.partitions.partition.tables.DataRemoval;
 import io.partita.engine.partitions.partition.transactions.TransactionWriter;
+import io.partita.engine.partitions.partition.views.View;
+import io.partita.engine.partitions.partition.views.ViewSource;
 import io.partita.engine.partitions.replication.StateMachine;
 import io.partita.engine.storage.OrderedStore;
 import java.nio.ByteBuffer;
@@ -50,6 +57,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +80,9 @@ public final class Replica implements StateMachine {
     private final Statistics statistics;
     private final ChangeLog changes;
     private final PreparedItems prepared;
+    private final Shares shares;
+    private final StagedTime time;
+    private final ViewSource views;
     private final ItemWriter itemWriter;
     private final TransactionWriter transactionWriter;
     private final CatalogWriter catalogWriter;
@@ -98,6 +109,13 @@ public final class Replica implements StateMachine {
         this.statistics = Statistics.read(store);
         this.changes = ChangeLog.read(store, partitionsOf(committed, replicaSetId));
         this.prepared = PreparedItems.read(store);
+        this.shares = Shares.read(store);
+        ByteBuffer applied =
+                ByteBuffer.wrap(Objects.requireNonNullElse(store.get(APPLIED_INDEX), new byte[Long.BYTES]));
+        this.storedIndex = applied.getLong();
+        this.appliedIndex = storedIndex;
+        this.time = new StagedTime(applied.hasRemaining() ? applied.getLong() : 0);
+        this.views = new ViewSource(store, time);
         ItemVersions versions = new ItemVersions();
         this.itemWriter = new ItemWriter(
                 catalog,
@@ -106,21 +124,19 @@ public final class Replica implements StateMachine {
                 changes,
                 new ItemCollections(writes, maxCollectionBytes),
                 prepared,
+                shares,
                 versions);
-        this.transactionWriter = new TransactionWriter(catalog, writes, itemWriter, prepared, versions);
+        this.transactionWriter = new TransactionWriter(catalog, writes, itemWriter, prepared, shares, versions, time);
         this.catalogWriter = new CatalogWriter(
                 cluster,
                 catalog,
                 writes,
                 new DataRemoval(writes, statistics, changes),
                 new PartitionInheritance(replicaSetId, writes, statistics, changes));
-        this.globalIndexWriter = new GlobalIndexWriter(catalog, writes, statistics, changes);
-        this.moveWriter = new MoveWriter(catalog, writes, itemWriter, globalIndexWriter);
+        this.globalIndexWriter = new GlobalIndexWriter(catalog, writes, statistics, changes, time);
+        this.moveWriter = new MoveWriter(catalog, writes, itemWriter, globalIndexWriter, time);
         this.clusterWriter = new ClusterWriter(replicaSetId, cluster, catalog, writes);
         this.measurements = new Measurements(store, APPLIED_INDEX);
-        byte[] applied = store.get(APPLIED_INDEX);
-        this.storedIndex = applied == null ? 0 : ByteBuffer.wrap(applied).getLong();
-        this.appliedIndex = storedIndex;
     }
 
     /**
@@ -214,6 +230,37 @@ public final class Replica implements StateMachine {
         return prepared;
     }
 
+    /** What this set has of the transactions that are not forgotten. */
+    public Shares shares() {
+        return shares;
+    }
+
+    /** Whether a transaction has locked an item of a range, or guards a part of it. */
+    public boolean isLocked(KeyRange range) {
+        return prepared.has(range::contains)
+                || shares.all().stream().anyMatch(share -> share.guards().overlaps(range));
+    }
+
+    /** The time of the set: every later write of its own, and every later preparation, gets a higher one. */
+    public long time() {
+        return time.committed();
+    }
+
+    /** The time at or below which no item of this set will change any more. */
+    public long closedTime() {
+        long now = time();
+        return shares.all().stream()
+                .filter(Share::hasItems)
+                .filter(share -> share.mayCommitBy(now))
+                .mapToLong(share -> share.time() - 1)
+                .reduce(now, Math::min);
+    }
+
+    /** Opens a view of what is committed. The caller closes it. */
+    public View openView(KeyRanges ranges) {
+        return views.open(ranges);
+    }
+
     public OrderedStore store() {
         return store;
     }
@@ -228,20 +275,8 @@ public final class Replica implements StateMachine {
     }
 
     /** Whether this set is responsible for a whole range. Call this after a read. */
-    public boolean hosts(Keyspace keyspace, KeyRange range) {
-        if (range.isEmpty()) {
-            return true;
-        }
-        PartitionPlace place = catalog().place(range.from());
-        while (place != null && place.partition().isServedBy(replicaSetId)) {
-            HashRange hashes = place.partition().range();
-            byte[] end = keyspace.range(hashes).to();
-            if (Arrays.compareUnsigned(range.to(), end) <= 0) {
-                return true;
-            }
-            place = catalog().place(end);
-        }
-        return false;
+    public boolean hosts(KeyRange range) {
+        return ServedRanges.of(catalog(), replicaSetId, range) != null;
     }
 
     /** Reads what is committed. */
@@ -280,8 +315,11 @@ public final class Replica implements StateMachine {
     }
 
     private Result dispatch(long index, Command command) {
-        if (command instanceof ItemCommand item) {
-            return itemWriter.stage(index, item);
+        if (command instanceof Stamped stamped) {
+            time.reach(stamped.time());
+            return dispatch(index, stamped.command());
+        } else if (command instanceof ItemCommand item) {
+            return itemWriter.stage(index, time.next(), item);
         } else if (command instanceof TransactionCommand transaction) {
             return transactionWriter.stage(index, transaction);
         } else if (command instanceof IndexCommand indexCommand) {
@@ -316,24 +354,27 @@ public final class Replica implements StateMachine {
             statistics.writeTo(writes.batch());
             catalog.writeTo(writes.batch());
             putIndex(index);
+            views.committing(index);
             try {
                 if (lazily) {
                     store.commitLazily(writes.batch());
                 } else {
                     store.commit(writes.batch());
                 }
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | Error e) {
                 discard();
                 throw e;
             }
             storedIndex = index;
+            views.record(index, writes);
         }
         publish(index);
     }
 
     private void putIndex(long index) {
-        byte[] row = ByteBuffer.allocate(Long.BYTES).putLong(index).array();
-        writes.batch().put(APPLIED_INDEX, row);
+        ByteBuffer row = ByteBuffer.allocate(time.staged() == 0 ? Long.BYTES : 2 * Long.BYTES)
+                .putLong(index);
+        writes.batch().put(APPLIED_INDEX, (row.hasRemaining() ? row.putLong(time.staged()) : row).array());
     }
 
     /**
@@ -358,9 +399,14 @@ public final class Replica implements StateMachine {
         catalog.publish();
         // Behind the catalog, so that whoever sees that a partition was split also sees the smaller range.
         statistics.publish();
-        prepared.publish();
-        settled = true;
+        // Before the locks, so that a reader that finds an item unlocked also finds its change record.
         boolean waiting = changes.publish();
+        shares.publish();
+        prepared.publish();
+        // After the locks, so that a reader that sees a time also sees the shares that were prepared before it.
+        time.publish();
+        settled = true;
+        views.ended();
         if (waiting || otherMetadata) {
             onChanges.run();
         }
@@ -371,6 +417,9 @@ public final class Replica implements StateMachine {
         writes.clear();
         statistics.discard();
         prepared.discard();
+        shares.discard();
+        time.discard();
+        views.ended();
         changes.discard();
         catalog.discard();
         cluster.discard();

@@ -2,9 +2,11 @@ package io.partita.engine.partitions.replicaset;
 
 import io.partita.engine.partitions.command.TransactionCommand.FinishItems;
 import io.partita.engine.partitions.command.TransactionId;
+import io.partita.engine.partitions.partition.items.Share;
 
-/** What the ledger of transactions says. */
+/** Finds out what became of the transactions that have locked items. Every method fails with UNAVAILABLE if a replica set cannot be asked. */
 public interface Decisions {
+
     /** Of a store whose transactions never lock items. */
     Decisions NONE = new Decisions() {
         @Override
@@ -16,15 +18,32 @@ public interface Decisions {
         public void finish(int replicaSetId, FinishItems finish) {
             throw new IllegalStateException("no transaction has locked items");
         }
+
+        @Override
+        public long commitTime(int replicaSetId, Share share, long closed) {
+            return 0;
+        }
+
+        @Override
+        public void finish(int replicaSetId, Share share, long commitTime) {
+            throw new IllegalStateException("no transaction has locked items");
+        }
     };
 
-    /**
-     * Whether a transaction was committed before this was called.
-     *
-     * @throws io.partita.engine.api.error.StoreException UNAVAILABLE if the ledger cannot be asked
-     */
+    /** Whether a transaction of the ledger was committed before this was called. */
     boolean isCommitted(TransactionId id);
 
-    /** Carries out a decision in a replica set, and waits for it. */
+    /** Carries out a decision of the ledger in a replica set, and waits for it. */
     void finish(int replicaSetId, FinishItems finish);
+
+    /**
+     * The commit time of a transaction that was committed before this was called. Otherwise 0, and also if all participants have finished it.
+     *
+     * @param share as the replica set has it
+     * @param closed a time that this set has closed; if the answer is 0, the transaction can only commit after it
+     */
+    long commitTime(int replicaSetId, Share share, long closed);
+
+    /** Writes the items of a committed share, and waits for it. */
+    void finish(int replicaSetId, Share share, long commitTime);
 }

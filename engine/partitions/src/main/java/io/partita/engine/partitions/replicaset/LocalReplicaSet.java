@@ -14,20 +14,27 @@ import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.command.TransactionCommand;
 import io.partita.engine.partitions.keyspace.HashRange;
+import io.partita.engine.partitions.keyspace.KeyRange;
+import io.partita.engine.partitions.keyspace.KeyRanges;
+import io.partita.engine.partitions.keyspace.Keyspace;
+import io.partita.engine.partitions.keyspace.Space;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.partition.SplitPoint;
 import io.partita.engine.partitions.partition.items.PreparedItem;
 import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.pages.PartialPage;
+import io.partita.engine.partitions.partition.pages.PartitionReader;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
 import io.partita.engine.partitions.replicaset.PartitionLoad.Demand;
 import io.partita.engine.partitions.replication.ReplicationGroup;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,14 +45,15 @@ public final class LocalReplicaSet implements ReplicaSet {
     private final IndexBacklog backlog;
     private final @Nullable DemandMeter meter;
     private final LockedReads locked;
+    private final LocalViews views;
 
     /**
-     * The set of a group; nobody measures what is asked for.
+     * The set of a group; nobody measures what is asked for, and its views do not expire.
      *
      * @param replica the replica in this process as it is now; after a snapshot has been installed it is another one
      */
     public LocalReplicaSet(ReplicationGroup group, Supplier<Replica> replica, IndexBacklog backlog) {
-        this(group, replica, backlog, null, Decisions.NONE);
+        this(group, replica, backlog, null, Decisions.NONE, new HeldViews(() -> 0, () -> {}));
     }
 
     /**
@@ -60,12 +68,14 @@ public final class LocalReplicaSet implements ReplicaSet {
             Supplier<Replica> replica,
             IndexBacklog backlog,
             @Nullable DemandMeter meter,
-            Decisions decisions) {
+            Decisions decisions,
+            HeldViews views) {
         this.group = group;
         this.replica = replica;
         this.backlog = backlog;
         this.meter = meter;
         this.locked = new LockedReads(group, replica, decisions);
+        this.views = new LocalViews(group, replica, backlog, locked, views);
     }
 
     @Override
@@ -191,24 +201,25 @@ public final class LocalReplicaSet implements ReplicaSet {
 
     @Override
     public List<@Nullable Item> getEach(List<byte[]> storageKeys, boolean consistent) {
-        barrier(consistent);
-        Map<Integer, PreparedItem> committed = new HashMap<>();
-        if (consistent && replica.get().prepared().count() > 0) {
-            for (int i = 0; i < storageKeys.size(); i++) {
-                PreparedItem item = locked.committed(storageKeys.get(i));
-                if (item != null) {
-                    committed.put(i, item);
-                }
-            }
+        if (storageKeys.size() == 1) {
+            return Collections.singletonList(get(storageKeys.get(0), consistent));
         }
+        barrier(consistent);
+        Function<PartitionReader, List<@Nullable Item>> reading = reader -> reader.get(storageKeys);
+        List<@Nullable Item> items = consistent
+                ? locked.read(() -> KeyRanges.of(ranges(storageKeys)), true, reading)
+                : reading.apply(replica.get().reader());
         Replica now = replica.get();
-        List<@Nullable Item> items = now.reader().get(storageKeys);
-        committed.forEach((position, item) -> items.set(position, item.after()));
+
         storageKeys.forEach(storageKey -> check(now.hosts(storageKey)));
         for (int i = 0; i < items.size(); i++) {
             measure(now, storageKeys.get(i), items.get(i), consistent);
         }
         return items;
+    }
+
+    private static List<KeyRange> ranges(List<byte[]> storageKeys) {
+        return storageKeys.stream().map(KeyRange::ofKey).toList();
     }
 
     @Override
@@ -236,35 +247,89 @@ public final class LocalReplicaSet implements ReplicaSet {
 
     @Override
     public PartialPage read(PageRequest request, boolean consistent) {
-        Replica now = reading(request, consistent);
-        PartialPage page = now.reader().read(request);
-        check(now.hosts(request.keyspace(), request.range()));
+        barrier(consistent);
+        PartialPage page = consistent
+                ? locked.read(
+                        () -> rangesOf(request),
+                        request.evaluation().fetchFrom() == null,
+                        reader -> reader.read(request))
+                : replica.get().reader().read(request);
+        check(replica.get().hosts(request.range()));
+        return measured(request, page, consistent);
+    }
+
+    private PartialPage measured(PageRequest request, PartialPage page, boolean consistent) {
         if (meter != null) {
-            meter.read(now, request.range(), page.bytes(), consistent);
+            meter.read(replica.get(), request.range(), page.bytes(), consistent);
         }
         return page;
     }
 
+    /** The range of a page, and of a local index also the items that its entries can stand for. */
+    private KeyRanges rangesOf(PageRequest request) {
+        KeyRange range = request.range();
+        PartitionPlace place = range.isEmpty() || request.keyspace().space() != Space.LOCAL_INDEX
+                ? null
+                : replica.get().catalog().place(range.from());
+        if (place == null) {
+            return KeyRanges.of(List.of(range));
+        }
+        long hash = Keyspace.hashOf(range.from());
+        return KeyRanges.of(List.of(
+                range, place.table().items().range(range.isOfOneHash() ? new HashRange(hash, hash) : HashRange.ALL)));
+    }
+
     @Override
     public OptionalLong count(PageRequest request, boolean consistent) {
-        Replica now = reading(request, consistent);
+        if (consistent) {
+            group.readBarrier();
+            locked.finishCommitted(rangesOf(request));
+        }
+        Replica now = replica.get();
         OptionalLong count = now.count(request.keyspace(), request.range());
-        check(now.hosts(request.keyspace(), request.range()));
+        check(now.hosts(request.range()));
         return count;
+    }
+
+    @Override
+    public Pending<Long> step(ViewStep step) {
+        return views.step(step);
+    }
+
+    @Override
+    public SetReads view(long id) {
+        return new SetReads() {
+            @Override
+            public @Nullable Item get(byte[] storageKey, boolean consistent) {
+                return getEach(List.of(storageKey), consistent).get(0);
+            }
+
+            @Override
+            public List<@Nullable Item> getEach(List<byte[]> storageKeys, boolean consistent) {
+                List<@Nullable Item> items = views.read(id, ranges(storageKeys), reader -> reader.get(storageKeys));
+                for (int i = 0; i < items.size(); i++) {
+                    measure(replica.get(), storageKeys.get(i), items.get(i), consistent);
+                }
+                return items;
+            }
+
+            @Override
+            public PartialPage read(PageRequest request, boolean consistent) {
+                return measured(
+                        request, views.read(id, List.of(request.range()), reader -> reader.read(request)), consistent);
+            }
+
+            @Override
+            public OptionalLong count(PageRequest request, boolean consistent) {
+                return views.count(id, request.keyspace(), request.range());
+            }
+        };
     }
 
     private void barrier(boolean consistent) {
         if (consistent) {
             group.readBarrier();
         }
-    }
-
-    private Replica reading(PageRequest request, boolean consistent) {
-        if (consistent) {
-            group.readBarrier();
-            locked.finishCommitted(request);
-        }
-        return replica.get();
     }
 
     private static void check(boolean hosted) {
@@ -286,10 +351,10 @@ public final class LocalReplicaSet implements ReplicaSet {
             throw CatalogRefusals.moved();
         }
         // A committed transaction has no change records until its items are finished.
-        locked.finishCommitted(table.items().all());
+        locked.finishCommitted(KeyRanges.of(List.of(table.items().all())));
         boolean isCaughtUp = backlog.catchUp(id);
         Replica now = replica.get();
-        ranges.forEach(range -> check(now.hosts(table.items(), table.items().range(range))));
+        ranges.forEach(range -> check(now.hosts(table.items().range(range))));
         return isCaughtUp;
     }
 

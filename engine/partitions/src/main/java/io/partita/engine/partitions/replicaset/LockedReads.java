@@ -1,18 +1,17 @@
 package io.partita.engine.partitions.replicaset;
 
-import io.partita.engine.partitions.catalog.PartitionPlace;
 import io.partita.engine.partitions.command.TransactionCommand.FinishItems;
 import io.partita.engine.partitions.command.TransactionId;
-import io.partita.engine.partitions.keyspace.KeyRange;
-import io.partita.engine.partitions.keyspace.Keyspace;
-import io.partita.engine.partitions.keyspace.Space;
+import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.partition.items.PreparedItem;
-import io.partita.engine.partitions.partition.pages.PageRequest;
+import io.partita.engine.partitions.partition.items.Share;
+import io.partita.engine.partitions.partition.pages.PartitionReader;
+import io.partita.engine.partitions.partition.views.View;
 import io.partita.engine.partitions.replication.ReplicationGroup;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * Lets strong reads see transactions that are committed but not finished. A read calls this after its read barrier and
  * before it reads the replica. Safe for any number of threads.
  *
- * <p>The ledger forgets a transaction when the leaders have finished it, which this replica may not have applied. So
- * another read barrier follows the answer "not committed".
+ * <p>A transaction is forgotten when the leaders have finished it, which this replica may not have applied. So another read barrier follows
+ * the answer "not committed".
  */
 final class LockedReads {
     private final ReplicationGroup group;
@@ -40,49 +39,76 @@ final class LockedReads {
         PreparedItem prepared = replica.get().prepared().get(storageKey);
         if (prepared == null || prepared.outcome() == PreparedItem.Outcome.KEPT) {
             return null;
-        } else if (decisions.isCommitted(prepared.transaction())) {
+        }
+        Share share = replica.get().shares().get(prepared.transaction());
+        if (share == null
+                ? decisions.isCommitted(prepared.transaction())
+                : decisions.commitTime(replica.get().replicaSetId(), share, 0) > 0) {
             return prepared;
         }
         group.readBarrier();
         return null;
     }
 
-    /** Finishes the committed transactions that may change a page of a table or local index. */
-    void finishCommitted(PageRequest page) {
+    /**
+     * Reads one committed state. While no item is locked, that is any state of the store. Otherwise it takes a view.
+     *
+     * @param ranges all that is read
+     * @param isOneRead whether the reading asks the store only once
+     */
+    <T> T read(Supplier<KeyRanges> ranges, boolean isOneRead, Function<PartitionReader, T> reading) {
         Replica now = replica.get();
-        if (now.prepared().count() == 0 || page.range().isEmpty()) {
+        long lockings = now.prepared().lockings();
+        if (isOneRead && lockings % 2 == 0) {
+            T read = reading.apply(now.reader());
+            if (now.prepared().lockings() == lockings) {
+                return read;
+            }
+        }
+        KeyRanges all = ranges.get();
+        finishCommitted(all);
+        try (View view = now.openView(all)) {
+            view.setTime(view.openedAt());
+            finishUpTo(all, view.openedAt());
+            view.seal();
+            return reading.apply(view.reader());
+        }
+    }
+
+    /** Finishes the committed transactions that have locked items in some ranges. */
+    void finishCommitted(KeyRanges ranges) {
+        finish(ranges, 0, Long.MAX_VALUE);
+    }
+
+    /** Finishes those that commit at or before a time which this set has closed. The others commit after it, or never. */
+    void finishUpTo(KeyRanges ranges, long time) {
+        finish(ranges, time, time);
+    }
+
+    private void finish(KeyRanges ranges, long closed, long latest) {
+        Replica now = replica.get();
+        if (now.prepared().count() == 0) {
             return;
         }
-        finishCommitted(now, itemsOf(now, page));
-    }
-
-    /** Finishes the committed transactions that have locked items in a range. */
-    void finishCommitted(KeyRange items) {
-        finishCommitted(replica.get(), items::contains);
-    }
-
-    private void finishCommitted(Replica now, Predicate<byte[]> items) {
-        Map<TransactionId, List<byte[]>> locked = now.prepared().matching(items);
-        locked.forEach((id, storageKeys) -> {
-            if (decisions.isCommitted(id)) {
-                decisions.finish(now.replicaSetId(), new FinishItems(id, storageKeys, true));
+        boolean hasAsked = false;
+        for (Map.Entry<TransactionId, List<byte[]>> locks :
+                now.prepared().matching(ranges::contains).entrySet()) {
+            Share share = now.shares().get(locks.getKey());
+            if (share == null) {
+                if (decisions.isCommitted(locks.getKey())) {
+                    decisions.finish(now.replicaSetId(), new FinishItems(locks.getKey(), locks.getValue(), true));
+                }
+                hasAsked = true;
+            } else if (share.mayCommitBy(latest)) {
+                long commitTime = decisions.commitTime(now.replicaSetId(), share, closed);
+                if (commitTime > 0 && commitTime <= latest) {
+                    decisions.finish(now.replicaSetId(), share, commitTime);
+                }
+                hasAsked = true;
             }
-        });
-        if (!locked.isEmpty()) {
+        }
+        if (hasAsked) {
             group.readBarrier();
         }
-    }
-
-    private static Predicate<byte[]> itemsOf(Replica now, PageRequest page) {
-        KeyRange range = page.range();
-        PartitionPlace place = now.catalog().place(range.from());
-        if (place == null || place.index() != null) {
-            return key -> false;
-        } else if (page.keyspace().space() == Space.ITEMS) {
-            return range::contains;
-        }
-        KeyRange table = place.table().items().all();
-        return key ->
-                table.contains(key) && (!range.isOfOneHash() || Keyspace.hashOf(key) == Keyspace.hashOf(range.from()));
     }
 }

@@ -6,11 +6,8 @@ import io.partita.engine.api.table.TableDescription.Size;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.keyspace.HashRange;
-import io.partita.engine.partitions.partition.pages.PageRequest;
-import io.partita.engine.partitions.partition.pages.PartialPage;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * nothing happened, and another replica set hosts the data; the caller reads the catalog again. UNKNOWN_OUTCOME: a
  * write may or may not have happened.
  */
-public interface ReplicaSet {
+public interface ReplicaSet extends SetReads {
 
     /**
      * Puts commands into the log, in their order, though others may come between them. They are not atomic together.
@@ -34,22 +31,10 @@ public interface ReplicaSet {
         return Pending.refused();
     }
 
-    /**
-     * The item of a storage key, or null.
-     *
-     * @param consistent whether the item reflects every write that was acknowledged before the call; otherwise it may
-     *     be stale by a moment
-     */
-    @Nullable
-    Item get(byte[] storageKey, boolean consistent);
-
     /** Reads as {@link #get} does if that keeps nobody waiting. Unless it is overridden, it always would. */
     default Pending<@Nullable Item> begin(byte[] storageKey, boolean consistent) {
         return Pending.refused();
     }
-
-    /** The items of some storage keys, in their order, null where there is none; each is read as {@link #get} does. */
-    List<@Nullable Item> getEach(List<byte[]> storageKeys, boolean consistent);
 
     /**
      * The items of some storage keys as they are at one moment, if that is known without the log; otherwise null. Unless it is overridden, it
@@ -59,18 +44,6 @@ public interface ReplicaSet {
      */
     default @Nullable List<@Nullable Item> getTogether(List<byte[]> storageKeys) {
         return null;
-    }
-
-    /** What a range of one partition adds to a page. */
-    PartialPage read(PageRequest request, boolean consistent);
-
-    /**
-     * How many entries a range of one partition has, if that is known without reading them. Unless it is overridden, it never is.
-     *
-     * @param request for all of the range; only what is read matters
-     */
-    default OptionalLong count(PageRequest request, boolean consistent) {
-        return OptionalLong.empty();
     }
 
     /**
@@ -87,6 +60,17 @@ public interface ReplicaSet {
      * @throws io.partita.engine.api.error.StoreException MOVED if one of them is not hosted here
      */
     boolean catchUpIndexes(int table, List<HashRange> ranges);
+
+    /**
+     * Does a step of a view. {@link Pending#get} may be called at once, and has to be, except for a renewal or release.
+     *
+     * @return the time of the set after {@link ViewStep.Open}. It fails with MOVED if the ranges are not here all the time until the view is
+     *     sealed, and with SNAPSHOT_GONE if no replica has the view
+     */
+    Pending<Long> step(ViewStep step);
+
+    /** Reads a sealed view. The reads fail with SNAPSHOT_GONE if no replica has it, and with MOVED outside of its ranges. */
+    SetReads view(long id);
 
     /**
      * How much a partition holds that is hosted here, and where it can be split. It takes a few dozen looks at the store.

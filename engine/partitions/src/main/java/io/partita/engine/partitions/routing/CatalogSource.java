@@ -2,6 +2,8 @@ package io.partita.engine.partitions.routing;
 
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.metadata.FeatureLevel;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** Where a router has its catalog from. What it knows may be behind what holds. Safe for any number of threads. */
 @FunctionalInterface
@@ -29,6 +31,21 @@ public interface CatalogSource {
      */
     default boolean follow(int attempts) {
         return attempts < 2;
+    }
+
+    /**
+     * Called when a transaction that is being committed guards a range: waits a moment for it. Unless it is overridden, it does not.
+     *
+     * @param attempts how many there were
+     * @return whether there is sense in another attempt
+     */
+    default boolean awaitCommit(int attempts) {
+        return false;
+    }
+
+    /** How long {@link #awaitCommit} pauses, or null if it gives up. Together the pauses last about five seconds. */
+    static @Nullable Duration commitPause(int attempts) {
+        return attempts > 100 ? null : Duration.ofMillis(attempts);
     }
 
     /** Returns the {@link FeatureLevel} that commands may use, without blocking. */

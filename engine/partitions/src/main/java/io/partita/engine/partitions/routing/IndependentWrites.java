@@ -91,8 +91,7 @@ final class IndependentWrites {
             outcomes.add(outcome(writes.get(i), proposed.get(i)));
         }
         for (int i = 0; i < writes.size(); i++) {
-            if (outcomes.get(i) instanceof WriteOutcome.Failed failed
-                    && failed.failure().code() == ErrorCode.MOVED) {
+            if (outcomes.get(i) instanceof WriteOutcome.Failed failed && Tables.isFollowed(failed.failure())) {
                 outcomes.set(i, follow(i, writes, outcomes));
             }
         }
@@ -116,7 +115,7 @@ final class IndependentWrites {
                 return new WriteOutcome.Failed(
                         new StoreException(
                                 ErrorCode.UNAVAILABLE,
-                                "The item was moving to another replica set, and a later write of the same call has already changed it"));
+                                "The item was moving to another replica set or guarded by a transaction, and a later write of the same call has already changed it"));
             }
         }
         try {

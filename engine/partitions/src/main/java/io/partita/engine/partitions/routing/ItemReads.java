@@ -9,17 +9,20 @@ import io.partita.engine.api.request.BatchGetResponse;
 import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.GetResponse;
+import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.validation.KeyValidation;
 import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.Keyspace;
-import io.partita.engine.partitions.replicaset.ReplicaSet;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
+import io.partita.engine.partitions.replicaset.SetReads;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Reads of items by their primary keys. */
@@ -29,23 +32,35 @@ final class ItemReads {
 
     private final Tables tables;
     private final ReplicaSets sets;
+    private final Snapshots snapshots;
 
-    ItemReads(Tables tables, ReplicaSets sets) {
+    ItemReads(Tables tables, ReplicaSets sets, Snapshots snapshots) {
+        this.snapshots = snapshots;
         this.tables = tables;
         this.sets = sets;
     }
 
     GetResponse get(GetRequest request) {
-        return tables.following(() -> getOnce(request));
+        return snapshots.read(request.snapshot(), reads -> getOnce(request, reads));
     }
 
-    private GetResponse getOnce(GetRequest request) {
+    private GetResponse getOnce(GetRequest request, IntFunction<SetReads> reads) {
         Table table = tables.table(request.table());
         byte[] storageKey = storageKey(table, request);
-        return response(request, sets.set(replicaSetId(table, storageKey)).get(storageKey, request.consistent()));
+        return response(
+                request,
+                reads.apply(replicaSetId(table, storageKey))
+                        .get(storageKey, isStrong(request.consistent(), request.snapshot())));
+    }
+
+    private static boolean isStrong(boolean consistent, @Nullable Snapshot snapshot) {
+        return consistent || Snapshot.OF_REQUEST.equals(snapshot);
     }
 
     Pending<GetResponse> begin(GetRequest request) {
+        if (request.snapshot() != null) {
+            return Pending.refused();
+        }
         Table table = tables.known(request.table());
         byte[] storageKey = storageKey(table, request);
         return Tables.unlessMoved(sets.set(replicaSetId(table, storageKey)).begin(storageKey, request.consistent()))
@@ -69,10 +84,11 @@ final class ItemReads {
     }
 
     BatchGetResponse batchGet(BatchGetRequest request) {
-        return tables.following(() -> batchGetOnce(request));
+        return snapshots.read(request.snapshot(), reads -> batchGetOnce(request, reads));
     }
 
-    private BatchGetResponse batchGetOnce(BatchGetRequest request) {
+    private BatchGetResponse batchGetOnce(BatchGetRequest request, IntFunction<SetReads> reads) {
+
         Table table = tables.table(request.table());
         checkKeys(table, request.keys());
         request.projection().checkDistinct();
@@ -83,10 +99,23 @@ final class ItemReads {
                     .computeIfAbsent(replicaSetId(table, storageKey), replicaSetId -> new SetKeys())
                     .add(i, storageKey);
         }
+        if (byReplicaSet.size() > 1 && Snapshot.OF_REQUEST.equals(request.snapshot()) && tables.hasCommitTimes()) {
+            return snapshots.briefly(() -> scope(request), own -> batchGet(request.in(own)));
+        }
         List<@Nullable Item> items =
                 new ArrayList<>(Collections.nCopies(request.keys().size(), null));
-        byReplicaSet.forEach((replicaSetId, keys) -> keys.read(sets.set(replicaSetId), request.consistent(), items));
+        byReplicaSet.forEach((replicaSetId, keys) ->
+                keys.read(reads.apply(replicaSetId), isStrong(request.consistent(), request.snapshot()), items));
         return answer(request, items);
+    }
+
+    private Snapshots.Scope scope(BatchGetRequest request) {
+        Table table = tables.table(request.table());
+        SetRanges ranges = new SetRanges();
+        request.keys()
+                .forEach(key -> ranges.add(
+                        table.partitions(), KeyRange.ofKey(table.items().keyOf(key))));
+        return new Snapshots.Scope(ranges, List.of());
     }
 
     /** The keys of a batch that belong to one set, with their positions in it. */
@@ -99,7 +128,7 @@ final class ItemReads {
             storageKeys.add(storageKey);
         }
 
-        void read(ReplicaSet set, boolean consistent, List<@Nullable Item> items) {
+        void read(SetReads set, boolean consistent, List<@Nullable Item> items) {
             List<@Nullable Item> read = set.getEach(storageKeys, consistent);
             for (int i = 0; i < read.size(); i++) {
                 items.set(positions.get(i), read.get(i));

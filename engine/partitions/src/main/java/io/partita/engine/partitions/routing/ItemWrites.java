@@ -44,7 +44,7 @@ final class ItemWrites {
         try {
             return outcome(write, proposal);
         } catch (StoreException e) {
-            if (e.code() == ErrorCode.MOVED) {
+            if (Tables.isFollowed(e)) {
                 return write(write.request());
             }
             throw e;

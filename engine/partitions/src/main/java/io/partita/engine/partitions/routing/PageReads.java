@@ -7,6 +7,7 @@ import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.keyspace.CollectionRange;
 import io.partita.engine.partitions.keyspace.HashRange;
@@ -14,7 +15,12 @@ import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
+import io.partita.engine.partitions.replicaset.SetReads;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Query and Scan: one page each, from one partition or from several one after the other. */
@@ -25,22 +31,39 @@ final class PageReads {
     private static final int MAX_SEGMENTS = 1_000_000;
 
     private final Tables tables;
-    private final ReplicaSets sets;
+    private final Snapshots snapshots;
     private final boolean freshIndexes;
     private final IndexCatchUp indexWaits;
 
-    PageReads(Tables tables, ReplicaSets sets, boolean freshIndexes) {
+    PageReads(Tables tables, ReplicaSets sets, Snapshots snapshots, boolean freshIndexes) {
         this.tables = tables;
-        this.sets = sets;
+        this.snapshots = snapshots;
         this.freshIndexes = freshIndexes;
         this.indexWaits = new IndexCatchUp(tables, sets);
     }
 
     Page query(QueryRequest request) {
-        return tables.following(() -> queryOnce(request));
+        Snapshot snapshot = request.options().snapshot();
+        // One replica has all of a page of a table or local index, and reads it from one state.
+        if (!Snapshot.OF_REQUEST.equals(snapshot)
+                || !ReadTarget.of(tables.table(request.table()), request.index())
+                        .isGlobalIndex()) {
+            return snapshots.read(snapshot, sets -> queryOnce(request, sets));
+        }
+        return briefly(
+                request.table(),
+                request.index(),
+                own -> snapshots.read(
+                        own,
+                        sets -> queryOnce(request.withOptions(request.options().in(own)), sets)));
     }
 
-    private Page queryOnce(QueryRequest request) {
+    private <T> T briefly(String table, @Nullable String index, Function<Snapshot, T> reading) {
+        return snapshots.briefly(snapshots.of(Map.of(table, index == null ? Set.of() : Set.of(index))), reading);
+    }
+
+    private Page queryOnce(QueryRequest request, IntFunction<SetReads> sets) {
+
         ReadTarget target = ReadTarget.of(tables.table(request.table()), request.index());
         KeyCondition condition = request.key();
         ReadOptions options = request.options();
@@ -56,15 +79,21 @@ final class PageReads {
         PageAssembly page = assembly(target, options);
         byte[] collection = target.keyspace().begin(condition.partition()).toByteArray();
         Partition partition = target.partitions().owner(Keyspace.hashOf(collection));
-        page.add(sets.set(partition.replicaSetId()).read(page.next(range, !request.ascending()), strong));
+        page.add(sets.apply(partition.replicaSetId()).read(page.next(range, !request.ascending()), strong));
         return page.finished();
     }
 
     Page scan(ScanRequest request) {
-        return tables.following(() -> scanOnce(request));
+        Function<@Nullable Snapshot, Page> reading = snapshot -> snapshots.read(
+                snapshot, sets -> scanOnce(request.withOptions(request.options().in(snapshot)), sets));
+        Snapshot snapshot = request.options().snapshot();
+        return Snapshot.OF_REQUEST.equals(snapshot)
+                ? briefly(request.table(), request.index(), reading::apply)
+                : reading.apply(snapshot);
     }
 
-    private Page scanOnce(ScanRequest request) {
+    private Page scanOnce(ScanRequest request, IntFunction<SetReads> sets) {
+
         checkSegments(request);
         ReadTarget target = ReadTarget.of(tables.table(request.table()), request.index());
         ReadOptions options = request.options();
@@ -82,7 +111,7 @@ final class PageReads {
             if (hashes != null) {
                 KeyRange range = target.keyspace().range(hashes);
                 PageRequest next = page.next(start == null ? range : range.behind(start, false), false);
-                page.add(sets.set(partition.replicaSetId()).read(next, strong));
+                page.add(sets.apply(partition.replicaSetId()).read(next, strong));
                 if (page.isFull()) {
                     break;
                 }
@@ -93,19 +122,29 @@ final class PageReads {
 
     /** How many entries a scan of everything would find, if every partition knows. */
     OptionalLong count(String table, @Nullable String index, boolean consistent) {
-        return tables.following(() -> countOnce(table, index, consistent));
+        return count(table, index, ReadOptions.DEFAULT.withConsistent(consistent));
     }
 
-    private OptionalLong countOnce(String table, @Nullable String index, boolean consistent) {
+    OptionalLong count(String table, @Nullable String index, Snapshot snapshot) {
+        Function<Snapshot, OptionalLong> reading = own -> count(table, index, ReadOptions.DEFAULT.in(own));
+        return snapshot.equals(Snapshot.OF_REQUEST) ? briefly(table, index, reading) : reading.apply(snapshot);
+    }
+
+    private OptionalLong count(String table, @Nullable String index, ReadOptions options) {
+        return snapshots.read(options.snapshot(), sets -> countOnce(table, index, options.counting(), sets));
+    }
+
+    private OptionalLong countOnce(
+            String table, @Nullable String index, ReadOptions options, IntFunction<SetReads> sets) {
         ReadTarget target = ReadTarget.of(tables.table(table), index);
-        ReadOptions options = ReadOptions.DEFAULT.counting().withConsistent(consistent);
+
         target.check(options);
         boolean strong = prepare(target, options);
         PageAssembly all = new PageAssembly(target, options);
         long count = 0;
         for (Partition partition : target.partitions().partitions()) {
             KeyRange range = target.keyspace().range(partition.range());
-            OptionalLong part = sets.set(partition.replicaSetId()).count(all.next(range, false), strong);
+            OptionalLong part = sets.apply(partition.replicaSetId()).count(all.next(range, false), strong);
             if (part.isEmpty()) {
                 return part;
             }
@@ -127,9 +166,10 @@ final class PageReads {
      * index may have acknowledged to others what a replica near by has not applied yet.
      */
     private boolean prepare(ReadTarget target, ReadOptions options) {
-        if (!target.isGlobalIndex()) {
-            return options.consistent();
-        } else if (options.consistent()) {
+        boolean isOwnState = Snapshot.OF_REQUEST.equals(options.snapshot());
+        if (!target.isGlobalIndex() || (options.snapshot() != null && !isOwnState)) {
+            return options.consistent() || isOwnState;
+        } else if (options.consistent() || isOwnState) {
             // Later pages follow a first one that has waited.
             if (options.startKey() == null) {
                 indexWaits.catchUp(target.table());

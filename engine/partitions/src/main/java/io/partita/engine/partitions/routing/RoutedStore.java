@@ -13,6 +13,8 @@ import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.Snapshot;
+import io.partita.engine.api.request.SnapshotRequest;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.request.TransactGetRequest;
 import io.partita.engine.api.request.TransactWriteRequest;
@@ -28,6 +30,7 @@ import io.partita.engine.partitions.transaction.Coordinator;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The store whose items lie in partitions. Safe for any number of threads; every failure is a StoreException. */
@@ -38,6 +41,7 @@ public final class RoutedStore implements ItemStore {
     private final IndependentWrites independentWrites;
     private final TransactionWrites transactionWrites;
     private final TransactionReads transactionReads;
+    private final Snapshots snapshots;
     private final Coordinator coordinator;
     private final TableControl tables;
     private final Runnable onClose;
@@ -48,6 +52,7 @@ public final class RoutedStore implements ItemStore {
      *
      * @param freshIndexes whether a read of a global index waits, for a while, until it has taken in the writes before it
      * @param coordinator commits transactions of the same replica sets
+     * @param snapshotIds numbers that no client can guess
      * @param onClose closes what is below; called once
      */
     public RoutedStore(
@@ -56,14 +61,17 @@ public final class RoutedStore implements ItemStore {
             boolean freshIndexes,
             Coordinator coordinator,
             TableControl tables,
+            LongSupplier snapshotIds,
             Runnable onClose) {
         Tables named = new Tables(catalog);
         WriteProposals proposals = new WriteProposals(sets);
-        this.itemReads = new ItemReads(named, sets);
-        this.pageReads = new PageReads(named, sets, freshIndexes);
+        this.snapshots = new Snapshots(named, sets, snapshotIds);
+        this.itemReads = new ItemReads(named, sets, snapshots);
+        this.pageReads = new PageReads(named, sets, snapshots, freshIndexes);
         this.itemWrites = new ItemWrites(named, proposals);
         this.independentWrites = new IndependentWrites(named, proposals, itemWrites);
-        this.transactionWrites = new TransactionWrites(named, sets, coordinator);
+        this.transactionWrites =
+                new TransactionWrites(named, sets, coordinator, new RangeValidation(named, snapshots, pageReads));
         this.coordinator = coordinator;
         this.transactionReads = new TransactionReads(named, sets);
         this.tables = tables;
@@ -101,6 +109,26 @@ public final class RoutedStore implements ItemStore {
     }
 
     @Override
+    public OptionalLong count(String table, @Nullable String index, Snapshot snapshot) {
+        return pageReads.count(table, index, snapshot);
+    }
+
+    @Override
+    public Snapshot openSnapshot(SnapshotRequest request) {
+        return snapshots.open(request);
+    }
+
+    @Override
+    public void renew(Snapshot snapshot) {
+        snapshots.renew(snapshot);
+    }
+
+    @Override
+    public void release(Snapshot snapshot) {
+        snapshots.release(snapshot);
+    }
+
+    @Override
     public WriteResponse write(WriteRequest request) {
         return itemWrites.write(request);
     }
@@ -129,7 +157,7 @@ public final class RoutedStore implements ItemStore {
     @Override
     public Consumed commit(TransactWriteRequest request) {
         coordinator.checkAllowed();
-        return transactionWrites.write(request, coordinator.limit()).consumed();
+        return transactionWrites.write(request, TransactionLimit.PARTITA).consumed();
     }
 
     @Override
@@ -176,7 +204,16 @@ public final class RoutedStore implements ItemStore {
     @Override
     public Capabilities capabilities() {
         return new Capabilities(
-                "Partita", true, true, true, true, true, BatchWriteRequest.MAX_WRITES, coordinator.limit(), true);
+                "Partita",
+                true,
+                true,
+                true,
+                true,
+                true,
+                BatchWriteRequest.MAX_WRITES,
+                TransactionLimit.PARTITA,
+                true,
+                coordinator.isAlone() ? Snapshot.Support.LOCAL : Snapshot.Support.DISTRIBUTED);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.table.TableDescription.Status;
+import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.metadata.FeatureLevel;
@@ -52,6 +53,25 @@ final class Tables {
                 : condition;
     }
 
+    /** The catalog with every change that was made before the call. */
+    Catalog refreshed() {
+        return source.refreshed();
+    }
+
+    /** The catalog as it is known. */
+    Catalog known() {
+        return source.catalog();
+    }
+
+    boolean hasCommitTimes() {
+        return source.featureLevel() >= FeatureLevel.COMMIT_TIMES;
+    }
+
+    /** Whether {@link #following} tries again after a failure. */
+    static boolean isFollowed(StoreException failure) {
+        return failure.code() == ErrorCode.MOVED || failure.code() == ErrorCode.GUARDED;
+    }
+
     /** What has moved has to be looked for again, which takes waiting. */
     static <T extends @Nullable Object> Pending<T> unlessMoved(Pending<T> pending) {
         return new Pending<>() {
@@ -65,7 +85,7 @@ final class Tables {
                 try {
                     return pending.get();
                 } catch (StoreException e) {
-                    throw e.code() == ErrorCode.MOVED
+                    throw isFollowed(e)
                             ? new StoreException(ErrorCode.UNAVAILABLE, String.valueOf(e.getMessage()), e)
                             : e;
                 }
@@ -89,7 +109,7 @@ final class Tables {
     }
 
     /**
-     * Does something that begins with finding a table, and does it again if a part of the table has moved meanwhile.
+     * Does something that begins with finding a table, and does it again if a part of the table has moved meanwhile or is guarded.
      *
      * @throws StoreException UNAVAILABLE if it keeps moving, or how the operation fails
      */
@@ -98,8 +118,12 @@ final class Tables {
             try {
                 return operation.get();
             } catch (StoreException e) {
-                if (e.code() != ErrorCode.MOVED) {
+                if (!isFollowed(e)) {
                     throw e;
+                } else if (e.code() == ErrorCode.GUARDED) {
+                    if (!source.awaitCommit(attempts)) {
+                        throw new StoreException(ErrorCode.TRANSACTION_CONFLICT, String.valueOf(e.getMessage()), e);
+                    }
                 } else if (!source.follow(attempts)) {
                     throw new StoreException(
                             ErrorCode.UNAVAILABLE, "A partition of the table was not found: " + e.getMessage(), e);

@@ -58,6 +58,9 @@ final class TransactionReads {
             GetRequest read = reads.get(i);
             Table table = tables.table(read.table());
             read.projection().checkDistinct();
+            if (read.snapshot() != null) {
+                throw StoreException.validation(RefusalTexts.SNAPSHOT_IN_TRANSACT_GET);
+            }
             try {
                 KeyValidation.check(table.key(), read.key());
             } catch (StoreException wrongKey) {

@@ -4,6 +4,8 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.error.StoreException.Reason;
+import io.partita.engine.api.expression.Condition;
+import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.Consumed;
@@ -26,6 +28,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -41,14 +44,19 @@ final class TransactionWrites {
     private final Tables tables;
     private final ReplicaSets sets;
     private final Coordinator coordinator;
+    private final RangeValidation ranges;
 
-    TransactionWrites(Tables tables, ReplicaSets sets, Coordinator coordinator) {
+    TransactionWrites(Tables tables, ReplicaSets sets, Coordinator coordinator, RangeValidation ranges) {
+        this.ranges = ranges;
         this.tables = tables;
         this.sets = sets;
         this.coordinator = coordinator;
     }
 
     TransactWriteResponse write(TransactWriteRequest request, TransactionLimit limit) {
+        if (request.reads() != null && limit.equals(TransactionLimit.AMAZON)) {
+            throw new StoreException(ErrorCode.NOT_SUPPORTED, RefusalTexts.NO_RANGE_CHECKS);
+        }
         int parts = request.writes().size();
         if (parts == 0 || limit.equals(TransactionLimit.AMAZON)) {
             checkNumber(parts);
@@ -74,7 +82,7 @@ final class TransactionWrites {
         List<Part> parts = writes.stream()
                 .map(write -> new Part(write.replicaSetId(), write.command()))
                 .toList();
-        Result result = coordinator.write(parts, repeatable(request.token(), parts));
+        Result result = coordinator.write(parts, repeatable(request.token(), parts), ranges.guards(request.reads()));
         if (result instanceof Result.WrittenTogether together) {
             List<WriteResponse> responses = new ArrayList<>(writes.size());
             for (int i = 0; i < writes.size(); i++) {
@@ -84,7 +92,9 @@ final class TransactionWrites {
             }
             return new TransactWriteResponse(responses);
         } else if (result instanceof Result.Repeated repeated) {
-            return new TransactWriteResponse(repeated.sizes().stream()
+            // A transaction that recovery has finished has left no sizes.
+            List<Integer> sizes = repeated.sizes().isEmpty() ? Collections.nCopies(parts.size(), 0) : repeated.sizes();
+            return new TransactWriteResponse(sizes.stream()
                     .map(bytes -> new WriteResponse(null, Consumed.read(2 * CapacityUnits.read(bytes, true))))
                     .toList());
         }
@@ -132,10 +142,15 @@ final class TransactionWrites {
      * decide that themselves, because those of older releases would decide otherwise.
      */
     private void checkStoredSize(List<PreparedWrite> writes, TransactionLimit limit) {
-        long bytes = 0;
+        long bytes = writes.stream()
+                .filter(TransactionWrites::isInsert)
+                .mapToLong(write -> write.request().writtenBytes())
+                .sum();
         for (List<PreparedWrite> share : writes.stream()
+                .filter(write -> !isInsert(write))
                 .collect(Collectors.groupingBy(PreparedWrite::replicaSetId, TreeMap::new, Collectors.toList()))
                 .values()) {
+
             for (int begin = 0; begin < share.size(); begin += BatchGetRequest.MAX_KEYS) {
                 List<PreparedWrite> some =
                         share.subList(begin, Math.min(share.size(), begin + BatchGetRequest.MAX_KEYS));
@@ -154,6 +169,13 @@ final class TransactionWrites {
                 limit.check(writes.size(), bytes);
             }
         }
+    }
+
+    /** Whether a write replaces no item, and brings none back if it fails. */
+    private static boolean isInsert(PreparedWrite write) {
+        return write.command().condition() instanceof Condition.NotExists absent
+                && absent.path().equals(Path.of(write.table().key().partition().name()))
+                && !write.command().returnItemOnFailure();
     }
 
     /** The service says so of the part of a transaction that does not fit its table, and everything else of the whole request. */

@@ -6,6 +6,7 @@ import io.partita.engine.partitions.command.RepeatableRequest;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.command.TransactionCommand.ClaimToken;
 import io.partita.engine.partitions.command.TransactionCommand.CloseClaim;
+import io.partita.engine.partitions.command.TransactionCommand.CloseTime;
 import io.partita.engine.partitions.command.TransactionCommand.SettleClaim;
 import io.partita.engine.partitions.command.TransactionCommand.WriteClaimed;
 import io.partita.engine.partitions.command.TransactionCommand.WriteTogether;
@@ -13,7 +14,7 @@ import java.util.List;
 
 /**
  * Writes the items of one replica set with one command and without locks, although their request has a token. The
- * ledger notes only which set knows the outcome. Safe for any number of threads.
+ * home of the token notes only which set knows the outcome. Safe for any number of threads.
  */
 final class ClaimedWrites {
     private final LedgerClient ledger;
@@ -23,8 +24,9 @@ final class ClaimedWrites {
     }
 
     /** The outcome, or the claim of an earlier request. */
-    Result write(int replicaSetId, WriteTogether write, RepeatableRequest request) {
-        Result answer = ledger.open(new ClaimToken(request, replicaSetId));
+    Result write(int replicaSetId, WriteTogether write, TokenHome home) {
+        RepeatableRequest request = home.request();
+        Result answer = ledger.open(home.replicaSetId(), home.step(new ClaimToken(request, replicaSetId)));
         if (!(answer instanceof Result.Claimed claim) || !claim.granted()) {
             return answer;
         }
@@ -33,14 +35,19 @@ final class ClaimedWrites {
             result = ledger.apply(replicaSetId, new WriteClaimed(write, claim.number()));
         } catch (StoreException e) {
             if (e.code().outcome() == ErrorCode.Outcome.NOT_DONE) {
-                ledger.send(new CloseClaim(request, claim.number(), List.of()));
+                ledger.send(home.replicaSetId(), new CloseClaim(request, claim.number(), List.of()));
             }
             throw e;
         }
-        if (result instanceof Result.WrittenTogether written) {
+        if (result instanceof Result.Barred barred) {
+            // The next claim of this home has to pass the fence.
+            ledger.send(home.replicaSetId(), new CloseTime(barred.fence()));
+            ledger.send(home.replicaSetId(), new CloseClaim(request, claim.number(), List.of()));
+            throw RepeatableRequest.inProgress(null);
+        } else if (result instanceof Result.WrittenTogether written) {
             List<Integer> sizes =
                     written.writes().stream().map(Result.Written::bytes).toList();
-            ledger.send(new CloseClaim(request, claim.number(), sizes));
+            ledger.send(home.replicaSetId(), new CloseClaim(request, claim.number(), sizes));
         }
         return result;
     }
@@ -51,12 +58,13 @@ final class ClaimedWrites {
      * @return {@link Result.Repeated} if that request was done; otherwise it never will be, and the token is free
      * @throws StoreException TOKEN_MISMATCH if it was another request; TRANSACTION_IN_PROGRESS if its outcome stays unknown
      */
-    Result settle(Result.Claimed earlier, RepeatableRequest request) {
+    Result settle(Result.Claimed earlier, TokenHome home) {
+        RepeatableRequest request = home.request();
         try {
             Result result = ledger.apply(earlier.replicaSetId(), new SettleClaim(request, earlier.number()));
             return result instanceof Result.Repeated
                     ? result
-                    : ledger.apply(new CloseClaim(request, earlier.number(), List.of()));
+                    : ledger.apply(home.replicaSetId(), new CloseClaim(request, earlier.number(), List.of()));
         } catch (StoreException e) {
             throw e.code() == ErrorCode.TOKEN_MISMATCH ? e : RepeatableRequest.inProgress(e);
         }

@@ -7,29 +7,21 @@ import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.command.TransactionCommand;
 import io.partita.engine.partitions.command.TransactionCommand.AskDecision;
 import io.partita.engine.partitions.command.TransactionCommand.DecideTransaction;
-import io.partita.engine.partitions.command.TransactionCommand.FinishItems;
 import io.partita.engine.partitions.command.TransactionId;
 import io.partita.engine.partitions.metadata.ClusterState;
-import io.partita.engine.partitions.replicaset.Decisions;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import java.util.List;
 
-/** Asks the ledger of transactions, which lies in the metadata set. Safe for any number of threads. */
-public final class LedgerClient implements Decisions {
+/** Sends single steps of transactions, and asks the ledger in the metadata set. Safe for any number of threads. */
+final class LedgerClient {
     private final ReplicaSets sets;
 
-    public LedgerClient(ReplicaSets sets) {
+    LedgerClient(ReplicaSets sets) {
         this.sets = sets;
     }
 
-    @Override
-    public boolean isCommitted(TransactionId id) {
+    boolean isCommitted(TransactionId id) {
         return decided(new AskDecision(id));
-    }
-
-    @Override
-    public void finish(int replicaSetId, FinishItems finish) {
-        apply(replicaSetId, finish);
     }
 
     /** Whether the transaction is committed, after it was decided as the command wants it or in another way before. */
@@ -62,17 +54,17 @@ public final class LedgerClient implements Decisions {
     }
 
     /** Applies the first command of a transaction. Whatever comes of a failed one, no item is written. */
-    Result open(TransactionCommand command) {
+    Result open(int replicaSetId, TransactionCommand command) {
         try {
-            return apply(command);
+            return apply(replicaSetId, command);
         } catch (StoreException e) {
             throw nothingDone(e);
         }
     }
 
     /** Proposes a command whose loss does no harm, and does not wait. */
-    void send(TransactionCommand command) {
-        propose(ClusterState.METADATA_SET_ID, command);
+    void send(int replicaSetId, TransactionCommand command) {
+        propose(replicaSetId, command);
     }
 
     /** Without a decision to commit a transaction has not happened, whatever came of its preparation. */
@@ -81,5 +73,10 @@ public final class LedgerClient implements Decisions {
                 ? new StoreException(
                         ErrorCode.UNAVAILABLE, "The transaction was cancelled: " + failure.getMessage(), failure)
                 : failure;
+    }
+
+    static StoreException tookTooLong() {
+        return new StoreException(
+                ErrorCode.UNAVAILABLE, "The transaction was cancelled because its preparation took too long");
     }
 }

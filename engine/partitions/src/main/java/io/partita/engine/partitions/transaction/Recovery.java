@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Finishes transactions whose coordinators are lost or slow. The leader of a replica set does so for the items that are
+ * Keeps the time of tokens, and finishes the transactions of the ledger whose coordinators are lost or slow. The leader of a replica set does so for the items that are
  * locked there, and the leader of the metadata set for the ledger. Several nodes may do the same step at once. For one
  * thread.
  */
@@ -70,9 +70,9 @@ public final class Recovery {
 
     private void unlock(Replica replica) {
         replica.prepared().matching(any -> true).forEach((id, storageKeys) -> {
-            if (locks.of(id).compareTo(PATIENCE) >= 0) {
+            if (locks.of(id).compareTo(PATIENCE) >= 0 && replica.shares().get(id) == null) {
                 boolean committed = ledger.cancel(id);
-                ledger.finish(replica.replicaSetId(), new FinishItems(id, storageKeys, committed));
+                ledger.apply(replica.replicaSetId(), new FinishItems(id, storageKeys, committed));
             }
         });
     }
@@ -109,7 +109,7 @@ public final class Recovery {
             }
         }
         byReplicaSet.forEach((replicaSetId, storageKeys) ->
-                ledger.finish(replicaSetId, new FinishItems(transaction.id(), storageKeys, true)));
+                ledger.apply(replicaSetId, new FinishItems(transaction.id(), storageKeys, true)));
         ledger.apply(new ForgetDecision(transaction.id()));
     }
 }

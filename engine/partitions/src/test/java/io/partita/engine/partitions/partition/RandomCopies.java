@@ -294,7 +294,8 @@ final class RandomCopies {
             model.put(key);
         }
         List<Progress> progress = place.index() == null ? List.of() : List.of(new Progress(7, attempt));
-        assertThat(apply(new CompleteMove(arrival, attempt, index, progress))).isNull();
+        assertThat(apply(new CompleteMove(arrival, attempt, index, progress, 0)))
+                .isNull();
     }
 
     private void recordFill(Table table) {

@@ -5,6 +5,7 @@ import io.partita.engine.partitions.catalog.Placement;
 import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import io.partita.engine.partitions.transaction.Coordinator;
+import java.security.SecureRandom;
 import java.time.InstantSource;
 
 /** For tests that write their catalog themselves. */
@@ -15,7 +16,8 @@ public final class FixedTables implements CatalogChanges {
     public static ItemStore store(
             CatalogSource catalog, ReplicaSets sets, boolean freshIndexes, Coordinator coordinator) {
         TableControl tables = new TableControl(catalog, new FixedTables(), sets, InstantSource.system(), 1);
-        return new RoutedStore(catalog, sets, freshIndexes, coordinator, tables, () -> {});
+        return new RoutedStore(
+                catalog, sets, freshIndexes, coordinator, tables, new SecureRandom()::nextLong, () -> {});
     }
 
     @Override

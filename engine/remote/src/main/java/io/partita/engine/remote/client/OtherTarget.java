@@ -1,8 +1,10 @@
 package io.partita.engine.remote.client;
 
+import io.partita.engine.api.request.Snapshot;
 import java.io.ByteArrayInputStream;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
 import software.amazon.awssdk.core.interceptor.Context;
 import software.amazon.awssdk.core.interceptor.ExecutionAttribute;
@@ -30,7 +32,27 @@ public final class OtherTarget implements ExecutionInterceptor {
         return call -> call.putExecutionAttribute(TARGET, OWN + operation);
     }
 
-    /** The same with another body. */
+    /** Makes a read use a snapshot, or leaves it as it is for null. */
+    public static Consumer<AwsRequestOverrideConfiguration.Builder> in(@Nullable Snapshot snapshot) {
+        return call -> {
+            if (snapshot != null) {
+                call.putHeader("X-Partita-Snapshot", snapshot.id());
+            }
+        };
+    }
+
+    /** The options of a read of the protocol in a snapshot; null for the current state. */
+    public static @Nullable AwsRequestOverrideConfiguration reading(@Nullable Snapshot snapshot) {
+        return snapshot == null ? null : built(in(snapshot));
+    }
+
+    public static AwsRequestOverrideConfiguration built(Consumer<AwsRequestOverrideConfiguration.Builder> options) {
+        AwsRequestOverrideConfiguration.Builder call = AwsRequestOverrideConfiguration.builder();
+        options.accept(call);
+        return call.build();
+    }
+
+    /** One of Partita's own operations with another body. */
     public static Consumer<AwsRequestOverrideConfiguration.Builder> own(String operation, byte[] body) {
         return own(operation).andThen(call -> call.putExecutionAttribute(BODY, body));
     }

@@ -4,6 +4,7 @@ import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Operand;
 import io.partita.engine.api.item.ItemSize;
 import io.partita.engine.api.request.Consumed;
+import io.partita.engine.api.request.RangeReads;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.remote.client.CallEffect;
@@ -19,9 +20,9 @@ import software.amazon.awssdk.protocols.jsoncore.JsonWriter;
 import software.amazon.awssdk.services.dynamodb.model.TransactWriteItemsResponse;
 
 /**
- * A transaction that is too large for TransactWriteItems. A Partita server takes it in parts: {@code
+ * A transaction that is too large for TransactWriteItems, or has read ranges. A Partita server takes it in parts: {@code
  * Partita_20261101.CommitItems}, with {@code {"ClientRequestToken": "t", "Offset": 0, "Total": 250, "TransactItems":
- * [...]}}. Only the last part changes anything. For one thread.
+ * [...]}}. Only the last part changes anything; it may add {@code "Snapshot"} and {@code "Reads"}. For one thread.
  */
 final class CommitParts {
     /** A part ends with the entry that passes this, and so stays below the 4 MB of TransactWriteItems. */
@@ -32,9 +33,11 @@ final class CommitParts {
     private final List<WriteRequest> writes;
     private final String token;
     private final String tables;
+    private final @Nullable RangeReads reads;
+    private final RemotePageReads pages;
 
     /** @param tables the resource whose retry budget the requests use */
-    CommitParts(Nodes nodes, KnownKeys knownKeys, TransactWriteRequest request, String tables) {
+    CommitParts(Nodes nodes, KnownKeys knownKeys, RemotePageReads pages, TransactWriteRequest request, String tables) {
         this.nodes = nodes;
         this.knownKeys = knownKeys;
         this.writes = request.writes();
@@ -42,11 +45,14 @@ final class CommitParts {
                 ? UUID.randomUUID().toString()
                 : request.token().text();
         this.tables = tables;
+        this.reads = request.reads();
+        this.pages = pages;
     }
 
     /** Whether TransactWriteItems takes the request. The values of updates and conditions count as items do. */
     static boolean fitsOneRequest(TransactWriteRequest request) {
-        return request.writes().size() <= TransactWriteRequest.MAX_WRITES
+        return request.reads() == null
+                && request.writes().size() <= TransactWriteRequest.MAX_WRITES
                 && request.writes().stream()
                                 .mapToLong(write -> write.writtenBytes()
                                         + comparedBytes(write.options().condition()))
@@ -111,7 +117,24 @@ final class CommitParts {
             body.writeBytes(RequestJson.of(WireTransactions.write(writes.get(next++), knownKeys)));
         }
         body.write(']');
+        if (reads != null && next == writes.size()) {
+            addReads(body, reads);
+        }
         body.write('}');
         return next;
+    }
+
+    private void addReads(ByteArrayOutputStream body, RangeReads all) {
+        body.writeBytes(",\"Snapshot\":".getBytes(StandardCharsets.UTF_8));
+        body.writeBytes(JsonWriter.create().writeValue(all.snapshot().id()).getBytes());
+        body.writeBytes(",\"Reads\":[".getBytes(StandardCharsets.UTF_8));
+        List<byte[]> each = pages.json(all);
+        for (int i = 0; i < each.size(); i++) {
+            if (i > 0) {
+                body.write(',');
+            }
+            body.writeBytes(each.get(i));
+        }
+        body.write(']');
     }
 }

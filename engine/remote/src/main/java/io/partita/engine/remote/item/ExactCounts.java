@@ -2,6 +2,7 @@ package io.partita.engine.remote.item;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.remote.client.CallEffect;
 import io.partita.engine.remote.client.Nodes;
 import io.partita.engine.remote.client.OtherTarget;
@@ -27,8 +28,8 @@ public final class ExactCounts {
         this.probe = probe;
     }
 
-    /** The number of items of a table or index, if the endpoint keeps it. */
-    public OptionalLong count(String table, @Nullable String index, boolean consistent) {
+    /** The number of items of a table or index, if the endpoint keeps it; in a snapshot unless that is null. */
+    public OptionalLong count(String table, @Nullable String index, boolean consistent, @Nullable Snapshot snapshot) {
         if (refused || !probe.isPartita()) {
             return OptionalLong.empty();
         }
@@ -38,7 +39,8 @@ public final class ExactCounts {
                             CallEffect.READ,
                             table,
                             client -> client.describeTable(request -> request.tableName(table)
-                                    .overrideConfiguration(OtherTarget.own("CountItems", body))))
+                                    .overrideConfiguration(
+                                            OtherTarget.own("CountItems", body).andThen(OtherTarget.in(snapshot)))))
                     .table();
             Long items = counted == null ? null : counted.itemCount();
             return items == null ? OptionalLong.empty() : OptionalLong.of(items);

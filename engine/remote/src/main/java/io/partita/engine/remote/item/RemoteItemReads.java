@@ -9,6 +9,7 @@ import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.remote.client.CallEffect;
 import io.partita.engine.remote.client.Nodes;
+import io.partita.engine.remote.client.OtherTarget;
 import io.partita.engine.remote.expression.ExpressionWriter;
 import io.partita.engine.remote.table.KnownKeys;
 import io.partita.engine.remote.table.KnownKeys.Shape;
@@ -47,6 +48,7 @@ public final class RemoteItemReads {
                 .expressionAttributeNames(expressions.names())
                 .consistentRead(request.consistent())
                 .returnConsumedCapacity(ReturnConsumedCapacity.TOTAL)
+                .overrideConfiguration(OtherTarget.reading(request.snapshot()))
                 .build();
         GetItemResponse response = nodes.call(CallEffect.READ, request.table(), client -> client.getItem(wire));
         return new GetResponse(
@@ -73,6 +75,7 @@ public final class RemoteItemReads {
         BatchGetItemRequest wire = BatchGetItemRequest.builder()
                 .requestItems(Map.of(request.table(), keys))
                 .returnConsumedCapacity(ReturnConsumedCapacity.TOTAL)
+                .overrideConfiguration(OtherTarget.reading(request.snapshot()))
                 .build();
         BatchGetItemResponse response =
                 nodes.call(CallEffect.READ, request.table(), client -> client.batchGetItem(wire));

@@ -7,6 +7,7 @@ import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
+import io.partita.engine.api.request.RangeReads;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.table.KeySchema;
@@ -22,6 +23,7 @@ import io.partita.engine.remote.value.WireValues;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
@@ -50,29 +52,11 @@ public final class RemotePageReads {
     }
 
     private Page query(QueryRequest request, Shape shape) {
-        KeySchema key = request.index() == null ? shape.key() : shape.index(request.index());
         if (ExpressionWriter.matchesNothing(request.key())) {
             return new Page(List.of(), 0, 0, null, Consumed.NOTHING);
         }
         ReadOptions options = request.options();
-        ExpressionWriter expressions = new ExpressionWriter();
-        software.amazon.awssdk.services.dynamodb.model.QueryRequest wire =
-                software.amazon.awssdk.services.dynamodb.model.QueryRequest.builder()
-                        .tableName(request.table())
-                        .indexName(request.index())
-                        .keyConditionExpression(expressions.keyCondition(key, request.key()))
-                        .filterExpression(expressions.filter(options.filter()))
-                        .projectionExpression(expressions.projection(projection(options)))
-                        .expressionAttributeNames(expressions.names())
-                        .expressionAttributeValues(expressions.values())
-                        .select(select(request.table(), request.index(), options))
-                        .consistentRead(options.consistent())
-                        .limit(limit(options))
-                        .scanIndexForward(request.ascending())
-                        .exclusiveStartKey(startKey(options))
-                        .returnConsumedCapacity(capacity(request.index()))
-                        .overrideConfiguration(target("Query", request.table(), request.index(), options))
-                        .build();
+        software.amazon.awssdk.services.dynamodb.model.QueryRequest wire = wire(request, shape);
         QueryResponse response =
                 nodes.call(CallEffect.READ, resource(request.table(), request.index()), client -> client.query(wire));
         return page(
@@ -83,31 +67,35 @@ public final class RemotePageReads {
                 response.consumedCapacity());
     }
 
+    private software.amazon.awssdk.services.dynamodb.model.QueryRequest wire(QueryRequest request, Shape shape) {
+        KeySchema key = request.index() == null ? shape.key() : shape.index(request.index());
+        ReadOptions options = request.options();
+        ExpressionWriter expressions = new ExpressionWriter();
+        return software.amazon.awssdk.services.dynamodb.model.QueryRequest.builder()
+                .tableName(request.table())
+                .indexName(request.index())
+                .keyConditionExpression(expressions.keyCondition(key, request.key()))
+                .filterExpression(expressions.filter(options.filter()))
+                .projectionExpression(expressions.projection(projection(options)))
+                .expressionAttributeNames(expressions.names())
+                .expressionAttributeValues(expressions.values())
+                .select(select(request.table(), request.index(), options))
+                .consistentRead(options.consistent())
+                .limit(limit(options))
+                .scanIndexForward(request.ascending())
+                .exclusiveStartKey(startKey(options))
+                .returnConsumedCapacity(capacity(request.index()))
+                .overrideConfiguration(target("Query", request.table(), request.index(), options))
+                .build();
+    }
+
     public Page scan(ScanRequest request) {
         return read(request.options(), options -> scanOnce(request.withOptions(options)));
     }
 
     private Page scanOnce(ScanRequest request) {
         ReadOptions options = request.options();
-        boolean whole = request.segment() == 0 && request.totalSegments() == 1;
-        ExpressionWriter expressions = new ExpressionWriter();
-        software.amazon.awssdk.services.dynamodb.model.ScanRequest wire =
-                software.amazon.awssdk.services.dynamodb.model.ScanRequest.builder()
-                        .tableName(request.table())
-                        .indexName(request.index())
-                        .segment(whole ? null : request.segment())
-                        .totalSegments(whole ? null : request.totalSegments())
-                        .filterExpression(expressions.filter(options.filter()))
-                        .projectionExpression(expressions.projection(projection(options)))
-                        .expressionAttributeNames(expressions.names())
-                        .expressionAttributeValues(expressions.values())
-                        .select(select(request.table(), request.index(), options))
-                        .consistentRead(options.consistent())
-                        .limit(limit(options))
-                        .exclusiveStartKey(startKey(options))
-                        .returnConsumedCapacity(capacity(request.index()))
-                        .overrideConfiguration(target("Scan", request.table(), request.index(), options))
-                        .build();
+        software.amazon.awssdk.services.dynamodb.model.ScanRequest wire = wire(request);
         ScanResponse response =
                 nodes.call(CallEffect.READ, resource(request.table(), request.index()), client -> client.scan(wire));
         return page(
@@ -116,6 +104,38 @@ public final class RemotePageReads {
                 response.scannedCount(),
                 response.lastEvaluatedKey(),
                 response.consumedCapacity());
+    }
+
+    private software.amazon.awssdk.services.dynamodb.model.ScanRequest wire(ScanRequest request) {
+        ReadOptions options = request.options();
+        boolean whole = request.segment() == 0 && request.totalSegments() == 1;
+        ExpressionWriter expressions = new ExpressionWriter();
+        return software.amazon.awssdk.services.dynamodb.model.ScanRequest.builder()
+                .tableName(request.table())
+                .indexName(request.index())
+                .segment(whole ? null : request.segment())
+                .totalSegments(whole ? null : request.totalSegments())
+                .filterExpression(expressions.filter(options.filter()))
+                .projectionExpression(expressions.projection(projection(options)))
+                .expressionAttributeNames(expressions.names())
+                .expressionAttributeValues(expressions.values())
+                .select(select(request.table(), request.index(), options))
+                .consistentRead(options.consistent())
+                .limit(limit(options))
+                .exclusiveStartKey(startKey(options))
+                .returnConsumedCapacity(capacity(request.index()))
+                .overrideConfiguration(target("Scan", request.table(), request.index(), options))
+                .build();
+    }
+
+    /** The pages of a transaction as JSON: of each an object whose only member is its Query or Scan. */
+    List<byte[]> json(RangeReads reads) {
+        return Stream.concat(
+                        reads.queries().stream()
+                                .filter(query -> !ExpressionWriter.matchesNothing(query.key()))
+                                .map(query -> RequestJson.of("Query", wire(query, knownKeys.of(query.table())))),
+                        reads.scans().stream().map(scan -> RequestJson.of("Scan", wire(scan))))
+                .toList();
     }
 
     /**
@@ -135,18 +155,16 @@ public final class RemotePageReads {
         }
     }
 
-    /** Partita's own Query and Scan read a global index consistently. Null for the operation of the protocol. */
+    /** Partita's own Query and Scan read a global index consistently. Null for a plain request of the protocol. */
     private @Nullable AwsRequestOverrideConfiguration target(
             String operation, String table, @Nullable String index, ReadOptions options) {
         if (index == null
                 || !options.consistent()
                 || !probe.get().consistentIndexes()
                 || knownKeys.of(table).localIndexes().contains(index)) {
-            return null;
+            return OtherTarget.reading(options.snapshot());
         }
-        AwsRequestOverrideConfiguration.Builder own = AwsRequestOverrideConfiguration.builder();
-        OtherTarget.own(operation).accept(own);
-        return own.build();
+        return OtherTarget.built(OtherTarget.own(operation).andThen(OtherTarget.in(options.snapshot())));
     }
 
     /** Who only counts may not project. */

@@ -1,6 +1,7 @@
 package io.partita.engine.remote.item;
 
 import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.GetRequest;
@@ -40,8 +41,10 @@ public final class RemoteTransactions {
     private final Nodes nodes;
     private final KnownKeys knownKeys;
     private final EndpointProbe probe;
+    private final RemotePageReads pages;
 
-    public RemoteTransactions(Nodes nodes, KnownKeys knownKeys, EndpointProbe probe) {
+    public RemoteTransactions(Nodes nodes, KnownKeys knownKeys, EndpointProbe probe, RemotePageReads pages) {
+        this.pages = pages;
         this.nodes = nodes;
         this.knownKeys = knownKeys;
         this.probe = probe;
@@ -53,6 +56,9 @@ public final class RemoteTransactions {
      * @throws StoreException UNKNOWN_OUTCOME if no answer came, with a token not to a second request either
      */
     public TransactWriteResponse write(TransactWriteRequest request) {
+        if (request.reads() != null) {
+            throw new StoreException(ErrorCode.NOT_SUPPORTED, RefusalTexts.NO_RANGE_CHECKS);
+        }
         TransactWriteItemsResponse response = write(request, tables -> {
             TransactWriteItemsRequest wire = wire(request);
             return () -> nodes.call(CallEffect.WRITE, tables, client -> client.transactWriteItems(wire));
@@ -67,7 +73,7 @@ public final class RemoteTransactions {
             return write(request).consumed();
         }
         probe.get().transactionLimit().check(request.writes().size(), 0);
-        return write(request, tables -> new CommitParts(nodes, knownKeys, request, tables)::send);
+        return write(request, tables -> new CommitParts(nodes, knownKeys, pages, request, tables)::send);
     }
 
     /** @param sender prepares the request for the tables that it names, and returns what sends it once */
@@ -140,6 +146,9 @@ public final class RemoteTransactions {
         List<TransactGetItem> items = new ArrayList<>(reads.size());
         List<KeyedProjection> projections = new ArrayList<>(reads.size());
         for (GetRequest read : reads) {
+            if (read.snapshot() != null) {
+                throw StoreException.validation(RefusalTexts.SNAPSHOT_IN_TRANSACT_GET);
+            }
             Shape shape = knownKeys.of(read.table());
             KeyedProjection projection = KeyedProjection.of(read.projection(), shape.key());
             projections.add(projection);

@@ -61,6 +61,8 @@ final class RequestJson {
             json.writeEndArray();
         } else if (value instanceof SdkBytes bytes) {
             json.writeValue(bytes.asByteBuffer());
+        } else if (value instanceof Integer number) {
+            json.writeValue(number.intValue());
         } else if (value instanceof Boolean flag) {
             json.writeValue(flag.booleanValue());
         } else {

@@ -4,11 +4,13 @@ import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.BatchWriteRequest;
+import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.TransactionLimit;
 import io.partita.engine.remote.client.Nodes;
 import io.partita.engine.remote.client.OtherTarget;
 import io.partita.engine.remote.error.ServiceErrors;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -106,7 +108,13 @@ public final class EndpointProbe implements Supplier<Capabilities> {
         try {
             TransactionLimit limit = new TransactionLimit(
                     Integer.parseInt(answer.get("TransactionItems")), Long.parseLong(answer.get("TransactionBytes")));
-            return plain.extended(limit, Boolean.parseBoolean(answer.get("ConsistentIndexes")));
+            return plain.extended(
+                    limit,
+                    Boolean.parseBoolean(answer.get("ConsistentIndexes")),
+                    Arrays.stream(Snapshot.Support.values())
+                            .filter(support -> support.name().equals(answer.get("Snapshots")))
+                            .findAny()
+                            .orElse(Snapshot.Support.NONE));
         } catch (NumberFormatException unanswered) {
             return plain;
         }

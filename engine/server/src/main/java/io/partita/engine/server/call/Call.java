@@ -1,6 +1,7 @@
 package io.partita.engine.server.call;
 
 import com.fasterxml.jackson.core.JsonParser;
+import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.wire.Parameters;
 import io.partita.engine.server.wire.Structure;
@@ -13,13 +14,20 @@ public final class Call {
     private final Permission permission;
     private final boolean mayWait;
     private final @Nullable String host;
+    private final @Nullable Snapshot snapshot;
 
     @FunctionalInterface
     private interface Request {
         Parameters read(Structure structure) throws IOException;
     }
 
-    private Call(Request request, Permission permission, boolean mayWait, @Nullable String host) {
+    private Call(
+            Request request,
+            Permission permission,
+            boolean mayWait,
+            @Nullable String host,
+            @Nullable Snapshot snapshot) {
+        this.snapshot = snapshot;
         this.request = request;
         this.permission = permission;
         this.mayWait = mayWait;
@@ -28,7 +36,12 @@ public final class Call {
 
     /** @param mayWait whether the thread that answers it has nothing else to do */
     public Call(JsonParser json, Permission permission, boolean mayWait, @Nullable String host) {
-        this(structure -> structure.request(json), permission, mayWait, host);
+        this(structure -> structure.request(json), permission, mayWait, host, null);
+    }
+
+    /** The same call with the snapshot that it names. */
+    public Call in(Snapshot named) {
+        return new Call(request, permission, mayWait, host, named);
     }
 
     /**
@@ -37,7 +50,7 @@ public final class Call {
      * @param parameters what it asks, read but not checked
      */
     public Call part(Parameters parameters) {
-        return new Call(structure -> parameters, permission, mayWait, host);
+        return new Call(structure -> parameters, permission, mayWait, host, snapshot);
     }
 
     /**
@@ -81,5 +94,10 @@ public final class Call {
     /** The host and port by which the caller reached the server, or null if the request does not say. */
     public @Nullable String host() {
         return host;
+    }
+
+    /** The snapshot to read, or null for the current state. */
+    public @Nullable Snapshot snapshot() {
+        return snapshot;
     }
 }

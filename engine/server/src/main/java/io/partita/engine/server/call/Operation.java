@@ -23,6 +23,11 @@ public interface Operation {
      */
     Answer answer(Call call) throws IOException;
 
+    /** Whether it follows {@link Call#snapshot}. */
+    default boolean readsSnapshots() {
+        return false;
+    }
+
     /** Whether {@link #begin} is worth trying. */
     default boolean isAsynchronous() {
         return false;

@@ -73,13 +73,13 @@ public final class ServiceException extends RuntimeException {
 
     private static ErrorType type(ErrorCode code) {
         return switch (code) {
-            case VALIDATION -> ErrorType.VALIDATION;
+            case VALIDATION, SNAPSHOT_GONE -> ErrorType.VALIDATION;
             case RESOURCE_NOT_FOUND -> ErrorType.RESOURCE_NOT_FOUND;
             case RESOURCE_IN_USE -> ErrorType.RESOURCE_IN_USE;
             case CONDITIONAL_CHECK_FAILED -> ErrorType.CONDITIONAL_CHECK_FAILED;
             case DUPLICATE_ITEM -> ErrorType.DUPLICATE_ITEM;
             case ITEM_COLLECTION_SIZE_LIMIT_EXCEEDED -> ErrorType.ITEM_COLLECTION_SIZE_LIMIT_EXCEEDED;
-            case TRANSACTION_CONFLICT -> ErrorType.TRANSACTION_CONFLICT;
+            case TRANSACTION_CONFLICT, GUARDED -> ErrorType.TRANSACTION_CONFLICT;
             case TRANSACTION_CANCELED -> ErrorType.TRANSACTION_CANCELED;
             case TRANSACTION_IN_PROGRESS -> ErrorType.TRANSACTION_IN_PROGRESS;
             case TOKEN_MISMATCH -> ErrorType.IDEMPOTENT_PARAMETER_MISMATCH;

@@ -13,6 +13,7 @@ import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
 import io.partita.engine.api.request.Consumed;
+import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.validation.KeyPaths;
 import io.partita.engine.server.call.Answer;
@@ -63,6 +64,11 @@ final class BatchGetItem implements Operation {
         return "BatchGetItem";
     }
 
+    @Override
+    public boolean readsSnapshots() {
+        return true;
+    }
+
     /** What is wanted of one table, as far as it can be understood without the table. */
     private record Wanted(
             Parameters request,
@@ -80,6 +86,10 @@ final class BatchGetItem implements Operation {
         List<Opened> opened = new ArrayList<>();
         for (Wanted wanted : wanted(request.require(REQUEST_ITEMS))) {
             opened.add(open(call, request, wanted));
+        }
+        if (opened.size() > 1 && Snapshot.OF_REQUEST.equals(call.snapshot())) {
+            throw ServiceException.validation(
+                    "A batch of several tables needs a snapshot that OpenSnapshot has opened");
         }
         List<BatchGetAnswer.OfTable> reads = new ArrayList<>();
         long bytes = 0;
@@ -116,7 +126,8 @@ final class BatchGetItem implements Operation {
                                 .map(key -> Keys.of(table.key(), key))
                                 .toList(),
                         wanted.projection(),
-                        wanted.request().get(CONSISTENT, false)));
+                        wanted.request().get(CONSISTENT, false),
+                        call.snapshot()));
     }
 
     private static List<Wanted> wanted(Map<String, Parameters> requestItems) {

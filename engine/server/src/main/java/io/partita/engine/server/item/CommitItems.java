@@ -5,7 +5,11 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.ItemSize;
 import io.partita.engine.api.request.Consumed;
+import io.partita.engine.api.request.QueryRequest;
+import io.partita.engine.api.request.RangeReads;
 import io.partita.engine.api.request.RequestToken;
+import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.TransactionLimit;
 import io.partita.engine.server.call.Answer;
@@ -13,14 +17,18 @@ import io.partita.engine.server.call.Call;
 import io.partita.engine.server.call.Operation;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.wire.Attributes;
+import io.partita.engine.server.wire.ListShape;
 import io.partita.engine.server.wire.Member;
 import io.partita.engine.server.wire.Parameters;
 import io.partita.engine.server.wire.Shapes;
 import io.partita.engine.server.wire.Structure;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Takes one part of a transaction that is larger than TransactWriteItems allows. Each part is checked as a request of
+ * Takes one part of a transaction that is larger than TransactWriteItems allows, or that has read ranges. Each part is checked as a request of
  * that operation, entry by entry. The part that completes the transaction commits it, and gets its outcome.
  */
 final class CommitItems implements Operation {
@@ -30,8 +38,23 @@ final class CommitItems implements Operation {
     /** How many entries all parts have. */
     private static final Member<Long> TOTAL = Member.of("Total", Shapes.INTEGER);
 
-    private static final Structure REQUEST =
-            Structure.of("CommitItemsInput", TransactWriteMembers.ITEMS, TransactMembers.CLIENT_TOKEN, OFFSET, TOTAL);
+    private static final Member<Parameters> QUERY = Member.of("Query", QueryOperation.REQUEST.unchecked());
+    private static final Member<Parameters> SCAN = Member.of("Scan", ScanOperation.REQUEST.unchecked());
+
+    /** The pages that the transaction has read in its snapshot; only in the last part. */
+    private static final Member<List<Parameters>> READS =
+            Member.of("Reads", ListShape.of(Structure.element("PageRead", QUERY, SCAN)));
+
+    private static final Member<String> SNAPSHOT = Member.of("Snapshot", Shapes.TEXT);
+
+    private static final Structure REQUEST = Structure.of(
+            "CommitItemsInput",
+            TransactWriteMembers.ITEMS,
+            TransactMembers.CLIENT_TOKEN,
+            OFFSET,
+            TOTAL,
+            READS,
+            SNAPSHOT);
 
     /** Estimates of the heap that an entry takes beside its values, and that a character of an expression takes. */
     private static final int ENTRY_HEAP = 400;
@@ -40,11 +63,15 @@ final class CommitItems implements Operation {
 
     private final ItemStore store;
     private final TransactWriteItems parts;
+    private final QueryOperation query;
+    private final ScanOperation scan;
     private final Uploads uploads;
 
     CommitItems(ItemStore store, AuthorizedTables tables, Uploads uploads) {
         this.store = store;
         this.parts = new TransactWriteItems(store, tables);
+        this.query = new QueryOperation(store, tables, true);
+        this.scan = new ScanOperation(store, tables, true);
         this.uploads = uploads;
     }
 
@@ -69,8 +96,33 @@ final class CommitItems implements Operation {
         if (end > total) {
             throw ServiceException.validation("The part ends at entry " + end + ", but Total is " + total);
         }
+        RangeReads reads = reads(call, request, end == total);
         uploads.add(token, (int) offset, part, limit);
-        return answer(end == total ? commit(token, (int) total) : Consumed.NOTHING);
+        return answer(end == total ? commit(token, (int) total, reads) : Consumed.NOTHING);
+    }
+
+    /** Each page is checked as a request of its own, because the outcome of the commit shows whether it has changed. */
+    private @Nullable RangeReads reads(Call call, Parameters request, boolean isLast) throws IOException {
+        List<Parameters> pages = request.get(READS);
+        String snapshot = request.get(SNAPSHOT);
+        if (pages == null && snapshot == null) {
+            return null;
+        } else if (pages == null || snapshot == null || !isLast) {
+            throw ServiceException.validation("Reads and Snapshot come together, in the last part");
+        }
+        RangeReads.checkPages(pages.size());
+        List<QueryRequest> queries = new ArrayList<>();
+        List<ScanRequest> scans = new ArrayList<>();
+        for (Parameters page : pages) {
+            if (page.has(QUERY) == page.has(SCAN)) {
+                throw ServiceException.validation("A read is either a Query or a Scan");
+            } else if (page.has(QUERY)) {
+                queries.add(query.check(call.part(page.require(QUERY))).read());
+            } else {
+                scans.add(scan.check(call.part(page.require(SCAN))).read());
+            }
+        }
+        return new RangeReads(new Snapshot(snapshot), queries, scans);
     }
 
     private static Uploads.Part part(TransactWriteItems.Allowed allowed) {
@@ -93,10 +145,10 @@ final class CommitItems implements Operation {
     }
 
     /** The upload stays after a failure at which the client sends the last part again. */
-    private Consumed commit(String token, int total) {
+    private Consumed commit(String token, int total, @Nullable RangeReads reads) {
         boolean isRepeated = false;
         try {
-            return store.commit(new TransactWriteRequest(uploads.writes(token, total), new RequestToken(token)));
+            return store.commit(new TransactWriteRequest(uploads.writes(token, total), new RequestToken(token), reads));
         } catch (StoreException failure) {
             isRepeated = failure.code() == ErrorCode.THROTTLED || failure.code() == ErrorCode.UNAVAILABLE;
             throw failure;

@@ -5,6 +5,7 @@ import static io.partita.engine.server.item.ItemMembers.INDEX_NAME;
 import static io.partita.engine.server.item.ItemMembers.TABLE_NAME;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.server.call.Answer;
 import io.partita.engine.server.call.Call;
@@ -36,6 +37,11 @@ final class CountItems implements Operation {
         return "CountItems";
     }
 
+    @Override
+    public boolean readsSnapshots() {
+        return true;
+    }
+
     /** Whoever may scan the table may do this. */
     @Override
     public Answer answer(Call call) throws IOException {
@@ -44,7 +50,10 @@ final class CountItems implements Operation {
         TableDefinition table =
                 tables.open(call, scan, request.require(TABLE_NAME), index, (definition, facts) -> facts.selectCount());
         QueryOperation.schema(table, index);
-        OptionalLong count = store.count(table.name(), index, request.get(CONSISTENT, false));
+        Snapshot snapshot = call.snapshot();
+        OptionalLong count = snapshot == null
+                ? store.count(table.name(), index, request.get(CONSISTENT, false))
+                : store.count(table.name(), index, snapshot);
         return json -> {
             json.writeStartObject();
             json.writeObjectFieldStart("Table");

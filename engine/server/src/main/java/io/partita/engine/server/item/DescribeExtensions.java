@@ -1,6 +1,5 @@
 package io.partita.engine.server.item;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.server.call.Answer;
@@ -8,6 +7,7 @@ import io.partita.engine.server.call.Call;
 import io.partita.engine.server.call.Operation;
 import io.partita.engine.server.wire.Structure;
 import java.io.IOException;
+import java.util.Map;
 
 /**
  * Reports what this server does beyond the protocol, in the shape of an answer to ListTagsOfResource. Every
@@ -31,21 +31,12 @@ final class DescribeExtensions implements Operation {
     public Answer answer(Call call) throws IOException {
         call.read(REQUEST);
         Capabilities capabilities = store.capabilities();
-        return json -> {
-            json.writeStartObject();
-            json.writeArrayFieldStart("Tags");
-            write(json, "TransactionItems", capabilities.transactionLimit().items());
-            write(json, "TransactionBytes", capabilities.transactionLimit().bytes());
-            write(json, "ConsistentIndexes", capabilities.consistentIndexes());
-            json.writeEndArray();
-            json.writeEndObject();
-        };
-    }
-
-    private static void write(JsonGenerator json, String key, Object value) throws IOException {
-        json.writeStartObject();
-        json.writeStringField("Key", key);
-        json.writeStringField("Value", value.toString());
-        json.writeEndObject();
+        return new TagsAnswer(Map.of(
+                "TransactionItems",
+                        String.valueOf(capabilities.transactionLimit().items()),
+                "TransactionBytes",
+                        String.valueOf(capabilities.transactionLimit().bytes()),
+                "ConsistentIndexes", String.valueOf(capabilities.consistentIndexes()),
+                "Snapshots", capabilities.snapshots().name()));
     }
 }

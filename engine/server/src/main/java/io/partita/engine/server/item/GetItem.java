@@ -54,6 +54,11 @@ final class GetItem implements Operation {
     }
 
     @Override
+    public boolean readsSnapshots() {
+        return true;
+    }
+
+    @Override
     public Answer answer(Call call) throws IOException {
         Checked checked = check(call);
         return checked.answer(store.get(checked.get()));
@@ -102,6 +107,11 @@ final class GetItem implements Operation {
         return new Checked(
                 request,
                 table,
-                new GetRequest(table.name(), Keys.of(table.key(), key), projection, request.get(CONSISTENT, false)));
+                new GetRequest(
+                        table.name(),
+                        Keys.of(table.key(), key),
+                        projection,
+                        request.get(CONSISTENT, false),
+                        call.snapshot()));
     }
 }

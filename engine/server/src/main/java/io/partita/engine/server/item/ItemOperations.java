@@ -35,6 +35,8 @@ public final class ItemOperations {
 
         return List.of(
                 new DescribeExtensions(store),
+                new OpenSnapshot(store, resources),
+                new KeepSnapshots(store),
                 new WriteItems(store, tables),
                 new CountItems(store, tables),
                 new CommitItems(store, tables, uploads),

@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads one page of an item collection. */
 final class QueryOperation implements Operation {
     private static final Member<Long> LIMIT = Member.of("Limit", Shapes.INTEGER).first(Constraint.atLeast(1));
-    private static final Structure REQUEST = Structure.of(
+    static final Structure REQUEST = Structure.of(
             "QueryInput",
             SELECT,
             INDEX_NAME,
@@ -85,7 +85,18 @@ final class QueryOperation implements Operation {
     }
 
     @Override
+    public boolean readsSnapshots() {
+        return true;
+    }
+
+    @Override
     public Answer answer(Call call) throws IOException {
+        CheckedPage<QueryRequest> page = check(call);
+        return page.answer(store.query(page.read()));
+    }
+
+    /** Checks a request, and asks the caller's policy about it. */
+    CheckedPage<QueryRequest> check(Call call) throws IOException {
         Parameters request = call.read(REQUEST);
         ExpressionParameters expressions = ExpressionParameters.of(
                 request,
@@ -118,9 +129,11 @@ final class QueryOperation implements Operation {
         if (!consistentIndexes) {
             Selection.refuseConsistentIndex(request, table);
         }
-        ReadOptions options = selection.options(request, request.get(LIMIT, 0L), filter, startKey);
+        ReadOptions options = selection
+                .options(request, request.get(LIMIT, 0L), filter, startKey)
+                .in(call.snapshot());
         QueryRequest query = new QueryRequest(table.name(), index, condition, request.get(FORWARD, true), options);
-        return new PageAnswer(request, table, store.query(query), selection.countOnly());
+        return new CheckedPage<>(request, table, query, selection.countOnly());
     }
 
     /** Null if it is not there. */

@@ -38,7 +38,7 @@ import java.util.Set;
 
 /** Reads one page of a table or index, or of a segment of it. */
 final class ScanOperation implements Operation {
-    private static final Structure REQUEST = Structure.of(
+    static final Structure REQUEST = Structure.of(
             "ScanInput",
             SELECT,
             INDEX_NAME,
@@ -74,7 +74,18 @@ final class ScanOperation implements Operation {
     }
 
     @Override
+    public boolean readsSnapshots() {
+        return true;
+    }
+
+    @Override
     public Answer answer(Call call) throws IOException {
+        CheckedPage<ScanRequest> page = check(call);
+        return page.answer(store.scan(page.read()));
+    }
+
+    /** Checks a request, and asks the caller's policy about it. */
+    CheckedPage<ScanRequest> check(Call call) throws IOException {
         Parameters request = call.read(REQUEST);
         ExpressionParameters expressions = ExpressionParameters.of(
                 request, List.of(PROJECTION, FILTER), List.of(ATTRIBUTES_TO_GET, SCAN_FILTER, CONDITIONAL_OPERATOR));
@@ -106,14 +117,16 @@ final class ScanOperation implements Operation {
         if (!consistentIndexes) {
             Selection.refuseConsistentIndex(request, table);
         }
-        ReadOptions options = selection.options(request, request.get(LIMIT, 0L), filter, startKey);
+        ReadOptions options = selection
+                .options(request, request.get(LIMIT, 0L), filter, startKey)
+                .in(call.snapshot());
         ScanRequest scan = new ScanRequest(
                 table.name(),
                 index,
                 request.get(SEGMENT, 0L).intValue(),
                 request.get(TOTAL_SEGMENTS, 1L).intValue(),
                 options);
-        return new PageAnswer(request, table, store.scan(scan), selection.countOnly());
+        return new CheckedPage<>(request, table, scan, selection.countOnly());
     }
 
     private static void checkSegment(Parameters request) {

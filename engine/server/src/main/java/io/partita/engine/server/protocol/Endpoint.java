@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.server.call.Answer;
 import io.partita.engine.server.call.Call;
 import io.partita.engine.server.call.Operation;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Endpoint implements HttpService {
     static final String ROUTERS = "/routers";
+    private static final String SNAPSHOT_HEADER = "X-Partita-Snapshot";
     private static final String PLAIN_JSON = "application/json";
 
     /** For every operation: SDKs write a character as up to twelve bytes, so one item alone can take 2.4 MB. */
@@ -234,7 +236,13 @@ public final class Endpoint implements HttpService {
             Caller caller = authenticated();
             callerName = caller.name();
             try (JsonParser json = JsonFormat.parser(call.body())) {
-                return asking.of(new Call(json, caller.permission(), mayWait, call.header("Host")));
+                Call asked = new Call(json, caller.permission(), mayWait, call.header("Host"));
+                String snapshot = call.header(SNAPSHOT_HEADER);
+                if (snapshot != null && !operation.readsSnapshots()) {
+                    throw ServiceException.validation(
+                            operationName + " cannot use a snapshot; leave out the header " + SNAPSHOT_HEADER);
+                }
+                return asking.of(snapshot == null ? asked : asked.in(new Snapshot(snapshot)));
             }
         }
 

@@ -104,6 +104,18 @@ class ItemScriptTest {
     }
 
     @Test
+    void aSnapshotOfAllTablesNeedsOneThatTheCallerMayDescribe() throws IOException {
+        Permission nothing = access -> {
+            throw new ServiceException(ErrorType.ACCESS_DENIED, "not this");
+        };
+        assertThat(answer("OpenSnapshot {\"MaxAgeSeconds\":5}")).contains("\"Key\":\"Snapshot\"");
+        assertThat(answer("OpenSnapshot {\"MaxAgeSeconds\":5}", nothing))
+                .isEqualTo("! A snapshot needs dynamodb:DescribeTable on at least one table");
+        assertThat(answer("OpenSnapshot {\"MaxAgeSeconds\":90000}"))
+                .isEqualTo("! A snapshot cannot last 90000 seconds; the most is 86400");
+    }
+
+    @Test
     void countsWhatACallerMayScan() throws IOException {
         assertThat(answer("CountItems {\"TableName\":\"things\"}")).matches("-> \\{\"Table\":\\{\"ItemCount\":\\d+}}");
         assertThat(answer("CountItems {\"TableName\":\"things\",\"IndexName\":\"none\"}"))

@@ -24,6 +24,37 @@ public final class HeapStore implements OrderedStore {
     private volatile @Nullable TreeNode root = new TreeLeaf(new Object());
 
     @Override
+    public State freeze() {
+        HeapStore copy = new HeapStore();
+        copy.root = root();
+        return new Frozen(copy);
+    }
+
+    /** @param copy shares its nodes with the original, and takes no commits */
+    private record Frozen(HeapStore copy) implements State {
+
+        @Override
+        public byte @Nullable [] get(byte[] key) {
+            return copy.get(key);
+        }
+
+        @Override
+        public List<byte @Nullable []> multiGet(List<byte[]> keys) {
+            return copy.multiGet(keys);
+        }
+
+        @Override
+        public Entries range(byte[] from, byte[] to, boolean descending) {
+            return copy.range(from, to, descending);
+        }
+
+        @Override
+        public void close() {
+            copy.close();
+        }
+    }
+
+    @Override
     public byte @Nullable [] get(byte[] key) {
         return root().get(key);
     }

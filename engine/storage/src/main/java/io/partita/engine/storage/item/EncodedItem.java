@@ -24,10 +24,12 @@ final class EncodedItem implements Item {
         this.bytes = bytes;
         ByteReader reader = new ByteReader(bytes, 0, bytes.length);
         byte version = reader.readByte();
-        if (version != ItemEncoding.VERSION) {
-            throw reader.corrupt(
-                    "its version is " + version + ", and this program reads only version " + ItemEncoding.VERSION);
+        if (version == ItemEncoding.STAMPED) {
+            reader = new ByteReader(bytes, Math.min(bytes.length, 1 + Long.BYTES), bytes.length);
+        } else if (version != ItemEncoding.VERSION) {
+            throw reader.corrupt("its version is " + version + ", and this program reads only versions 1 and 2");
         }
+
         sizeBytes = reader.readVariableInt();
         count = reader.readVariableInt();
         int directoryLength = reader.readLength();

@@ -2,6 +2,7 @@ package io.partita.engine.storage.item;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import java.nio.ByteBuffer;
 import java.util.Map;
 
 /**
@@ -9,7 +10,7 @@ import java.util.Map;
  * the rest. Versioned; the size that limits and capacity are counted by is kept beside.
  *
  * <pre>
- * item       version (1 byte, 0x01)
+ * item       version (1 byte): 0x01, or 0x02 and the commit time (8 bytes, the highest first)
  *            size by the rule of the service (variable-length integer)
  *            number of attributes, length of the directory (variable-length integers)
  *            directory: for each attribute the length of its name, the name in UTF-8, the length of its value
@@ -22,6 +23,9 @@ import java.util.Map;
  */
 public final class ItemEncoding {
     static final byte VERSION = 1;
+
+    /** The version of an item that has its commit time. */
+    static final byte STAMPED = 2;
 
     private ItemEncoding() {}
 
@@ -59,5 +63,26 @@ public final class ItemEncoding {
      */
     public static Item decode(byte[] bytes) {
         return new EncodedItem(bytes);
+    }
+
+    /** The bytes of an item with the time of the write that stores it. Without a time (0) they are those of {@link #encode}. */
+    public static byte[] encode(Item item, long commitTime) {
+        byte[] bytes = encode(item);
+        if (commitTime == 0) {
+            return bytes;
+        }
+        int header = bytes[0] == STAMPED ? 1 + Long.BYTES : 1;
+        return ByteBuffer.allocate(1 + Long.BYTES + bytes.length - header)
+                .put(STAMPED)
+                .putLong(commitTime)
+                .put(bytes, header, bytes.length - header)
+                .array();
+    }
+
+    /** The time of the write that stored a decoded item; 0 if it is older than commit times, or was not stored. */
+    public static long commitTime(Item item) {
+        return item instanceof EncodedItem encoded && encoded.bytes()[0] == STAMPED
+                ? ByteBuffer.wrap(encoded.bytes()).getLong(1)
+                : 0;
     }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * The directory of one store, held by this process alone from {@link #open} to {@link #close}.
  *
  * <pre>
- * FORMAT   what this is and its version, two lines of text; written once, when the directory is made
+ * FORMAT   what this is and its version, two lines of text; replaced when an older version is opened for writing
  * LOCK     locked while the store is open; holds the process id of who holds it
  * data/    the files of RocksDB
  * </pre>
@@ -68,7 +68,9 @@ final class DataDirectory implements AutoCloseable {
             DirectoryLock lock = DirectoryLock.take(path, path.resolve(LOCK), false);
             try {
                 // Again, because it may have been another's turn in between.
-                if (!checkIsOurs(path, kind)) {
+                if (!checkIsOurs(path, kind)
+                        || !Files.readString(path.resolve(FORMAT), StandardCharsets.ISO_8859_1)
+                                .contains(kind.version())) {
                     writeFormat(path, kind);
                 }
                 OwnerAccess.create(path.resolve(DATA));
@@ -126,7 +128,7 @@ final class DataDirectory implements AutoCloseable {
         if (lines.isEmpty() || !lines.get(0).equals(MAGIC)) {
             throw foreign("The file " + format + " is not one of Partita's.");
         }
-        if (lines.size() < 2 || !lines.get(1).equals(kind.version())) {
+        if (lines.size() < 2 || !kind.reads(lines.get(1))) {
             throw foreign("The data directory " + path + " has the format '" + String.join(", ", lines)
                     + "', and this program reads only '" + kind.version()
                     + "' here. Open it with the program that wrote it.");

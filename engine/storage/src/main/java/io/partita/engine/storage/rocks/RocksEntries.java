@@ -13,6 +13,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
+import org.rocksdb.Snapshot;
 
 /**
  * A walk over a range, as it was when this was made: RocksDB's iterators hold the state they were made in.
@@ -35,13 +36,23 @@ final class RocksEntries implements OrderedStore.Entries {
     /**
      * Holds the state of the database from here on.
      *
+     * @param snapshot an earlier state to hold, or null
      * @param to exclusive, empty for no end
      */
-    RocksEntries(RocksDB database, byte[] from, byte[] to, boolean descending, OpenWalks walks) {
+    RocksEntries(
+            RocksDB database,
+            @Nullable Snapshot snapshot,
+            byte[] from,
+            byte[] to,
+            boolean descending,
+            OpenWalks walks) {
         this.walks = walks;
         this.from = from;
         this.descending = descending;
         ReadOptions options = bound(new ReadOptions());
+        if (snapshot != null) {
+            options.setSnapshot(snapshot);
+        }
         if (to.length > 0) {
             options.setIterateUpperBound(bound(new Slice(to)));
         }

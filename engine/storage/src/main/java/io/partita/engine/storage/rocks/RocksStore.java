@@ -153,10 +153,12 @@ public final class RocksStore implements UnloggedStore {
 
     @Override
     public Entries range(byte[] from, byte[] to, boolean descending) {
-        if (to.length > 0 && Arrays.compareUnsigned(from, to) >= 0) {
-            return NoEntries.INSTANCE;
-        }
-        return read(database -> walks.begun(new RocksEntries(database, from, to, descending, walks)));
+        return read(database -> walks.begin(database, null, from, to, descending));
+    }
+
+    @Override
+    public State freeze() {
+        return read(database -> walks.frozen(new RocksState(this, database, rows, walks)));
     }
 
     /** By the sizes of files, in which data is compressed, and of the write buffers. */
@@ -271,7 +273,7 @@ public final class RocksStore implements UnloggedStore {
         }
     }
 
-    private <T> T read(Read<T> read) {
+    <T extends @Nullable Object> T read(Read<T> read) {
         long hold = lifecycle.readLock();
         try {
             return read.from(openDatabaseOrThrow().raw());
@@ -311,7 +313,7 @@ public final class RocksStore implements UnloggedStore {
     }
 
     /** Something that is read while nobody can close the database. */
-    private interface Read<T extends @Nullable Object> {
+    interface Read<T extends @Nullable Object> {
         T from(RocksDB database) throws RocksDBException;
     }
 }

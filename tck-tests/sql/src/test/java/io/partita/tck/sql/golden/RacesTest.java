@@ -9,23 +9,16 @@ import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CyclicBarrier;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -78,78 +71,7 @@ class RacesTest {
         }
     }
 
-    private interface Work {
-        void on(Connection connection, int number) throws Exception;
-    }
-
-    private static int run(Connection connection, String... statements) throws SQLException {
-        int count = 0;
-        try (Statement statement = connection.createStatement()) {
-            for (String text : statements) {
-                count = statement.execute(text) ? 0 : statement.getUpdateCount();
-            }
-        }
-        return count;
-    }
-
-    /** The first value of a query, or -1 if it has no row. */
-    private static int number(Connection connection, String query) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(query)) {
-            return rows.next() ? rows.getInt(1) : -1;
-        }
-    }
-
-    private static void assertConflict(Connection connection) {
-        assertThatThrownBy(() -> run(connection, "COMMIT")).hasFieldOrPropertyWithValue("SQLState", "40001");
-    }
-
-    abstract static class Races {
-        private Home home;
-        private String url;
-        private Connection one;
-        private Connection other;
-
-        abstract Home home();
-
-        @BeforeEach
-        void open() throws SQLException {
-            home = home();
-            url = home.open() + "?consistentReads=true&lockTimeout=300";
-            one = DriverManager.getConnection(url);
-            other = DriverManager.getConnection(url);
-            run(
-                    one,
-                    "CREATE TABLE rooms (id INT PRIMARY KEY, n INT, closed BOOLEAN)",
-                    "CREATE TABLE bookings (room INT, guest INT, PRIMARY KEY (room, guest))",
-                    "INSERT INTO rooms (id, n) VALUES (1, 0), (2, 0)");
-        }
-
-        @AfterEach
-        void close() throws SQLException {
-            one.close();
-            other.close();
-            home.close();
-        }
-
-        private void together(int connections, Work work) throws Exception {
-            ExecutorService threads = Executors.newFixedThreadPool(connections);
-            try {
-                List<Callable<Void>> tasks = IntStream.range(0, connections)
-                        .<Callable<Void>>mapToObj(number -> () -> {
-                            try (Connection connection = DriverManager.getConnection(url)) {
-                                work.on(connection, number);
-                            }
-                            return null;
-                        })
-                        .toList();
-                for (Future<Void> task : threads.invokeAll(tasks)) {
-                    task.get();
-                }
-            } finally {
-                threads.shutdownNow();
-            }
-        }
+    abstract static class Races extends TwoConnections {
 
         @Test
         void incrementsUnderALockAllCommit() throws Exception {

@@ -31,12 +31,14 @@ final class RoutedMutations {
         IndexDifference difference = IndexDifference.of(index, change.before(), change.after());
         IndexEntry removed = difference.removed();
         if (removed != null) {
-            add(index, new Mutation(change.sequence(), removed.storageKey(), null));
+            add(index, new Mutation(change.sequence(), removed.storageKey(), null, change.time()));
         }
         IndexEntry put = difference.put();
         // An item that is older than the index may have a value that no key can have.
         if (put != null && KeyValidation.isWithinLimits(index.definition().key(), table.key(), put.item())) {
-            add(index, new Mutation(change.sequence(), put.storageKey(), ItemEncoding.encode(put.item())));
+            add(
+                    index,
+                    new Mutation(change.sequence(), put.storageKey(), ItemEncoding.encode(put.item()), change.time()));
         }
     }
 

@@ -15,6 +15,7 @@ import io.partita.engine.partitions.partition.changes.SplitRecord;
 import io.partita.engine.partitions.partition.sizes.Statistics;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
 import io.partita.engine.partitions.partition.staging.StagedCatalog;
+import io.partita.engine.partitions.partition.staging.StagedTime;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
 import io.partita.engine.storage.item.ItemEncoding;
 import java.nio.ByteBuffer;
@@ -27,8 +28,11 @@ public final class GlobalIndexWriter {
     private final StagedWrites writes;
     private final Statistics statistics;
     private final ChangeLog changes;
+    private final StagedTime time;
 
-    public GlobalIndexWriter(StagedCatalog catalog, StagedWrites writes, Statistics statistics, ChangeLog changes) {
+    public GlobalIndexWriter(
+            StagedCatalog catalog, StagedWrites writes, Statistics statistics, ChangeLog changes, StagedTime time) {
+        this.time = time;
         this.catalog = catalog;
         this.writes = writes;
         this.statistics = statistics;
@@ -77,6 +81,8 @@ public final class GlobalIndexWriter {
         long last = progress;
         for (Mutation mutation : apply.mutations()) {
             if (mutation.sequence() > progress) {
+                time.reach(mutation.time());
+                writes.at(mutation.time());
                 stage(mutation.storageKey(), mutation.entry(), sizes);
                 markDirty(index, target, mutation);
                 last = mutation.sequence();
@@ -109,6 +115,7 @@ public final class GlobalIndexWriter {
         if (progress(fill.route()) > fill.asOf()) {
             return Result.Outdated.OUTDATED;
         }
+        writes.at(0);
         IndexSizes sizes = new IndexSizes();
         for (Mutation mutation : fill.mutations()) {
             stage(mutation.storageKey(), mutation.entry(), sizes);

@@ -37,6 +37,7 @@ public final class ItemWriter {
     private final ChangeLog changes;
     private final ItemCollections collections;
     private final PreparedItems prepared;
+    private final Shares shares;
     private final ItemVersions versions;
 
     public ItemWriter(
@@ -46,6 +47,7 @@ public final class ItemWriter {
             ChangeLog changes,
             ItemCollections collections,
             PreparedItems prepared,
+            Shares shares,
             ItemVersions versions) {
         this.catalog = catalog;
         this.writes = writes;
@@ -53,6 +55,7 @@ public final class ItemWriter {
         this.changes = changes;
         this.collections = collections;
         this.prepared = prepared;
+        this.shares = shares;
         this.versions = versions;
     }
 
@@ -74,8 +77,8 @@ public final class ItemWriter {
         }
     }
 
-    public Result stage(long sequence, ItemCommand command) {
-        return stage(sequence, null, change(command, false));
+    public Result stage(long sequence, long time, ItemCommand command) {
+        return stage(sequence, time, null, change(command, null));
     }
 
     /**
@@ -83,31 +86,34 @@ public final class ItemWriter {
      *
      * @param transaction of which it is a part, and which has called {@link #checkCollection}; or null
      */
-    public Result.Written stage(long sequence, @Nullable TransactionId transaction, Change change) {
+    public Result.Written stage(long sequence, long time, @Nullable TransactionId transaction, Change change) {
         PartitionPlace place = change.place();
         if (place == null) {
             return change.written();
         }
-        ChangeRecord stored = new ChangeRecord(sequence, change.before(), change.after(), transaction);
+        ChangeRecord stored = new ChangeRecord(sequence, change.before(), change.after(), transaction, time);
         return new Result.Written(change.before(), change.after(), stage(place, change.storageKey(), stored));
     }
 
     /**
      * What a write changes.
      *
-     * @param isPart whether it is a part of a transaction
-     * @throws StoreException if the write is refused; TRANSACTION_CONFLICT if a transaction has locked the item
+     * @param transaction of which it is a part, or null
+     * @throws StoreException if the write is refused; TRANSACTION_CONFLICT if a transaction has locked the item, GUARDED if one guards it
      */
-    public Change change(ItemCommand command, boolean isPart) {
+    public Change change(ItemCommand command, @Nullable TransactionId transaction) {
+        boolean isPart = transaction != null;
+        boolean isCheck = command instanceof ItemCommand.CheckItem;
         byte[] storageKey = command.storageKey();
         PartitionPlace place = catalog.served(storageKey);
         if (place == null || place.index() != null) {
             throw CatalogRefusals.moved();
         } else if (prepared.holder(storageKey) != null) {
             throw StoreException.conflict();
+        } else if (!isCheck && shares.isGuarded(storageKey, transaction)) {
+            throw CatalogRefusals.guarded();
         }
         Item before = read(storageKey);
-        boolean isCheck = command instanceof ItemCommand.CheckItem;
         Item after = WriteEffect.after(command, place.table(), before, isPart);
         boolean nothing = isCheck || (before == null && after == null);
         return new Change(nothing ? null : place, storageKey, before, after, isCheck);
@@ -130,16 +136,17 @@ public final class ItemWriter {
     }
 
     /** Stages what a transaction has prepared, also where its partition is about to leave; where the table is gone, nothing. */
-    public void stagePrepared(long sequence, TransactionId transaction, byte[] storageKey, @Nullable Item after) {
+    public void stagePrepared(
+            long sequence, long time, TransactionId transaction, byte[] storageKey, @Nullable Item after) {
         PartitionPlace place = catalog.hosted(storageKey);
         Item before = read(storageKey);
         if (place != null && (before != null || after != null)) {
-            stage(place, storageKey, new ChangeRecord(sequence, before, after, transaction));
+            stage(place, storageKey, new ChangeRecord(sequence, before, after, transaction, time));
         }
     }
 
     /**
-     * Stages an item, or its absence, exactly as the partition's current set has it. Nothing can be refused here. That
+     * Stages an item, or its absence, exactly as the partition's current set has it, with its commit time. Nothing can be refused here. That
      * set also records the change for indexes.
      *
      * @param partition the id that the partition is going to have
@@ -196,7 +203,8 @@ public final class ItemWriter {
             ItemCollections.@Nullable Growth growth) {
         Table table = place.table();
         int partition = place.partition();
-        byte[] encoded = change.after() == null ? null : ItemEncoding.encode(change.after());
+        byte[] encoded = change.after() == null ? null : ItemEncoding.encode(change.after(), change.time());
+        writes.at(change.time());
         WriteBatch batch = writes.batch();
         if (encoded == null) {
             batch.delete(place.storageKey());

@@ -45,8 +45,7 @@ public record PreparedItem(
     byte[] encode() {
         byte[] item = after == null ? new byte[0] : ItemEncoding.encode(after);
         ByteWriter writer = new ByteWriter(ROOM + item.length);
-        writer.writeSigned(transaction.millis());
-        writer.writeSigned(transaction.random());
+        transaction.write(writer);
         writer.writeByte(outcome.code);
         if (after != null) {
             writer.writeBytes(item);
@@ -56,7 +55,7 @@ public record PreparedItem(
 
     static PreparedItem decode(byte[] row) {
         ByteReader reader = new ByteReader(row, 0, row.length, "A prepared item");
-        TransactionId id = new TransactionId(reader.readSignedLong(), reader.readSignedLong());
+        TransactionId id = TransactionId.read(reader);
         int code = reader.readByte();
         Outcome outcome = Outcome.of(code);
         if (outcome == null) {

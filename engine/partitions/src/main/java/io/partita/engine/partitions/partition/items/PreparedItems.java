@@ -4,6 +4,7 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.partitions.command.TransactionId;
 import io.partita.engine.partitions.keyspace.KeyRange;
+import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.keyspace.Space;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
 import io.partita.engine.storage.OrderedStore;
@@ -17,7 +18,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +29,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PreparedItems {
     /** More are refused, so that lost coordinators cannot fill the memory. */
-    static final int MOST = 100_000;
+    public static final int MOST = 300_000;
+
+    /** The limit for transactions of the ledger, which replicas of older releases apply too. */
+    public static final int MOST_OF_LEDGER = 100_000;
 
     private static final byte[] PREFIX = {(byte) Space.PREPARED.code()};
 
@@ -35,6 +41,11 @@ public final class PreparedItems {
 
     /** What takes the place of what is committed; empty where an item is unlocked. */
     private final Map<ByteBuffer, Optional<TransactionId>> staged = new HashMap<>();
+
+    /** How many more items are locked with what is staged. */
+    private int growth;
+
+    private final AtomicLong lockings = new AtomicLong();
 
     private PreparedItems(OrderedStore store) {
         this.store = store;
@@ -51,12 +62,18 @@ public final class PreparedItems {
                         PreparedItem.decode(rows.value()).transaction());
             }
         }
+        items.lockings.set(items.committed.isEmpty() ? 0 : 1);
         return items;
     }
 
     /** How many items are locked. */
     public int count() {
         return committed.size();
+    }
+
+    /** A number that is odd from before an item is locked in the store until no item is locked any more, and never comes back. */
+    public long lockings() {
+        return lockings.get();
     }
 
     /** The transactions that have locked items. */
@@ -101,19 +118,31 @@ public final class PreparedItems {
         return change == null ? committed.get(key) : change.orElse(null);
     }
 
+    /** Whether another transaction has locked an item in some ranges, with what is staged. */
+    @SuppressWarnings("ByteBufferBackingArray") // keys are wrapped arrays
+    public boolean isLockedByOthers(KeyRanges ranges, TransactionId own) {
+        return Stream.concat(committed.keySet().stream(), staged.keySet().stream())
+                .map(ByteBuffer::array)
+                .filter(ranges::contains)
+                .map(this::holder)
+                .anyMatch(holder -> holder != null && !holder.equals(own));
+    }
+
     /** Refuses a transaction if too many items are locked. */
-    public void checkRoom(int more) {
-        if (committed.size() + staged.size() + more > MOST) {
+    public void checkRoom(int more, int most) {
+        int locked = committed.size() + growth;
+        if (locked + more > most) {
             throw new StoreException(
                     ErrorCode.THROTTLED,
-                    "Transactions have locked " + committed.size() + " items of a replica set, and the most is "
-                            + MOST);
+                    "Transactions have locked " + locked + " items of a replica set, and the most is " + most);
         }
     }
 
     public void stage(StagedWrites writes, byte[] storageKey, PreparedItem item) {
         writes.batch().put(row(storageKey), item.encode());
         staged.put(ByteBuffer.wrap(storageKey), Optional.of(item.transaction()));
+        growth++;
+        lockings.updateAndGet(number -> number | 1);
     }
 
     /** Unlocks an item; answers what was to become of it, or null if this transaction has not locked it. */
@@ -127,6 +156,7 @@ public final class PreparedItems {
         }
         writes.batch().delete(row(storageKey));
         staged.put(ByteBuffer.wrap(storageKey), Optional.empty());
+        growth--;
         return PreparedItem.decode(row);
     }
 
@@ -140,13 +170,17 @@ public final class PreparedItems {
                     committed.remove(key);
                 }
             });
-            staged.clear();
+            discard();
         }
     }
 
     /** The batch was not committed. */
     public void discard() {
         staged.clear();
+        growth = 0;
+        if (committed.isEmpty()) {
+            lockings.updateAndGet(number -> number + (number & 1));
+        }
     }
 
     private static byte[] row(byte[] storageKey) {

@@ -1,5 +1,7 @@
 package io.partita.engine.partitions.partition.membership;
 
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.partitions.command.MetadataCommand;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.metadata.ClusterIdentity;
@@ -57,6 +59,10 @@ public final class ClusterWriter {
             return changeSet(state, change);
         } else if (command instanceof MetadataCommand.RaiseFeatureLevel raise) {
             return state.featureLevel() >= raise.level() ? state : state.withFeatureLevel(raise.level());
+        } else if (command instanceof MetadataCommand.ChangeTokenHomes change) {
+            boolean isNext = state.tokenHomes().precedes(change.homes())
+                    && change.homes().current().stream().noneMatch(state::isRetired);
+            return isNext ? state.withTokenHomes(change.homes()) : state;
         }
         return TaskWriter.next(state, command);
     }
@@ -153,6 +159,10 @@ public final class ClusterWriter {
             throw ClusterRefusals.retired(known.id());
         } else if (change.state() == ReplicaSetMembers.State.RETIRED) {
             checkHostsNothing(known.id());
+            if (state.tokenHomes().needs(known.id())) {
+                throw new StoreException(
+                        ErrorCode.RESOURCE_IN_USE, "Replica set " + known.id() + " still keeps the tokens of requests");
+            }
         }
         for (String node : change.nodes()) {
             if (!known.nodes().contains(node)) {

@@ -20,6 +20,7 @@ import io.partita.engine.partitions.partition.items.GlobalIndexWriter;
 import io.partita.engine.partitions.partition.items.ItemWriter;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
 import io.partita.engine.partitions.partition.staging.StagedCatalog;
+import io.partita.engine.partitions.partition.staging.StagedTime;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
 import io.partita.engine.storage.item.ItemEncoding;
 import java.nio.ByteBuffer;
@@ -33,8 +34,11 @@ public final class MoveWriter {
     private final StagedWrites writes;
     private final ItemWriter items;
     private final GlobalIndexWriter entries;
+    private final StagedTime time;
 
-    public MoveWriter(StagedCatalog catalog, StagedWrites writes, ItemWriter items, GlobalIndexWriter entries) {
+    public MoveWriter(
+            StagedCatalog catalog, StagedWrites writes, ItemWriter items, GlobalIndexWriter entries, StagedTime time) {
+        this.time = time;
         this.catalog = catalog;
         this.writes = writes;
         this.items = items;
@@ -90,6 +94,7 @@ public final class MoveWriter {
         PartitionMap sources = checkComing(complete.arrival()).table().partitions();
         MoveState state = checkAttempt(complete.arrival(), complete.attempt());
         int id = complete.arrival().id();
+        time.reach(complete.time());
         for (Progress progress : complete.progress()) {
             if (!sources.isPast(progress.source())) {
                 byte[] row = ByteBuffer.allocate(Long.BYTES)

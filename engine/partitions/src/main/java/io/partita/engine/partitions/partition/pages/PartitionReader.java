@@ -2,17 +2,18 @@ package io.partita.engine.partitions.partition.pages;
 
 import io.partita.engine.api.item.Item;
 import io.partita.engine.partitions.keyspace.KeyRange;
+import io.partita.engine.storage.OrderedReads;
 import io.partita.engine.storage.OrderedStore;
 import io.partita.engine.storage.item.ItemEncoding;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what a replica has committed. Safe for any number of threads. */
+/** Reads what a replica has committed, or a view of it. Safe for any number of threads. */
 public final class PartitionReader {
-    private final OrderedStore store;
+    private final OrderedReads store;
 
-    public PartitionReader(OrderedStore store) {
+    public PartitionReader(OrderedReads store) {
         this.store = store;
     }
 

@@ -25,6 +25,11 @@ public final class CatalogRefusals {
         return new StoreException(ErrorCode.MOVED, "The partition is not here");
     }
 
+    /** Of a write into a range that a committing transaction has read, and of a guard over what one is writing. */
+    public static StoreException guarded() {
+        return new StoreException(ErrorCode.GUARDED, "Another transaction is being committed in the same range");
+    }
+
     /** Of a change of the catalog where it is not kept, or of a copy where it is. */
     public static StoreException wrongSet(int replicaSetId) {
         return StoreException.validation(

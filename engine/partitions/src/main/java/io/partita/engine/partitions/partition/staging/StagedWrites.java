@@ -3,6 +3,7 @@ package io.partita.engine.partitions.partition.staging;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.storage.OrderedStore;
 import io.partita.engine.storage.WriteBatch;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -17,11 +18,19 @@ import org.jspecify.annotations.Nullable;
  * staged is looked up only when a later command reads, so a group of one command pays nothing for it.
  */
 public final class StagedWrites {
+    private static final int FEW = 1024;
+
     private final OrderedStore store;
     private final WriteBatch batch = new WriteBatch();
     private final Map<Key, WriteBatch.Change> latest = new HashMap<>();
     private final List<WriteBatch.Change> ranges = new ArrayList<>();
     private int lookedUp;
+
+    /** The commit time of each change, as far as {@link #at} has said it. */
+    private long[] times = new long[FEW];
+
+    private int timed;
+    private long time;
 
     public StagedWrites(OrderedStore store) {
         this.store = store;
@@ -53,6 +62,16 @@ public final class StagedWrites {
         return store.get(key);
     }
 
+    /** The number in a row, or 0 if there is no row. */
+    public long number(byte[] key) {
+        byte[] row = get(key);
+        return row == null ? 0 : ByteBuffer.wrap(row).getLong();
+    }
+
+    public void putNumber(byte[] key, long number) {
+        batch.put(key, ByteBuffer.allocate(Long.BYTES).putLong(number).array());
+    }
+
     /** The rows of a small range, in order. */
     public NavigableMap<byte[], byte[]> range(KeyRange range) {
         NavigableMap<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);
@@ -80,6 +99,22 @@ public final class StagedWrites {
         return Arrays.compareUnsigned(range.key(), key) <= 0 && Arrays.compareUnsigned(key, range.operand()) < 0;
     }
 
+    /** Sets the commit time of the changes that follow. */
+    public void at(long commitTime) {
+        int position = position();
+        if (position > times.length) {
+            times = Arrays.copyOf(times, 2 * position);
+        }
+        Arrays.fill(times, timed, position, time);
+        timed = position;
+        time = commitTime;
+    }
+
+    /** The commit time of a change of the batch. */
+    public long timeOf(int position) {
+        return position < timed ? times[position] : time;
+    }
+
     /** How much is staged, for {@link #rollBack}. */
     public int position() {
         return batch.changes().size();
@@ -90,12 +125,15 @@ public final class StagedWrites {
         List<WriteBatch.Change> changes = batch.changes();
         if (changes.size() > position) {
             changes.subList(position, changes.size()).clear();
+            timed = Math.min(timed, position);
             forgetLookups();
         }
     }
 
     public void clear() {
         batch.clear();
+        times = times.length > FEW ? new long[FEW] : times;
+        timed = 0;
         forgetLookups();
     }
 

@@ -11,19 +11,20 @@ import io.partita.engine.partitions.command.TransactionCommand.DecideTransaction
 import io.partita.engine.partitions.command.TransactionCommand.SettleClaim;
 import io.partita.engine.partitions.command.TransactionId;
 import io.partita.engine.partitions.keyspace.SystemKeys;
+import io.partita.engine.partitions.partition.items.Shares;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
 import io.partita.engine.partitions.partition.transactions.RequestTokens.Claim;
 import io.partita.engine.partitions.partition.transactions.RequestTokens.Committed;
 import io.partita.engine.partitions.partition.transactions.RequestTokens.Undecided;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The open transactions and the tokens of requests, in the metadata set. A transaction enters before it locks an item,
- * and can commit only while it is here. To cancel it is to remove it. So no decision depends on a clock, however late a
- * coordinator comes back. The other replica sets keep only the tokens that were claimed for them.
+ * The tokens of requests: those of which this replica set is the home, and those that were claimed for it.
+ *
+ * <p>Below feature level 3, the metadata set also keeps the open transactions here. A transaction enters before it locks an item, and can commit
+ * only while it is here. To cancel it is to remove it. So no decision depends on a clock, however late a coordinator comes back.
  */
 final class Ledger {
     static final int MOST_TRANSACTIONS = 100_000;
@@ -32,12 +33,15 @@ final class Ledger {
     static final int MOST_TOKENS = 10_000_000;
 
     private static final byte[] CLAIM_FENCE = SystemKeys.claimFence();
+    private static final byte[] TOKEN_EPOCH = SystemKeys.tokenEpoch();
 
     private final StagedWrites writes;
     private final RequestTokens requests;
+    private final Shares shares;
 
-    Ledger(StagedWrites writes) {
+    Ledger(StagedWrites writes, Shares shares) {
         this.writes = writes;
+        this.shares = shares;
         this.requests = new RequestTokens(writes);
     }
 
@@ -51,7 +55,7 @@ final class Ledger {
     Result admit(RepeatableRequest request) {
         advance(request.millis());
         RequestTokens.Entry entry = requests.find(request.token());
-        if (entry == null || (entry.state() instanceof Undecided open && find(open.transaction()) == null)) {
+        if (entry == null || (entry.state() instanceof Undecided open && !isOpen(open.transaction()))) {
             checkRoom(LedgerState.read(writes).tokens(), MOST_TOKENS, "request tokens of the last ten minutes");
             return null;
         } else if (entry.state() instanceof Claim claim) {
@@ -64,6 +68,38 @@ final class Ledger {
             return new Result.Repeated(committed.sizes());
         }
         throw RepeatableRequest.inProgress(null);
+    }
+
+    private boolean isOpen(TransactionId id) {
+        return shares.staged(id) != null || find(id) != null;
+    }
+
+    /** Notes that an admitted request has a share here. Its token is free again if the share is removed without {@link #remember}. */
+    void reserve(RepeatableRequest request, TransactionId id) {
+        requests.stage(request, new Undecided(id), null);
+    }
+
+    /** Remembers a request whose share is committed. */
+    void rememberReserved(RepeatableRequest request, List<Integer> sizes) {
+        requests.stage(request, new Committed(sizes), requests.find(request.token()));
+    }
+
+    /**
+     * Refuses a step of a coordinator that knows only earlier homes of tokens, and all such steps from now on.
+     *
+     * @throws StoreException MOVED
+     */
+    void enter(int epoch) {
+        long known = writes.number(TOKEN_EPOCH);
+        if (epoch < known) {
+            throw new StoreException(ErrorCode.MOVED, "The token of the request has another home");
+        } else if (epoch > known) {
+            writes.putNumber(TOKEN_EPOCH, epoch);
+        }
+    }
+
+    boolean hasTokens() {
+        return LedgerState.read(writes).hasTokens();
     }
 
     private static void checkRoom(int count, int most, String what) {
@@ -109,20 +145,15 @@ final class Ledger {
         if (earlier != null) {
             return earlier;
         }
-        if (!isBarred(settle.claim())) {
-            writes.batch()
-                    .put(
-                            CLAIM_FENCE,
-                            ByteBuffer.allocate(Long.BYTES)
-                                    .putLong(settle.claim())
-                                    .array());
+        if (settle.claim() > claimFence()) {
+            writes.putNumber(CLAIM_FENCE, settle.claim());
         }
         return Result.Done.DONE;
     }
 
-    boolean isBarred(long claim) {
-        byte[] fence = writes.get(CLAIM_FENCE);
-        return fence != null && claim <= ByteBuffer.wrap(fence).getLong();
+    /** The number up to which claims are barred. */
+    long claimFence() {
+        return writes.number(CLAIM_FENCE);
     }
 
     Result begin(BeginTransaction begin) {
@@ -132,7 +163,7 @@ final class Ledger {
             if (earlier != null) {
                 return earlier;
             }
-            requests.stage(request, new Undecided(begin.id()), null);
+            reserve(request, begin.id());
         }
         LedgerState state = LedgerState.read(writes);
         checkRoom(state.transactions(), MOST_TRANSACTIONS, "open transactions");

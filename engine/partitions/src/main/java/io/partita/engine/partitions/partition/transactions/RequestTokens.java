@@ -82,7 +82,7 @@ final class RequestTokens {
 
     private static State readState(ByteReader reader) {
         return switch (reader.readByte()) {
-            case UNDECIDED -> new Undecided(new TransactionId(reader.readSignedLong(), reader.readSignedLong()));
+            case UNDECIDED -> new Undecided(TransactionId.read(reader));
             case COMMITTED -> new Committed(readSizes(reader));
             case CLAIMED -> new Claim(reader.readSignedInt(), reader.readSignedLong());
             default -> throw reader.corrupt("its state is unknown");
@@ -109,8 +109,7 @@ final class RequestTokens {
         writer.writeBytes(request.digest());
         if (state instanceof Undecided undecided) {
             writer.writeByte(UNDECIDED);
-            writer.writeSigned(undecided.transaction().millis());
-            writer.writeSigned(undecided.transaction().random());
+            undecided.transaction().write(writer);
         } else if (state instanceof Committed committed) {
             writer.writeByte(COMMITTED);
             writer.writeVariable(committed.sizes().size());

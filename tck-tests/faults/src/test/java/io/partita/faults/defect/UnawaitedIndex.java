@@ -2,15 +2,15 @@ package io.partita.faults.defect;
 
 import io.partita.engine.api.Pending;
 import io.partita.engine.partitions.command.Command;
+import io.partita.engine.partitions.command.IndexCommand;
 import io.partita.engine.partitions.command.Result;
-import io.partita.engine.partitions.command.TransactionCommand.DecideTransaction;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.replication.ReplicationGroup;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** The coordinator acts on its decision to commit before the decision is in the ledger. */
-public final class UnwrittenDecision implements Defect {
+/** A read of an index does not wait for its changes, because they count as taken in when they are only sent. */
+public final class UnawaitedIndex implements Defect {
 
     @Override
     public ReplicationGroup group(ReplicationGroup sound, Supplier<Replica> replica) {
@@ -21,9 +21,8 @@ public final class UnwrittenDecision implements Defect {
             }
 
             private Pending<Result> proposeOne(Command command) {
-                return command instanceof DecideTransaction decide && decide.commit()
-                        ? Pending.of(new Result.Decided(true))
-                        : super.propose(List.of(command)).get(0);
+                Pending<Result> proposal = super.propose(List.of(command)).get(0);
+                return command instanceof IndexCommand.ApplyChanges ? Pending.of(Result.Done.DONE) : proposal;
             }
         };
     }

@@ -1,0 +1,61 @@
+package io.partita.engine.cluster.replicaset;
+
+import io.partita.engine.partitions.keyspace.KeyRanges;
+import io.partita.engine.partitions.replicaset.ViewStep;
+import io.partita.engine.storage.item.ByteReader;
+import io.partita.engine.storage.item.ByteWriter;
+import java.time.Duration;
+
+/** Steps of views as bytes: the id, the kind, and the other parts in the order of their declaration. Durations are milliseconds. */
+final class ViewStepEncoding {
+
+    private static final int OPEN = 0;
+    private static final int SETTLE = 1;
+    private static final int SEAL = 2;
+    private static final int RENEW = 3;
+    private static final int RELEASE = 4;
+
+    private ViewStepEncoding() {}
+
+    static void write(ByteWriter writer, ViewStep step) {
+        writer.writeSigned(step.id());
+        if (step instanceof ViewStep.Open open) {
+            writer.writeByte(OPEN);
+            open.ranges().write(writer);
+            writer.writeVariable(open.maxAge().toMillis());
+            writer.writeVariable(open.lease().toMillis());
+        } else if (step instanceof ViewStep.Settle settle) {
+            writer.writeByte(SETTLE);
+            writer.writeVariable(settle.time());
+            writer.writeVariable(settle.indexedTables().size());
+            settle.indexedTables().forEach(writer::writeVariable);
+            writer.writeByte(settle.seals() ? 1 : 0);
+        } else if (step instanceof ViewStep.Seal) {
+            writer.writeByte(SEAL);
+        } else if (step instanceof ViewStep.Renew) {
+            writer.writeByte(RENEW);
+        } else if (step instanceof ViewStep.Release) {
+            writer.writeByte(RELEASE);
+        }
+    }
+
+    static ViewStep read(ByteReader reader) {
+        long id = reader.readSignedLong();
+        int kind = reader.readByte();
+        return switch (kind) {
+            case OPEN ->
+                new ViewStep.Open(
+                        id,
+                        KeyRanges.read(reader),
+                        Duration.ofMillis(reader.readVariableInt()),
+                        Duration.ofMillis(reader.readVariableInt()));
+            case SETTLE ->
+                new ViewStep.Settle(
+                        id, reader.readVariableLong(), reader.readList(ByteReader::readVariableInt), reader.readFlag());
+            case SEAL -> new ViewStep.Seal(id);
+            case RENEW -> new ViewStep.Renew(id);
+            case RELEASE -> new ViewStep.Release(id);
+            default -> throw reader.corrupt("no step of a view is of the kind " + kind);
+        };
+    }
+}

@@ -1,0 +1,36 @@
+package io.partita.engine.partitions.partition.staging;
+
+import io.partita.engine.partitions.catalog.Catalog;
+import io.partita.engine.partitions.catalog.Partition;
+import io.partita.engine.partitions.catalog.PartitionPlace;
+import io.partita.engine.partitions.keyspace.KeyRange;
+import io.partita.engine.partitions.keyspace.Keyspace;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the partitions of a replica set that hold a range of one table or index. */
+public final class ServedRanges {
+
+    private ServedRanges() {}
+
+    /** The partitions in order, or null unless the set answers for all of the range. */
+    public static @Nullable List<Partition> of(Catalog catalog, int replicaSetId, KeyRange range) {
+        List<Partition> partitions = new ArrayList<>(1);
+        byte[] from = range.from();
+        while (Arrays.compareUnsigned(from, range.to()) < 0) {
+            PartitionPlace place = catalog.place(from);
+            if (place == null || !place.partition().isServedBy(replicaSetId)) {
+                return null;
+            }
+            partitions.add(place.partition());
+            long last = place.partition().range().last();
+            if (last == -1) {
+                break;
+            }
+            from = Keyspace.withHash(from, last + 1);
+        }
+        return partitions;
+    }
+}

@@ -1,0 +1,151 @@
+package io.partita.engine.partitions.partition.views;
+
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.partitions.catalog.Partition;
+import io.partita.engine.partitions.keyspace.KeyRanges;
+import io.partita.engine.partitions.keyspace.Keyspace;
+import io.partita.engine.partitions.keyspace.SystemKeys;
+import io.partita.engine.partitions.partition.pages.PartitionReader;
+import io.partita.engine.partitions.partition.sizes.PartitionSize;
+import io.partita.engine.partitions.partition.staging.StagedWrites;
+import io.partita.engine.storage.OrderedReads;
+import io.partita.engine.storage.OrderedStore;
+import io.partita.engine.storage.WriteBatch;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Some ranges of a replica at one commit time. It is a frozen state of the store, and the changes that arrive later but have at most that
+ * time: those of prepared transactions, and those that index maintenance still carries.
+ *
+ * <p>A view is opened, learns its time, and is sealed when all such changes have arrived. Only then is it read. Safe for any number of threads.
+ */
+public final class View implements AutoCloseable {
+
+    /** How many bytes of changes a view keeps before it knows which of them it needs. */
+    private static final long MOST_UNSORTED_BYTES = 16L << 20;
+
+    private final KeyRanges ranges;
+    private final OrderedStore.State state;
+    private final Recorder recorder;
+    private final long frozenIndex;
+    private final long openedAt;
+    private final Runnable onSealed;
+    private volatile @Nullable OrderedReads rows;
+
+    /** Collects the changes of some ranges, from before a state is frozen. */
+    static final class Recorder {
+
+        private final KeyRanges ranges;
+        private final List<Recorded> changes = new ArrayList<>(0);
+        private long time = Long.MAX_VALUE;
+        private long bytes;
+
+        Recorder(KeyRanges ranges) {
+            this.ranges = ranges;
+        }
+
+        /** @param index of the last command of the batch */
+        synchronized void record(long index, StagedWrites writes) {
+            List<WriteBatch.Change> batch = writes.batch().changes();
+            for (int i = 0; i < batch.size() && bytes <= MOST_UNSORTED_BYTES; i++) {
+                WriteBatch.Change change = batch.get(i);
+                if (writes.timeOf(i) <= time
+                        && change.kind() != WriteBatch.Kind.DELETE_RANGE
+                        && ranges.contains(change.key())) {
+                    changes.add(new Recorded(index, writes.timeOf(i), change));
+                    byte[] value = change.operand();
+                    bytes += time < Long.MAX_VALUE ? 0 : change.key().length + (value == null ? 0 : value.length);
+                }
+            }
+        }
+    }
+
+    private record Recorded(long index, long time, WriteBatch.Change change) {}
+
+    /**
+     * @param frozenIndex of the last command that the state has
+     * @param openedAt not below the time of any change in the state
+     */
+    View(OrderedStore.State state, Recorder recorder, long frozenIndex, long openedAt, Runnable onSealed) {
+        this.ranges = recorder.ranges;
+        this.state = state;
+        this.recorder = recorder;
+        this.frozenIndex = frozenIndex;
+        this.openedAt = openedAt;
+        this.onSealed = onSealed;
+    }
+
+    public KeyRanges ranges() {
+        return ranges;
+    }
+
+    /** The time of the replica set when the view was opened. Its own time cannot be earlier. */
+    public long openedAt() {
+        return openedAt;
+    }
+
+    /**
+     * Sets its time.
+     *
+     * @throws StoreException MOVED if too much was written since it was opened; the caller opens another one
+     */
+    public void setTime(long time) {
+        synchronized (recorder) {
+            if (recorder.bytes > MOST_UNSORTED_BYTES) {
+                throw new StoreException(ErrorCode.MOVED, "Too much was written while a snapshot was opened");
+            }
+            recorder.time = time;
+        }
+    }
+
+    /** Ends the collection of changes. */
+    public void seal() {
+        onSealed.run();
+        NavigableMap<byte[], WriteBatch.Change> later = new TreeMap<>(Arrays::compareUnsigned);
+        synchronized (recorder) {
+            if (rows == null) {
+                recorder.changes.stream()
+                        .filter(each -> each.index() > frozenIndex && each.time() <= recorder.time)
+                        .forEach(each -> later.put(each.change().key(), each.change()));
+                recorder.changes.clear();
+                rows = later.isEmpty() ? state : new OverlaidRows(state, later);
+            }
+        }
+    }
+
+    public boolean isSealed() {
+        return rows != null;
+    }
+
+    /** Reads the sealed view. */
+    public PartitionReader reader() {
+        return new PartitionReader(Objects.requireNonNull(rows, "a view is read before it is sealed"));
+    }
+
+    /** How many entries a partition has, by the sizes of the frozen state; empty if these are estimates. */
+    public OptionalLong count(Keyspace keyspace, Partition partition) {
+        if (state.get(SystemKeys.estimate(partition.id())) != null) {
+            return OptionalLong.empty();
+        }
+        byte[] sizes = state.get(SystemKeys.statistics(partition.id()));
+        long frozen = sizes == null
+                ? 0
+                : PartitionSize.decode(partition.id(), sizes).of(keyspace.id()).items();
+        return OptionalLong.of(
+                frozen + (rows instanceof OverlaidRows later ? later.growth(keyspace.range(partition.range())) : 0));
+    }
+
+    @Override
+    public void close() {
+        onSealed.run();
+        state.close();
+    }
+}

@@ -1,0 +1,7 @@
+/**
+ * The rows of a replica as they are at one commit time, while the replica goes on.
+ */
+@NullMarked
+package io.partita.engine.partitions.partition.views;
+
+import org.jspecify.annotations.NullMarked;

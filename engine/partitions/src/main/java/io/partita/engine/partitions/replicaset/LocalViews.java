@@ -1,0 +1,164 @@
+package io.partita.engine.partitions.replicaset;
+
+import io.partita.engine.api.Pending;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.partitions.catalog.Catalog;
+import io.partita.engine.partitions.catalog.Partition;
+import io.partita.engine.partitions.command.TransactionCommand.CloseTime;
+import io.partita.engine.partitions.keyspace.KeyRange;
+import io.partita.engine.partitions.keyspace.Keyspace;
+import io.partita.engine.partitions.partition.Replica;
+import io.partita.engine.partitions.partition.pages.PartitionReader;
+import io.partita.engine.partitions.partition.staging.CatalogRefusals;
+import io.partita.engine.partitions.partition.staging.ServedRanges;
+import io.partita.engine.partitions.partition.views.View;
+import io.partita.engine.partitions.replication.ReplicationGroup;
+import java.util.Arrays;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Opens and reads the views of the replica in this process. Safe for any number of threads. */
+final class LocalViews {
+
+    private final ReplicationGroup group;
+    private final Supplier<Replica> replica;
+    private final IndexBacklog backlog;
+    private final LockedReads locked;
+    private final HeldViews views;
+
+    LocalViews(
+            ReplicationGroup group,
+            Supplier<Replica> replica,
+            IndexBacklog backlog,
+            LockedReads locked,
+            HeldViews views) {
+        this.group = group;
+        this.replica = replica;
+        this.backlog = backlog;
+        this.locked = locked;
+        this.views = views;
+    }
+
+    /** The steps that block run when the caller waits, so that it can send its requests to other nodes first. */
+    Pending<Long> step(ViewStep step) {
+        if (step instanceof ViewStep.Open open) {
+            return Pending.deferred(() -> open(open));
+        } else if (step instanceof ViewStep.Settle settle) {
+            return Pending.deferred(() -> settle(settle));
+        } else if (step instanceof ViewStep.Seal) {
+            return Pending.deferred(() -> {
+                // Another leader may have acknowledged changes to index maintenance.
+                group.readBarrier();
+                return seal(held(step.id()));
+            });
+        } else if (step instanceof ViewStep.Renew) {
+            HeldViews.Held unused = views.use(step.id());
+        } else if (step instanceof ViewStep.Release) {
+            views.release(step.id());
+        }
+        return Pending.of(0L);
+    }
+
+    private HeldViews.Held held(long id) {
+        HeldViews.Held held = views.use(id);
+        if (held == null) {
+            throw HeldViews.gone();
+        }
+        return held;
+    }
+
+    private long open(ViewStep.Open open) {
+        group.readBarrier();
+        locked.finishCommitted(open.ranges());
+        Replica now = replica.get();
+        Catalog catalog = now.catalog();
+        open.ranges().list().forEach(range -> served(catalog, range));
+        View view = now.openView(open.ranges());
+        views.add(open, view, catalog);
+        return view.openedAt();
+    }
+
+    private List<Partition> served(Catalog catalog, KeyRange range) {
+        List<Partition> partitions = ServedRanges.of(catalog, replica.get().replicaSetId(), range);
+        if (partitions == null) {
+            throw CatalogRefusals.moved();
+        }
+        return partitions;
+    }
+
+    private long settle(ViewStep.Settle settle) {
+        HeldViews.Held held = held(settle.id());
+        held.view.setTime(settle.time());
+        if (replica.get().time() < settle.time()) {
+            group.apply(new CloseTime(settle.time()));
+        }
+        locked.finishUpTo(held.view.ranges(), settle.time());
+        for (int table : settle.indexedTables()) {
+            if (!backlog.catchUp(table)) {
+                throw new StoreException(
+                        ErrorCode.UNAVAILABLE, "Global indexes have not caught up with the writes of their table");
+            }
+        }
+        return settle.seals() ? seal(held) : 0;
+    }
+
+    /**
+     * A partition that is still here and not frozen takes the time of the snapshot along if it moves later. One that has been elsewhere
+     * meanwhile may have got writes there which the view lacks.
+     */
+    private long seal(HeldViews.Held held) {
+        held.view.seal();
+        Catalog now = replica.get().catalog();
+        if (!now.equals(held.catalog)) {
+            for (KeyRange range : held.view.ranges().list()) {
+                if (!lineages(served(now, range)).equals(lineages(served(held.catalog, range)))) {
+                    throw CatalogRefusals.moved();
+                }
+            }
+        }
+        return 0;
+    }
+
+    private static Set<Integer> lineages(List<Partition> partitions) {
+        return partitions.stream().map(Partition::lineage).collect(Collectors.toSet());
+    }
+
+    /** Reads a sealed view that has some ranges. */
+    <T extends @Nullable Object> T read(long id, List<KeyRange> ranges, Function<PartitionReader, T> reading) {
+        return inView(id, ranges, held -> reading.apply(held.view.reader()));
+    }
+
+    private <T extends @Nullable Object> T inView(long id, List<KeyRange> ranges, Function<HeldViews.Held, T> reading) {
+        HeldViews.Held held = held(id);
+        if (!held.view.isSealed()) {
+            throw HeldViews.gone();
+        } else if (!ranges.stream().allMatch(held.view.ranges()::covers)) {
+            throw CatalogRefusals.moved();
+        }
+        try {
+            return reading.apply(held);
+        } catch (StoreException failure) {
+            // The view was released during the read, or its store was closed.
+            throw failure.code() == ErrorCode.UNAVAILABLE ? HeldViews.gone() : failure;
+        }
+    }
+
+    /** The sizes in the view belong to the partitions as they were then, so a split since makes the number unknown. */
+    OptionalLong count(long id, Keyspace keyspace, KeyRange range) {
+        return inView(id, List.of(range), held -> {
+            Replica now = replica.get();
+            List<Partition> partitions = served(held.catalog, range);
+            KeyRange whole = keyspace.range(partitions.get(0).range());
+            boolean isKnown = Arrays.equals(whole.from(), range.from())
+                    && Arrays.equals(whole.to(), range.to())
+                    && partitions.equals(ServedRanges.of(now.catalog(), now.replicaSetId(), range));
+            return isKnown ? held.view.count(keyspace, partitions.get(0)) : OptionalLong.empty();
+        });
+    }
+}

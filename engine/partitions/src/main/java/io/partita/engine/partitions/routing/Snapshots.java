@@ -1,0 +1,236 @@
+package io.partita.engine.partitions.routing;
+
+import io.partita.engine.api.CallLimit;
+import io.partita.engine.api.Pending;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.request.Snapshot;
+import io.partita.engine.api.request.SnapshotRequest;
+import io.partita.engine.api.table.TableDescription.Status;
+import io.partita.engine.partitions.catalog.Catalog;
+import io.partita.engine.partitions.catalog.Index;
+import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.keyspace.KeyRanges;
+import io.partita.engine.partitions.replicaset.ReplicaSets;
+import io.partita.engine.partitions.replicaset.SetReads;
+import io.partita.engine.partitions.replicaset.ViewStep;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens snapshots. Each replica set freezes a view and says its time. The latest of these times is that of the snapshot: it is at least
+ * that of every acknowledged write, whatever the clocks of the nodes say. Each set then completes its view up to that time. Safe for any number
+ * of threads.
+ */
+final class Snapshots {
+
+    /** For a snapshot that lasts one request. */
+    static final Duration BRIEF = Duration.ofSeconds(30);
+
+    private static final int MOST_ATTEMPTS = 30;
+
+    private final Tables tables;
+    private final ReplicaSets sets;
+    private final LongSupplier ids;
+
+    Snapshots(Tables tables, ReplicaSets sets, LongSupplier ids) {
+        this.tables = tables;
+        this.sets = sets;
+        this.ids = ids;
+    }
+
+    /**
+     * What a snapshot has.
+     *
+     * @param indexed the tables of which it has global indexes
+     */
+    record Scope(SetRanges ranges, List<Table> indexed) {}
+
+    Snapshot open(SnapshotRequest request) {
+        return open(() -> scope(request.indexes()), request.maxAge(), request.lease());
+    }
+
+    private Scope scope(@Nullable Map<String, Set<String>> names) {
+        Catalog known = tables.known();
+        Catalog catalog = names != null
+                        && names.entrySet().stream().allMatch(each -> has(known.table(each.getKey()), each.getValue()))
+                ? known
+                : tables.refreshed();
+        Scope scope = new Scope(new SetRanges(), new ArrayList<>());
+        if (names == null) {
+            catalog.tables().forEach(table -> add(scope, table, index -> true));
+        } else {
+            names.forEach((name, indexes) -> {
+                Table table = catalog.table(name);
+                if (table != null) {
+                    add(scope, table, index -> indexes.contains(index.name()));
+                }
+            });
+        }
+        return scope;
+    }
+
+    private static boolean has(@Nullable Table table, Set<String> indexes) {
+        return table != null
+                && indexes.stream()
+                        .map(table::index)
+                        .allMatch(index -> index != null && index.status() == Status.ACTIVE);
+    }
+
+    private static void add(Scope scope, Table table, Predicate<Index> isWanted) {
+        scope.ranges().addAll(table.items(), table.partitions());
+        List<Index> indexes = table.indexes().stream()
+                .filter(index -> !index.isGlobal() || (index.status() == Status.ACTIVE && isWanted.test(index)))
+                .toList();
+        indexes.forEach(index -> scope.ranges().addAll(index.keyspace(), index.partitions()));
+        if (indexes.stream().anyMatch(Index::isGlobal)) {
+            scope.indexed().add(table);
+        }
+    }
+
+    /** @param scope asked again for each attempt, because partitions may have moved */
+    Snapshot open(Supplier<Scope> scope, Duration maxAge, Duration lease) {
+        if (!tables.hasCommitTimes()) {
+            throw new StoreException(
+                    ErrorCode.NOT_SUPPORTED,
+                    "This cluster has no snapshots until all its nodes run release 0.3.0 or a later one");
+        }
+        for (int attempt = 1; ; attempt++) {
+            Scope now = scope.get();
+            Map<Integer, KeyRanges> ranges = now.ranges().bySet();
+            SnapshotId id = new SnapshotId(ids.getAsLong() | 1, List.copyOf(ranges.keySet()));
+            boolean isOpen = false;
+            try {
+                long time = everywhere(id, set -> new ViewStep.Open(id.view(), ranges.get(set), maxAge, lease));
+                isOpen = true;
+                complete(id, time, now.indexed());
+                return id.encode();
+            } catch (StoreException failure) {
+                tell(id, new ViewStep.Release(id.view()));
+                // A set that could not be opened has been searched for long enough.
+                boolean mayPass =
+                        failure.code() == ErrorCode.MOVED || (isOpen && failure.code() != ErrorCode.CORRUPTION);
+                if (!mayPass || attempt == MOST_ATTEMPTS) {
+                    throw new StoreException(
+                            failure.code() == ErrorCode.CORRUPTION ? failure.code() : ErrorCode.UNAVAILABLE,
+                            "No snapshot could be opened: " + failure.getMessage(),
+                            failure);
+                }
+            }
+            CallLimit.current().check();
+            tables.awaitMoves(attempt);
+        }
+    }
+
+    private void complete(SnapshotId id, long time, List<Table> indexed) {
+        everywhere(
+                id,
+                set -> new ViewStep.Settle(
+                        id.view(),
+                        time,
+                        indexed.stream()
+                                .filter(table -> table.sets().contains(set))
+                                .map(Table::id)
+                                .toList(),
+                        indexed.isEmpty()));
+        if (!indexed.isEmpty()) {
+            everywhere(id, set -> new ViewStep.Seal(id.view()));
+        }
+    }
+
+    /** Does a step in all sets at once, and returns the highest answer. */
+    private long everywhere(SnapshotId id, IntFunction<ViewStep> step) {
+        List<Pending<Long>> answers = new ArrayList<>(id.replicaSetIds().size());
+        id.replicaSetIds().forEach(set -> answers.add(sets.set(set).step(step.apply(set))));
+        long highest = 0;
+        for (Pending<Long> answer : answers) {
+            highest = Math.max(highest, answer.get());
+        }
+        return highest;
+    }
+
+    void renew(Snapshot snapshot) {
+        SnapshotId id = SnapshotId.decode(snapshot);
+        tell(id, new ViewStep.Renew(id.view()));
+    }
+
+    void release(Snapshot snapshot) {
+        SnapshotId id = SnapshotId.decode(snapshot);
+        tell(id, new ViewStep.Release(id.view()));
+    }
+
+    /** A view that does not hear of it ends with its lease. */
+    private void tell(SnapshotId id, ViewStep step) {
+        for (int replicaSetId : id.replicaSetIds()) {
+            try {
+                Pending<Long> unused = sets.set(replicaSetId).step(step);
+            } catch (StoreException unknownSet) {
+                return;
+            }
+        }
+    }
+
+    /**
+     * Reads in a snapshot that lasts as long as the reading. While the cluster has none, it reads the current state consistently.
+     *
+     * @param reading gets the snapshot, or {@link Snapshot#OF_REQUEST} for none
+     */
+    <T> T briefly(Supplier<Scope> scope, Function<Snapshot, T> reading) {
+        if (!tables.hasCommitTimes()) {
+            return reading.apply(Snapshot.OF_REQUEST);
+        }
+        for (int attempt = 1; ; attempt++) {
+            Snapshot snapshot = open(scope, BRIEF, BRIEF);
+            try {
+                return reading.apply(snapshot);
+            } catch (StoreException failure) {
+                // The caller has seen nothing of a snapshot whose node has stopped.
+                if (failure.code() != ErrorCode.SNAPSHOT_GONE || attempt == 3) {
+                    throw failure;
+                }
+            } finally {
+                release(snapshot);
+            }
+        }
+    }
+
+    /** The scope of some tables, each with some of its global indexes. */
+    Supplier<Scope> of(Map<String, Set<String>> indexes) {
+        return () -> scope(indexes);
+    }
+
+    /**
+     * Does a read that begins with finding a table.
+     *
+     * @param snapshot an open one; otherwise the reading gets the replica sets themselves
+     */
+    <T> T read(@Nullable Snapshot snapshot, Function<IntFunction<SetReads>, T> reading) {
+        if (snapshot == null || snapshot.equals(Snapshot.OF_REQUEST)) {
+            return tables.following(() -> reading.apply(sets::set));
+        }
+        SnapshotId id = SnapshotId.decode(snapshot);
+        for (boolean isRefreshed = false; ; isRefreshed = true) {
+            try {
+                return reading.apply(expected -> new SnapshotReads(sets, id, expected));
+            } catch (StoreException failure) {
+                if (failure.code() != ErrorCode.MOVED) {
+                    throw failure;
+                } else if (isRefreshed) {
+                    throw new StoreException(
+                            ErrorCode.SNAPSHOT_GONE,
+                            "The table or index is not in the snapshot: it was created or truncated after it");
+                }
+                Catalog unused = tables.refreshed();
+            }
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package io.partita.engine.partitions.transaction;
+
+import io.partita.engine.api.Pending;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.partitions.command.Command;
+import io.partita.engine.partitions.command.Result;
+import io.partita.engine.partitions.command.Result.Vote;
+import io.partita.engine.partitions.command.ShareState;
+import io.partita.engine.partitions.command.TransactionCommand.AskShare;
+import io.partita.engine.partitions.command.TransactionCommand.FinishItems;
+import io.partita.engine.partitions.command.TransactionCommand.FinishShare;
+import io.partita.engine.partitions.command.TransactionId;
+import io.partita.engine.partitions.partition.items.Share;
+import io.partita.engine.partitions.replicaset.Decisions;
+import io.partita.engine.partitions.replicaset.ReplicaSets;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.IntPredicate;
+
+/**
+ * Asks the replica sets of a transaction about their shares, and has them finish. A transaction is committed exactly if all its shares have been
+ * prepared, so any node finds its outcome without a ledger. Safe for any number of threads.
+ *
+ * <p>Source: Aguilera and others, "Sinfonia: a new paradigm for building scalable distributed systems", SOSP 2007.
+ */
+public final class Participants implements Decisions {
+
+    /** The most items of a piece in a cluster. */
+    static final int PIECE_ITEMS = 100;
+
+    /** A piece ends with the item that passes this. */
+    static final int PIECE_BYTES = 512 << 10;
+
+    /** How many pieces of a share are under way at once. Together they fit a message. */
+    static final int ROUND = 6;
+
+    private final ReplicaSets sets;
+    private final LedgerClient ledger;
+    private final IntPredicate isRetired;
+
+    /** @param isRetired whether a replica set has ended, which it does only without shares */
+    public Participants(ReplicaSets sets, IntPredicate isRetired) {
+        this.sets = sets;
+        this.ledger = new LedgerClient(sets);
+        this.isRetired = isRetired;
+    }
+
+    @Override
+    public boolean isCommitted(TransactionId id) {
+        return ledger.isCommitted(id);
+    }
+
+    @Override
+    public void finish(int replicaSetId, FinishItems finish) {
+        ledger.apply(replicaSetId, finish);
+    }
+
+    @Override
+    public long commitTime(int replicaSetId, Share share, long closed) {
+        if (share.state() != ShareState.PREPARED) {
+            return share.state() == ShareState.COMMITTED ? share.time() : 0;
+        }
+        List<Integer> others = share.plan().participants().stream()
+                .filter(id -> id != replicaSetId)
+                .toList();
+        return commitTime(others, new AskShare(share.id(), closed, false), share.time());
+    }
+
+    /**
+     * The commit time that follows from the votes of some replica sets, or 0 if one of them has no prepared share.
+     *
+     * @param preparedAt the latest time at which one of the other participants has prepared
+     * @throws StoreException UNAVAILABLE if it depends on a set that does not answer
+     */
+    long commitTime(List<Integer> asked, AskShare ask, long preparedAt) {
+        List<Pending<Result>> votes =
+                asked.stream().map(id -> propose(id, List.of(ask)).get(0)).toList();
+        long latest = preparedAt;
+        StoreException failure = null;
+        for (Pending<Result> pending : votes) {
+            try {
+                Vote vote = (Vote) pending.get();
+                if (vote.state() != ShareState.PREPARED) {
+                    return vote.state() == ShareState.COMMITTED ? vote.time() : 0;
+                }
+                latest = Math.max(latest, vote.time());
+            } catch (StoreException silent) {
+                failure = silent;
+            }
+        }
+        if (failure != null) {
+            throw new StoreException(
+                    ErrorCode.UNAVAILABLE,
+                    "The outcome of a transaction cannot be found: " + failure.getMessage(),
+                    failure);
+        }
+        return latest + 1;
+    }
+
+    @Override
+    public void finish(int replicaSetId, Share share, long commitTime) {
+        FinishShare finish = new FinishShare(
+                share.id(),
+                commitTime,
+                Math.max(PIECE_ITEMS, share.storageKeys().size()),
+                List.of(),
+                List.of());
+        finishRest(replicaSetId, finish, propose(replicaSetId, List.of(finish)).get(0));
+    }
+
+    /** Waits for the first command that finishes a share, and repeats it until no item is left. Returns the first vote. */
+    Vote finishRest(int replicaSetId, FinishShare finish, Pending<Result> first) {
+        Vote vote = (Vote) first.get();
+        FinishShare next = new FinishShare(finish.id(), finish.commitTime(), finish.numbers(), List.of(), List.of());
+        boolean isFinished = vote.isFinished();
+        while (!isFinished) {
+            for (Pending<Result> piece : propose(replicaSetId, Collections.nCopies(ROUND, next))) {
+                isFinished = ((Vote) piece.get()).isFinished();
+            }
+        }
+        return vote;
+    }
+
+    /** Sends questions or finishing steps. A retired set has no share. */
+    List<Pending<Result>> propose(int replicaSetId, List<Command> commands) {
+        return isRetired.test(replicaSetId)
+                ? Collections.nCopies(commands.size(), Pending.of(new Vote(ShareState.ABSENT, 0, true)))
+                : send(replicaSetId, commands);
+    }
+
+    /** Never throws: a failure is that of each proposal. */
+    List<Pending<Result>> send(int replicaSetId, List<Command> commands) {
+        try {
+            return sets.set(replicaSetId).propose(commands);
+
+        } catch (StoreException unknownSet) {
+            return Collections.nCopies(commands.size(), Pending.failed(unknownSet));
+        }
+    }
+}

@@ -1,0 +1,23 @@
+package io.partita.engine.storage;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The reads of an {@link OrderedStore}, or of one of its states. Safe for any number of threads. */
+public interface OrderedReads {
+
+    /** The value of a key, or null. */
+    byte @Nullable [] get(byte[] key);
+
+    /** The values of some keys, in their order, null where there is none. */
+    List<byte @Nullable []> multiGet(List<byte[]> keys);
+
+    /**
+     * The entries from one key (inclusive) to another (exclusive), as they were when this was called.
+     * Must be closed.
+     *
+     * @param to the end; here and wherever a range ends, an empty one means that it ends behind the last key
+     * @param descending whether to begin at the end
+     */
+    OrderedStore.Entries range(byte[] from, byte[] to, boolean descending);
+}

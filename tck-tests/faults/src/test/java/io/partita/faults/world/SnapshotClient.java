@@ -1,0 +1,167 @@
+package io.partita.faults.world;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.expression.Condition;
+import io.partita.engine.api.expression.KeyCondition;
+import io.partita.engine.api.expression.Projection;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.request.BatchGetRequest;
+import io.partita.engine.api.request.Page;
+import io.partita.engine.api.request.QueryRequest;
+import io.partita.engine.api.request.RangeReads;
+import io.partita.engine.api.request.ReadOptions;
+import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.Snapshot;
+import io.partita.engine.api.request.SnapshotRequest;
+import io.partita.engine.partitions.metadata.FeatureLevel;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads all lists in a snapshot: by a scan, in a global index, or by their keys. Each request goes to any node, some after a pause. */
+final class SnapshotClient {
+
+    private static final Duration AGE = Duration.ofSeconds(20);
+    private static final ReadOptions LISTS = ReadOptions.DEFAULT.withFilter(new Condition.Exists(ListItems.ELEMENTS));
+
+    private final WorldCluster cluster;
+    private final ListItems items;
+    private final Random random;
+
+    SnapshotClient(WorldCluster cluster, ListItems items) {
+        this.cluster = cluster;
+        this.items = items;
+        this.random = cluster.network().scheduler().random();
+    }
+
+    /**
+     * Reads the lists, unless a fault prevents it.
+     *
+     * @param needsPages whether only queries and scans in an open snapshot are read
+     * @param then gets the lists and the pages, while the snapshot is open
+     */
+    void read(boolean needsPages, BiConsumer<Map<String, List<Integer>>, RangeReads> then) {
+        int way = random.nextInt(needsPages ? 3 : 6);
+        Snapshot snapshot = null;
+        try {
+            Set<String> indexes = way == 0 ? Set.of(Schema.BY_GROUP) : Set.of();
+            snapshot = way > 3
+                    ? Snapshot.OF_REQUEST
+                    : ask(store -> store.openSnapshot(new SnapshotRequest(Map.of(Schema.TABLE, indexes), AGE)));
+            Reading reading = new Reading(snapshot);
+            switch (way) {
+                case 0 -> reading.query(Schema.BY_GROUP, ListItems.GROUP, 1 + random.nextInt(ListItems.COUNT));
+                case 1 -> reading.scan();
+                case 2 -> ListItems.names().forEach(list -> reading.query(null, AttributeValue.of(list), 0));
+                case 5 -> reading.query(Schema.BY_GROUP, ListItems.GROUP, 0);
+                default -> reading.getAll();
+            }
+            then.accept(reading.lists, new RangeReads(snapshot, reading.queries, reading.scans));
+        } catch (StoreException failure) {
+            checkIsOfAFault(failure);
+        }
+        // Some clients die with their snapshot.
+        if (snapshot != null && way <= 3 && random.nextInt(10) > 0) {
+            release(snapshot);
+        }
+    }
+
+    private void release(Snapshot snapshot) {
+        try {
+            ask(store -> {
+                store.release(snapshot);
+                return true;
+            });
+        } catch (StoreException failure) {
+            checkIsOfAFault(failure);
+        }
+    }
+
+    private void checkIsOfAFault(StoreException failure) {
+        switch (failure.code()) {
+            case UNAVAILABLE, UNKNOWN_OUTCOME, SNAPSHOT_GONE, NOT_SUPPORTED ->
+                cluster.network()
+                        .scheduler()
+                        .note("failed snapshot", failure.code().name());
+            default -> throw new AssertionError("A read in a snapshot failed", failure);
+        }
+    }
+
+    private <T> T ask(Function<ItemStore, T> operation) {
+        if (random.nextInt(4) == 0) {
+            cluster.network().scheduler().pause(Duration.ofMillis(random.nextInt(200)));
+        }
+        return new Asking<>(cluster, cluster.anySite(), process -> {
+                    // Below this level a request reads the current state, of which nothing is promised.
+                    if (process.state().featureLevel() < FeatureLevel.COMMIT_TIMES) {
+                        throw new StoreException(ErrorCode.NOT_SUPPORTED, "The node knows of no snapshots yet");
+                    }
+                    return operation.apply(process.store());
+                })
+                .answer();
+    }
+
+    /** What one snapshot has shown. */
+    private final class Reading {
+
+        private final Snapshot snapshot;
+        private final Map<String, List<Integer>> lists = new TreeMap<>();
+        private final List<QueryRequest> queries = new ArrayList<>();
+        private final List<ScanRequest> scans = new ArrayList<>();
+
+        Reading(Snapshot snapshot) {
+            this.snapshot = snapshot;
+            ListItems.names().forEach(list -> lists.put(list, List.of()));
+        }
+
+        void query(@Nullable String index, AttributeValue partition, int limit) {
+            pages(LISTS.withLimit(limit), options -> {
+                QueryRequest query = new QueryRequest(Schema.TABLE, index, KeyCondition.of(partition), true, options);
+                queries.add(query);
+                return ask(store -> store.query(query));
+            });
+        }
+
+        void scan() {
+            int segments = 1 + random.nextInt(2);
+            IntStream.range(0, segments)
+                    .forEach(segment -> pages(LISTS.withLimit(random.nextBoolean() ? 0 : 4), options -> {
+                        ScanRequest scan = new ScanRequest(Schema.TABLE, null, segment, segments, options);
+                        scans.add(scan);
+                        return ask(store -> store.scan(scan));
+                    }));
+        }
+
+        void getAll() {
+            List<PrimaryKey> keys =
+                    ListItems.names().stream().map(ListItems::key).toList();
+            take(ask(store -> store.batchGet(new BatchGetRequest(Schema.TABLE, keys, Projection.ALL, false, snapshot)))
+                    .items());
+        }
+
+        private void pages(ReadOptions options, Function<ReadOptions, Page> read) {
+            Item start = null;
+            do {
+                Page page = read.apply(options.in(snapshot).startingAfter(start));
+                take(page.items());
+                start = page.lastKey();
+            } while (start != null);
+        }
+
+        private void take(List<Item> found) {
+            found.forEach(item -> lists.put(Schema.keyOf(item).partition(), items.elements(item)));
+        }
+    }
+}
