@@ -1,5 +1,6 @@
 package io.partita.parser;
 
+import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Statement.AddColumn;
 import io.partita.parser.syntax.Statement.AddIndex;
@@ -181,6 +182,13 @@ final class DefinitionFormatter {
     void alterTable(AlterTable alter) {
         sql.add("ALTER TABLE ").name(alter.table()).add(" ");
         sql.list(alter.alterations(), alteration -> ALTERATIONS.run(this, alteration));
+    }
+
+    void comment(Statement.Comment comment) {
+        sql.add(comment.column().isPresent() ? "COMMENT ON COLUMN " : "COMMENT ON TABLE ").name(comment.table());
+        comment.column().ifPresent(column -> sql.add(".").name(column));
+        sql.add(" IS ");
+        comment.text().ifPresentOrElse(sql::string, () -> sql.add("NULL"));
     }
 
     void createView(CreateView create) {

@@ -1,5 +1,8 @@
 package io.partita.planner;
 
+import io.partita.planner.execute.write.OutdatedPlans;
+import java.util.stream.IntStream;
+import io.partita.planner.execute.read.Contention;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
@@ -105,7 +108,8 @@ public final class PreparedQuery {
 
     /**
      * Executes the statement. If the store does not know its table or index any more and nothing has happened yet, it
-     * is compiled and executed once again.
+     * is compiled and executed once again. If the store refuses it because the schema of its table has changed, it is compiled
+     * and executed again until the lock time-out.
      *
      * @param parameters a value for each parameter, null for SQL NULL
      * @throws QueryException if it is refused or fails
@@ -136,18 +140,42 @@ public final class PreparedQuery {
         requireAll(statement, parameters);
         statement.warnings().forEach(execution::warn);
         long requests = execution.tally().requests();
-        try {
-            return execute(statement, parameters, execution, executor);
-        } catch (QueryException failure) {
-            if (!isOutdated(failure) || execution.tally().requests() > requests) {
-                throw failure;
+        Contention contention = null;
+        for (boolean isFirst = true; ; isFirst = false) {
+            try {
+                return execute(statement, parameters, execution, executor);
+            } catch (QueryException failure) {
+                if (OutdatedPlans.isRefusal(failure)) {
+                    contention = beforeNextPlan(contention, failure, execution);
+                } else if (isFirst && isOutdated(failure) && execution.tally().requests() == requests) {
+                    engine.catalog().invalidateAll();
+                } else {
+                    throw failure;
+                }
             }
-            engine.catalog().invalidateAll();
-            return execute(current(), parameters, execution, executor);
+            statement = current();
         }
     }
 
-    private Outcome execute(
+    /**
+     * Forgets the table whose schema has changed. From the second time on, it pauses for the clients that change it.
+     *
+     * @param contention the result of the call before, or null
+     * @throws QueryException TRANSACTION_CONFLICT after the lock time-out
+     */
+    private Contention beforeNextPlan(@Nullable Contention contention, QueryException refusal, Execution execution) {
+        if (contention != null && !contention.pause()) {
+            throw OutdatedPlans.conflict(
+                    "other clients altered the table before each attempt of the statement, which has changed nothing; try again, or raise lockTimeout", refusal);
+        }
+        Plan plan = compiled.plan() instanceof Plan.Explaining explaining ? explaining.plan() : compiled.plan();
+        if (plan instanceof Plan.Writing writing) {
+            engine.catalog().invalidate(writing.write().table().name());
+        }
+        return contention == null ? new Contention(engine.pause(), execution) : contention;
+    }
+
+private Outcome execute(
             CompiledStatement statement,
             List<@Nullable AttributeValue> parameters,
             Execution execution,
@@ -180,7 +208,29 @@ public final class PreparedQuery {
      * @return the count of each, or why it failed
      */
     public List<BatchResult> executeEach(List<List<@Nullable AttributeValue>> parameters, Execution execution) {
-        return executeEach(parameters, execution, engine.executor());
+        List<BatchResult> results = new ArrayList<>(executeEach(parameters, execution, engine.executor()));
+        Contention contention = null;
+        for (List<Integer> open = refused(results); !open.isEmpty(); open = refused(results)) {
+            List<BatchResult> again;
+            try {
+                contention = beforeNextPlan(contention, ((BatchResult.Failed) results.get(open.get(0))).failure(), execution);
+                again = executeEach(open.stream().map(parameters::get).toList(), execution, engine.executor());
+            } catch (QueryException failure) {
+                again = Collections.nCopies(open.size(), new BatchResult.Failed(failure));
+            }
+            for (int i = 0; i < open.size(); i++) {
+                results.set(open.get(i), again.get(i));
+            }
+        }
+        return results;
+    }
+
+    /** The positions of the executions that the store has refused for their schema version. */
+    private static List<Integer> refused(List<BatchResult> results) {
+        return IntStream.range(0, results.size())
+                .filter(i -> results.get(i) instanceof BatchResult.Failed failed && OutdatedPlans.isRefusal(failed.failure()))
+                .boxed()
+                .toList();
     }
 
     /** The same in a transaction, which keeps what the others have written when one fails. */
@@ -242,8 +292,9 @@ public final class PreparedQuery {
 
     /** Whether the store does not know what the catalog knew: somebody else has changed a definition. */
     private static boolean isOutdated(QueryException failure) {
-        return failure.getCause() instanceof StoreException
-                && (failure.code() == QueryErrorCode.UNKNOWN_TABLE || failure.code() == QueryErrorCode.UNKNOWN_INDEX);
+        return failure.getCause() instanceof StoreException refusal
+                && (failure.code() == QueryErrorCode.UNKNOWN_TABLE || failure.code() == QueryErrorCode.UNKNOWN_INDEX
+                        || "The provided key element does not match the schema".equals(refusal.getMessage()));
     }
 
     private Arguments arguments(

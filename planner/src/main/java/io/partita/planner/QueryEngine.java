@@ -1,5 +1,8 @@
 package io.partita.planner;
 
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.execute.write.OutdatedPlans;
+import java.util.stream.Collectors;
 import io.partita.engine.api.ItemStore;
 import io.partita.parser.StatementParser;
 import io.partita.planner.bind.ViewDefinitionBinder;
@@ -33,6 +36,7 @@ public final class QueryEngine implements AutoCloseable {
     private final Transactions transactions;
     private final PlanExecutor executor;
     private final InstantSource clock;
+    private final Workers.Pause pause;
     private final Runnable stopWorkers;
 
     /** The query layer over a store, with the system's clock and workers of its own. */
@@ -67,6 +71,7 @@ public final class QueryEngine implements AutoCloseable {
         this.executor = new PlanExecutor(
                 transactions, catalog, workers, clock, view -> ViewDefinitionBinder.tables(view, catalog));
         this.clock = clock;
+ this.pause = workers.pause();
         this.stopWorkers = stopWorkers;
     }
 
@@ -82,7 +87,18 @@ public final class QueryEngine implements AutoCloseable {
 
     /** Sends what a transaction has come down to, as {@link Commit#send} says. */
     public void send(Commit commit) {
-        commit.send(store);
+        try {
+            commit.send(store);
+        } catch (QueryException failure) {
+            if (!OutdatedPlans.isRefusal(failure)) {
+                throw failure;
+            }
+            commit.tables().forEach(catalog::invalidate);
+            throw OutdatedPlans.conflict(
+                    "the table " + commit.tables().map(table -> '"' + table + '"').collect(Collectors.joining(" or "))
+                            + " was altered or replaced after the transaction's statements were planned; nothing was committed. Run the whole transaction again, its reads included",
+                    failure);
+        }
         // A sample that was taken during the transaction lacks its writes.
         commit.tables().forEach(table -> catalog.wrote(table, 0));
     }
@@ -113,6 +129,11 @@ public final class QueryEngine implements AutoCloseable {
     /** What tells statements the current time. */
     InstantSource clock() {
         return clock;
+    }
+
+    /** Waits between the attempts of a statement. */
+    Workers.Pause pause() {
+        return pause;
     }
 
     PlanExecutor executor() {

@@ -1,5 +1,6 @@
 package io.partita.jdbc.metadata;
 
+import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.jdbc.value.JdbcType;
 import io.partita.planner.model.catalog.Column;
@@ -94,7 +95,7 @@ public final class DescribedTypes {
         JdbcType type = JdbcType.of(column.type(), nativeDocuments);
         for (ColumnDefinition declared : declarations) {
             if (declared.name().equals(column.name())) {
-                return type.declaredAs(DeclaredType.of(declared.sqlType()));
+                return type.declaredAs(DeclaredType.of(declared), declared.byDefault() instanceof ColumnDefault.Identity);
             }
         }
         return type;

@@ -18,7 +18,7 @@ import io.partita.planner.model.catalog.TableSamples;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
-import io.partita.planner.model.type.ColumnDefault;
+import io.partita.engine.api.table.ColumnDefault;
 import java.sql.DatabaseMetaData;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -72,17 +72,29 @@ public final class TableListings {
         SearchPattern names = new SearchPattern(namePattern);
         List<@Nullable Object[]> rows = new ArrayList<>();
         List<String> tables = wanted.contains(SYSTEM_TABLE) || wanted.contains(TABLE) ? tables(names) : List.of();
-        add(rows, SYSTEM_TABLE, wanted, tables.stream().filter(SystemTables::contains));
-        add(rows, TABLE, wanted, tables.stream().filter(name -> !SystemTables.contains(name)));
-        add(rows, VIEW, wanted, wanted.contains(VIEW) ? views(names).map(View::name) : Stream.empty());
+        // The comment of each table would cost requests, so only a table that is asked for by name has it.
+        String remarks = tables.size() == 1 && tables.get(0).equals(names.asName()) ? comment(tables.get(0)) : null;
+        add(rows, SYSTEM_TABLE, wanted, tables.stream().filter(SystemTables::contains), null);
+        add(rows, TABLE, wanted, tables.stream().filter(name -> !SystemTables.contains(name)), remarks);
+        add(rows, VIEW, wanted, wanted.contains(VIEW) ? views(names).map(View::name) : Stream.empty(), null);
         return Listing.of(ListingColumns.TABLES, rows);
     }
 
-    private static void add(
-            List<@Nullable Object[]> rows, String type, List<@Nullable String> wanted, Stream<String> names) {
+    private @Nullable String comment(String name) {
+        try {
+            return find(name).map(table -> table.description().definition().comment()).orElse(null);
+        } catch (QueryException failure) {
+            if (!isDenial(failure)) {
+                throw failure;
+            }
+            return null;
+        }
+    }
+
+    private static void add(List<@Nullable Object[]> rows, String type, List<@Nullable String> wanted, Stream<String> names, @Nullable String remarks) {
         if (wanted.contains(type)) {
             names.forEach(name ->
-                    rows.add(new @Nullable Object[] {null, null, name, type, null, null, null, null, null, null}));
+                    rows.add(new @Nullable Object[] {null, null, name, type, remarks, null, null, null, null, null}));
         }
     }
 
@@ -97,7 +109,8 @@ public final class TableListings {
         List<@Nullable Object[]> rows = new ArrayList<>();
         for (TableSamples.Listed listed : catalog.samples().list(described(tables(names)), mayWrite)) {
             SqlTable table = listed.table();
-            if (listed.isDenied()) {
+            table.schemaWarning().ifPresent(warnings);
+ if (listed.isDenied()) {
                 warnings.accept(
                         "undeclared columns of \"" + table.name()
                                 + "\" are not listed, because this user may not scan it; allow dynamodb:Scan, or declare the columns");
@@ -135,7 +148,7 @@ public final class TableListings {
         for (int i = 0; i < columns.size(); i++) {
             Column column = columns.get(i);
             if (names.matches(column.name())) {
-                rows.add(column(table, column, columnTypes.of(column, declarations), i + 1));
+                rows.add(column(table, column, declarations, i + 1));
             }
         }
         return rows;
@@ -150,7 +163,8 @@ public final class TableListings {
         }
     }
 
-    private @Nullable Object[] column(String table, Column column, JdbcType type, int position) {
+    private @Nullable Object[] column(String table, Column column, List<ColumnDefinition> declarations, int position) {
+ JdbcType type = columnTypes.of(column, declarations);
         boolean required = isPrimaryKey(column) || column.isRequired();
         return new @Nullable Object[] {
             null,
@@ -164,7 +178,7 @@ public final class TableListings {
             type.isNumeric() ? type.scale() : null,
             type.isNumeric() ? 10 : null,
             required ? DatabaseMetaData.columnNoNulls : DatabaseMetaData.columnNullable,
-            remarks(column),
+            declarations.stream().filter(declared -> declared.name().equals(column.name())).findFirst().map(ColumnDefinition::comment).orElse(remarks(column)),
             column.byDefault() instanceof ColumnDefault.Value value ? value.expression() : null,
             null,
             null,

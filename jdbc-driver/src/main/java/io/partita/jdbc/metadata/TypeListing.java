@@ -28,7 +28,7 @@ public final class TypeListing {
                 .forEach(type -> rows.add(row(type, JdbcType.of(type, nativeDocuments))));
         for (String name : JdbcType.OTHER_NAMES) {
             SqlType type = Objects.requireNonNull(TypeNames.find(name));
-            rows.add(row(type, JdbcType.of(type, nativeDocuments).declaredAs(DeclaredType.of(name))));
+            rows.add(row(type, JdbcType.of(type, nativeDocuments).declaredAs(DeclaredType.of(name), false)));
         }
         // The sort is stable, so the closest type of each code stays first.
         rows.sort(Comparator.comparing(row -> (Integer) row[1]));

@@ -1,6 +1,6 @@
 package io.partita.jdbc.value;
 
-import io.partita.planner.model.type.ColumnDefault;
+import io.partita.engine.api.table.ColumnDefault;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.SqlType;
 import java.math.BigDecimal;
@@ -90,12 +90,12 @@ public record JdbcType(String name, int code, Class<?> javaClass, int precision,
     }
 
     /** With the name of a declaration if that is standard, and with its length or digits if writes keep them. */
-    public JdbcType declaredAs(DeclaredType declared) {
+    public JdbcType declaredAs(DeclaredType declared, boolean generated) {
         boolean isSized =
                 declared.isKept() && (code == Types.DECIMAL || code == Types.VARBINARY || name.equals("VARCHAR"));
         List<Integer> size = isSized ? declared.arguments() : List.of();
         String shown = OTHER_NAMES.contains(declared.name()) ? declared.name() : name;
-        boolean generated = declared.byDefault() instanceof ColumnDefault.Identity;
+        
         return size.isEmpty()
                 ? new JdbcType(shown, code, javaClass, precision, scale, generated)
                 : new JdbcType(shown, code, javaClass, size.get(0), size.size() > 1 ? size.get(1) : 0, generated);

@@ -20,6 +20,7 @@ statement
     | create
     | drop
     | alter
+    | comment
     | show
     | describe
     | begin
@@ -597,6 +598,10 @@ alter
     : ALTER (TABLE identifier alteration (COMMA alteration)* | SEQUENCE identifier RESTART WITH INTEGER)
     ;
 
+comment
+    : COMMENT_WORD ON (TABLE identifier | COLUMN identifier DOT identifier) IS (STRING | NULL)
+    ;
+
 alteration
     : ADD indexDeclaration
     | ADD keyConstraint
@@ -725,7 +730,7 @@ plainWord
     | SERIALIZABLE | SETS | SHOW | SORT | START | TABLE | TABLES | TEXT | TIES | TO | TRAILING
     | TRANSACTION | TRUNCATE | UNBOUNDED | UNCOMMITTED | UNIQUE | UPSERT | VALUE | VIEW | VIEWS | WEEK
     | WORK | WRITE | YEAR | ZONE
-    | LOCKED | NOWAIT | OF | SHARE | SKIP_WORD | WAIT
+    | COMMENT_WORD | LOCKED | NOWAIT | OF | SHARE | SKIP_WORD | WAIT
     ;
 
 clauseWord

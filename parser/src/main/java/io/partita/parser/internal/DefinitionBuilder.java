@@ -308,6 +308,14 @@ final class DefinitionBuilder {
         return new AlterTable(name(context.identifier()), alterations, source.position(context));
     }
 
+    Statement comment(PartitaParser.CommentContext context) {
+        return new Statement.Comment(
+                name(context.identifier(0)),
+                Optional.ofNullable(context.identifier(1)).map(this::name),
+                Optional.ofNullable(context.STRING()).map(text -> LiteralBuilder.unquote(source.text(text.getSymbol()))),
+                source.position(context));
+    }
+
     private Alteration alteration(PartitaParser.AlterationContext context) {
         Position position = source.position(context);
         if (context.keyConstraint() != null) {

@@ -77,10 +77,10 @@ final class DefinitionExecutor {
         try {
             store.updateTable(update);
         } catch (StoreException failure) {
-            if (failure.code() == ErrorCode.RESOURCE_IN_USE && update instanceof TableUpdate.Redefine redefine) {
+            if (failure.code() == ErrorCode.RESOURCE_IN_USE && update instanceof TableUpdate.Alter alter && !alter.name().equals(alter.table())) {
                 throw QueryException.of(
                         QueryErrorCode.DUPLICATE_TABLE,
-                        "there is a table \"" + redefine.name() + "\" already",
+                        "there is a table \"" + alter.name() + "\" already",
                         failure);
             }
             throw QueryException.of(failure);
@@ -101,39 +101,17 @@ final class DefinitionExecutor {
         }
     }
 
-    /** Of the definition as it is now, so that changes that were made since the statement was planned stay. */
-    /** The store takes whole definitions, so a change between the read and the write would be lost. */
+    /** If another client has changed the schema since the plan was made, this fails, and the statement is planned again. */
     private void redefine(Plan.RedefiningTable plan) {
-        catalog.alterAlone(() -> readAndRedefine(plan));
-    }
-
-    private void readAndRedefine(Plan.RedefiningTable plan) {
-        TableDefinition now;
+        String name = plan.name() == null ? plan.table() : plan.name();
         try {
-            now = store.describeTable(plan.table()).definition();
-        } catch (StoreException failure) {
-            catalog.invalidate(plan.table());
-            throw QueryException.of(failure);
-        }
-        List<ColumnDefinition> columns = new ArrayList<>(now.columns());
-        columns.removeIf(column -> plan.dropped().contains(column.name()));
-        for (ColumnDefinition added : plan.added()) {
-            columns.replaceAll(column -> column.name().equals(added.name()) ? added : column);
-            if (!columns.contains(added)) {
-                columns.add(added);
-            }
-        }
-        Map<String, String> tags = new HashMap<>(now.tags());
-        tags.putAll(plan.tags());
-        String name = plan.name() == null ? now.name() : plan.name();
-        try {
-            update(new TableUpdate.Redefine(now.name(), name, columns, tags));
+            update(new TableUpdate.Alter(plan.table(), name, plan.schema(), null, plan.version()));
         } finally {
             catalog.invalidate(name);
         }
     }
 
-    private void create(Plan.CreatingSequence plan) {
+private void create(Plan.CreatingSequence plan) {
         if (!catalog.sequences().create(plan.sequence()) && !plan.ifNotExists()) {
             throw new QueryException(
                     QueryErrorCode.DUPLICATE_TABLE,

@@ -1,5 +1,6 @@
 package io.partita.planner.execute;
 
+import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
@@ -68,7 +69,7 @@ final class ShownRows {
     private RowCursor tables(@Nullable String pattern) {
         LikePattern like = LikePattern.of(pattern == null ? "%" : pattern, "");
         for (String name : catalog.tableNames()) {
-            TableDescription description = like.matches(name) && !name.equals(SampleTable.NAME)
+            TableDescription description = like.matches(name) && !name.equals(SampleTable.NAME) && !name.equals(TableSchema.SYSTEM_TABLE)
                     ? catalog.keysOf(name).orElse(null)
                     : null;
             if (description != null) {

@@ -15,7 +15,7 @@ import io.partita.planner.model.column.IdentityColumn;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
-import io.partita.planner.model.type.ColumnDefault;
+import io.partita.engine.api.table.ColumnDefault;
 import io.partita.planner.model.type.DeclaredType;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,13 +35,7 @@ final class TableLifecycle {
     /** The sequence comes first, so that no client sees the table without it. */
     void create(Plan.CreatingTable plan) {
         String name = plan.definition().name();
-        if (TableTraits.isClosed(plan.definition()) && !store.capabilities().declaredColumns()) {
-            throw new QueryException(
-                    QueryErrorCode.INVALID_STATEMENT,
-                    store.capabilities().endpoint()
-                            + " keeps no tags of tables, and so no declared columns; leave out columns = 'closed'");
-        }
-        String sequence = plan.sequence() == null ? null : createUnderFreeName(plan.sequence());
+String sequence = plan.sequence() == null ? null : createUnderFreeName(plan.sequence());
         try {
             store.createTable(sequence == null ? plan.definition() : withSequence(plan.definition(), sequence));
         } catch (StoreException failure) {
@@ -74,17 +68,10 @@ final class TableLifecycle {
 
     private static TableDefinition withSequence(TableDefinition table, String sequence) {
         List<ColumnDefinition> columns = new ArrayList<>(table.columns());
-        columns.replaceAll(column -> {
-            DeclaredType declared = DeclaredType.of(column.sqlType());
-            return declared.byDefault() instanceof ColumnDefault.Identity identity
-                    ? new ColumnDefinition(
-                            column.name(),
-                            column.type(),
-                            declared.with(new ColumnDefault.Identity(identity.always(), sequence))
-                                    .stored())
-                    : column;
-        });
-        return new TableDefinition(table.name(), table.key(), columns, table.indexes(), table.tags());
+        columns.replaceAll(column -> column.byDefault() instanceof ColumnDefault.Identity identity
+                ? column.withDefault(new ColumnDefault.Identity(identity.always(), sequence))
+                : column);
+return new TableDefinition(table.name(), table.key(), columns, table.indexes(), table.tags());
     }
 
     /** The sequence that the table has now, or null. */

@@ -1,5 +1,7 @@
 package io.partita.planner.bind.context;
 
+import io.partita.planner.model.catalog.Named;
+import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Hint;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.InferredTypes;
@@ -67,6 +69,23 @@ public record Binding(
                 ofAllTables(settled(around)),
                 warnings,
                 names);
+    }
+
+    /** The table or view of this name, as {@link SqlCatalog#named} finds it. Warns if its schema record cannot be read. */
+    public Named named(Identifier name) {
+        Named named = catalog.named(name);
+        return named instanceof SqlTable table ? checked(table) : named;
+    }
+
+    /** The same for a statement that needs a table. */
+    public SqlTable table(Identifier name) {
+        return checked(catalog.table(name));
+    }
+
+    /** The table, after a warning if its schema record cannot be read. */
+ public SqlTable checked(SqlTable table) {
+        table.schemaWarning().ifPresent(text -> warnings.add(new Warning(SqlTable.UNREADABLE_SCHEMA, text)));
+        return table;
     }
 
     /** The hints of a SELECT of this text, and behind them those that go before them. */

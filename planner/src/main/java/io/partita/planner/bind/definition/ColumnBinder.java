@@ -1,5 +1,6 @@
 package io.partita.planner.bind.definition;
 
+import io.partita.engine.api.table.ColumnDefinition.Nullability;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
@@ -12,7 +13,7 @@ import io.partita.planner.model.column.ColumnRules;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Scalar;
-import io.partita.planner.model.type.ColumnDefault;
+import io.partita.engine.api.table.ColumnDefault;
 import io.partita.planner.model.type.DeclaredType;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -21,7 +22,7 @@ import java.util.function.Function;
 
 /** The declaration of a column to its definition. */
 final class ColumnBinder {
-    /** At Amazon all declarations of a table share the few KB of its tags. */
+    /** All declarations of a table share one record. */
     private static final int LONGEST_DEFAULT = 1_000;
 
     private final Function<Expression, Scalar> values;
@@ -37,20 +38,19 @@ final class ColumnBinder {
 
     ColumnDefinition bind(ColumnDeclaration column, String table) {
         AttributeType stored = KnownAttributeTypes.stored(KnownAttributeTypes.resolve(column.type()), column.type());
-        DeclaredType declared = DeclaredType.kept(
-                KnownAttributeTypes.text(column.type()),
-                column.notNull() || column.identity().isPresent());
-        if (column.identity().isPresent()) {
+        boolean isRequired = column.notNull() || column.identity().isPresent();
+        ColumnDefault sequence = null;
+if (column.identity().isPresent()) {
             Statement.Identity identity = column.identity().get();
             if (stored != AttributeType.N || column.defaultValue().isPresent()) {
                 throw Refusal.invalid(
                         "an identity column has a type of numbers, such as BIGINT, and no DEFAULT",
                         identity.position());
             }
-            declared = declared.with(new ColumnDefault.Identity(identity.always(), sequenceName(table, column)));
+            sequence = new ColumnDefault.Identity(identity.always(), sequenceName(table, column));
         }
-        ColumnDefinition definition = new ColumnDefinition(column.name().text(), stored, declared.stored());
-        return column.defaultValue()
+        ColumnDefinition definition = new ColumnDefinition(column.name().text(), stored, KnownAttributeTypes.text(column.type()), isRequired ? Nullability.NOT_NULL : Nullability.NULLABLE, sequence, null);
+ return column.defaultValue()
                 .map(value -> withDefault(definition, value))
                 .orElse(definition);
     }
@@ -66,7 +66,7 @@ final class ColumnBinder {
             throw Refusal.invalid("a DEFAULT has at most " + LONGEST_DEFAULT + " characters", value.position());
         }
         ColumnDefinition changed =
-                with(column, DeclaredType.of(column.sqlType()).with(new ColumnDefault.Value(text)));
+                column.withDefault(new ColumnDefault.Value(text));
         Scalar scalar = value(value);
         Arguments arguments = new Arguments(List.of(), Instant.EPOCH, ZoneOffset.UTC, Arguments.NONE.stopCheck());
         try {
@@ -85,7 +85,5 @@ final class ColumnBinder {
         return values.apply(value);
     }
 
-    static ColumnDefinition with(ColumnDefinition column, DeclaredType declared) {
-        return new ColumnDefinition(column.name(), column.type(), declared.stored());
-    }
+    
 }

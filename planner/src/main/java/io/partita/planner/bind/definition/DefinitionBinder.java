@@ -68,6 +68,8 @@ public final class DefinitionBinder {
             return dropIndex(drop);
         } else if (statement instanceof Statement.AlterTable alter) {
             return alter(alter);
+        } else if (statement instanceof Statement.Comment comment) {
+            return new TableAlteration(catalog.fresh(catalog.table(comment.table())), columns).bind(comment);
         } else if (statement instanceof Statement.Truncate truncate) {
             return new Plan.TruncatingTable(target(truncate.table()).name());
         }
@@ -131,7 +133,9 @@ public final class DefinitionBinder {
     }
 
     private String tableName(Identifier table) {
-        return catalog.table(table).name();
+        SqlTable found = catalog.table(table);
+        found.schemaWarning().ifPresent(text -> warnings.accept(new Warning(SqlTable.UNREADABLE_SCHEMA, text)));
+        return found.name();
     }
 
     private Plan drop(Statement.DropTable drop) {
@@ -172,7 +176,7 @@ public final class DefinitionBinder {
                 throw DefinedNames.taken(name, "table", other);
             }
         }
-        return new TableAlteration(table, columns).bind(alter.alterations());
+        return new TableAlteration(catalog.fresh(table), columns).bind(alter.alterations());
     }
 
     private static boolean changesIndex(Alteration alteration) {

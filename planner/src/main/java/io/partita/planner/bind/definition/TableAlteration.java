@@ -1,5 +1,7 @@
 package io.partita.planner.bind.definition;
 
+import io.partita.engine.api.table.TableSchema;
+import io.partita.engine.api.table.ColumnDefinition.Nullability;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
@@ -15,7 +17,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.Plan;
-import io.partita.planner.model.type.ColumnDefault;
+import io.partita.engine.api.table.ColumnDefault;
 import io.partita.planner.model.type.DeclaredType;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,17 +34,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class TableAlteration {
     private final TableDefinition table;
-    private final List<ColumnDefinition> added = new ArrayList<>();
-    private final List<String> dropped = new ArrayList<>();
+    private final long version;
+    private final List<ColumnDefinition> columns;
     private final Map<String, String> tags = new HashMap<>();
     private final Map<String, Scalar> backfill = new HashMap<>();
     private final ColumnBinder binder;
     private final KeyConstraints constraints;
     private @Nullable String name;
+ private @Nullable String comment;
 
     TableAlteration(SqlTable table, ColumnBinder binder) {
         this.table = table.description().definition();
-        this.binder = binder;
+        this.version = table.description().schemaStatus().version();
+this.columns = new ArrayList<>(this.table.columns());
+this.comment = this.table.comment();
+ this.binder = binder;
         this.constraints = new KeyConstraints(this.table.key(), table.columns());
     }
 
@@ -53,7 +59,25 @@ final class TableAlteration {
      */
     Plan bind(List<Alteration> alterations) {
         alterations.forEach(this::add);
-        return new Plan.RedefiningTable(table.name(), name, added, dropped, tags, backfill);
+        return plan();
+    }
+
+    /** The plan of COMMENT ON. An empty text removes the comment, as NULL does. */
+    Plan bind(Statement.Comment statement) {
+        String text = statement.text().filter(given -> !given.isEmpty()).orElse(null);
+        if (statement.column().isPresent()) {
+            ColumnDefinition column = existing(statement.column().get(), "; declare it with ADD COLUMN");
+            columns.set(columns.indexOf(column), column.withComment(text));
+        } else {
+            comment = text;
+        }
+        return plan();
+    }
+
+    private Plan plan() {
+        Map<String, String> options = TableSchema.optionsIn(table.tags());
+        options.putAll(tags);
+        return new Plan.RedefiningTable(table.name(), name, new TableSchema(columns, options, comment), version, backfill);
     }
 
     private void add(Alteration alteration) {
@@ -68,8 +92,7 @@ final class TableAlteration {
                     set.column(),
                     column -> set.value()
                             .map(value -> binder.withDefault(column, value))
-                            .orElseGet(() -> ColumnBinder.with(
-                                    column, DeclaredType.of(column.sqlType()).with(null))));
+                            .orElseGet(() -> column.withDefault(null)));
         } else if (alteration instanceof Statement.DropNotNull drop) {
             change(drop.column(), column -> optional(column, drop));
         } else if (alteration instanceof Statement.SetOptions set) {
@@ -98,9 +121,8 @@ final class TableAlteration {
         } else if (column.unique()) {
             constraints.checkUnique(List.of(columnName));
         }
-        boolean known = declared(columnName.text()).isPresent() && !dropped.contains(columnName.text());
-        if (known || added.stream().anyMatch(other -> other.name().equals(columnName.text()))) {
-            throw Refusal.twice("column", columnName);
+        if (columns.stream().anyMatch(other -> other.name().equals(columnName.text()))) {
+throw Refusal.twice("column", columnName);
         }
         ColumnDefinition definition = binder.bind(column, table.name());
         column.defaultValue().ifPresent(value -> backfill.put(columnName.text(), binder.value(value)));
@@ -111,39 +133,35 @@ final class TableAlteration {
                             columnName.text() + " is a " + key.type().words() + " in a key of the table",
                             column.type().position());
                 });
-        added.add(definition);
+        columns.add(definition);
     }
 
     private void change(Identifier name, UnaryOperator<ColumnDefinition> change) {
-        ColumnDefinition column = find(added, name).orElseGet(() -> existing(name, "; declare it with ADD COLUMN"));
-        if (DeclaredType.of(column.sqlType()).byDefault() instanceof ColumnDefault.Identity) {
+        ColumnDefinition column = existing(name, "; declare it with ADD COLUMN");
+        if (column.byDefault() instanceof ColumnDefault.Identity) {
             throw Refusal.invalid(
                     "an identity column does not change; ALTER SEQUENCE .. RESTART WITH sets its next value",
                     name.position());
         }
-        added.remove(column);
-        added.add(change.apply(column));
+        columns.set(columns.indexOf(column), change.apply(column));
     }
 
     private ColumnDefinition optional(ColumnDefinition column, Statement.DropNotNull drop) {
         if (table.key().contains(column.name())) {
             throw Refusal.invalid("column " + column.name() + " is in the key, and so never NULL", drop.position());
         }
-        DeclaredType declared = DeclaredType.of(column.sqlType());
-        return ColumnBinder.with(
-                column, new DeclaredType(declared.text(), declared.isKept(), false, declared.byDefault()));
+        return column.nullability() == Nullability.NOT_NULL ? column.withNullability(Nullability.NULLABLE) : column;
     }
 
-    private ColumnDefinition existing(Identifier column, String cure) {
-        return find(table.columns(), column)
-                .filter(found -> !dropped.contains(found.name()))
+private ColumnDefinition existing(Identifier column, String cure) {
+        return find(column)
                 .orElseThrow(() -> new QueryException(
                         QueryErrorCode.UNKNOWN_COLUMN,
                         "table " + table.name() + " declares no column " + column.text() + cure,
                         column.position()));
     }
 
-    private static Optional<ColumnDefinition> find(List<ColumnDefinition> columns, Identifier name) {
+    private Optional<ColumnDefinition> find(Identifier name) {
         String found = NameMatch.of(
                         name, columns.stream().map(ColumnDefinition::name).toList())
                 .found();
@@ -157,17 +175,11 @@ final class TableAlteration {
             throw Refusal.invalid(
                     "column " + columnName + " is in a key of the table or of one of its indexes", column.position());
         }
-        dropped.add(columnName);
-        added.removeIf(changed -> changed.name().equals(columnName));
+        columns.removeIf(each -> each.name().equals(columnName));
+        backfill.remove(columnName);
     }
 
-    private Optional<ColumnDefinition> declared(String column) {
-        return table.columns().stream()
-                .filter(each -> each.name().equals(column))
-                .findFirst();
-    }
-
-    private Optional<KeyAttribute> keyAttribute(String column) {
+private Optional<KeyAttribute> keyAttribute(String column) {
         return Stream.concat(
                         table.key().attributes().stream(),
                         table.indexes().stream().map(IndexDefinition::key).flatMap(key -> key.attributes().stream()))

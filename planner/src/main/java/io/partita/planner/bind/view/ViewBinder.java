@@ -43,7 +43,7 @@ public final class ViewBinder {
         if (binding.views().names().contains(name.text())) {
             binding.views().with(name.text());
         }
-        Named named = binding.catalog().named(name);
+        Named named = binding.named(name);
         if (named instanceof View view && reference.index().isPresent()) {
             throw view.isNoTable(reference.position());
         } else if (named instanceof SqlTable table) {

@@ -17,7 +17,7 @@ import io.partita.planner.model.column.RowDefaults;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
-import io.partita.planner.model.type.ColumnDefault;
+import io.partita.engine.api.table.ColumnDefault;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

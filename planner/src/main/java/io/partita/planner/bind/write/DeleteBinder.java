@@ -23,7 +23,7 @@ public final class DeleteBinder {
     }
 
     public BoundStatement bind(Delete delete) {
-        SqlTable table = binding.catalog().table(delete.table());
+        SqlTable table = binding.table(delete.table());
         TableScope scope = new TableScope(binding, table, delete.alias().orElse(null));
         WriteScope names =
                 new WriteScope(binding, scope, new WrittenTable(delete.table(), delete.alias(), delete.hints()));

@@ -53,7 +53,7 @@ public final class InsertBinder {
     public InsertBinder(Binding binding, Insert insert) {
         this.binding = binding;
         this.insert = insert;
-        this.table = binding.catalog().table(insert.table());
+        this.table = binding.table(insert.table());
         this.scope = new TableScope(binding, table, null);
         this.values = new ExpressionBinder(binding, null);
         this.defaults = DefaultBinder.of(table, binding);

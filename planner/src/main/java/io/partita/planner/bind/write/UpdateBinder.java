@@ -27,7 +27,7 @@ public final class UpdateBinder {
     public UpdateBinder(Binding binding, Update update) {
         this.binding = binding;
         this.update = update;
-        this.table = binding.catalog().table(update.table());
+        this.table = binding.table(update.table());
         this.scope = new TableScope(binding, table, update.alias().orElse(null));
         this.names = new WriteScope(binding, scope, new WrittenTable(update.table(), update.alias(), update.hints()));
         this.expressions = new ExpressionBinder(binding, names);

@@ -34,6 +34,10 @@ final class CommitFailures {
                     "the transaction may have been committed or not: " + failure.getMessage(),
                     failure);
         }
+        if (failure.isSchemaChanged()) {
+            // A conflict would make an atomic statement repeat its plan, which is outdated.
+            return QueryException.of(failure);
+        }
         QueryException worst = null;
         for (int i = 0; i < Math.min(items.size(), failure.reasons().size()); i++) {
             StoreException reason = failure.reasons().get(i).failure();

@@ -1,5 +1,6 @@
 package io.partita.planner.execute.transaction;
 
+import io.partita.engine.api.request.ReturnValues;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.expression.Update;
@@ -47,8 +48,7 @@ final class MergedWrite {
         Item after = tracked.after();
         if (!tracked.isRead()) {
             return after == null
-                    ? new WriteRequest.Delete(table, tracked.id().key(), WriteOptions.DEFAULT)
-                    : new WriteRequest.Put(table, after, WriteOptions.DEFAULT);
+                    ? new WriteRequest.Delete(table, tracked.id().key(), options(null)) : new WriteRequest.Put(table, after, options(null));
         }
         Set<String> changed = changed(before, after);
         boolean isReplaced = tracked.isReplaced() && after != null;
@@ -62,9 +62,12 @@ final class MergedWrite {
         return new WriteRequest.UpdateItem(table, tracked.id().key(), update(changed, after), unchanged(changed));
     }
 
-    private static WriteRequest withoutAnswer(WriteRequest request) {
-        Condition condition = request.options().condition();
-        WriteOptions options = condition == null ? WriteOptions.DEFAULT : WriteOptions.onlyIf(condition);
+    private WriteOptions options(@Nullable Condition condition) {
+        return new WriteOptions(condition, ReturnValues.NONE, false, tracked.schemaVersion());
+    }
+
+    private WriteRequest withoutAnswer(WriteRequest request) {
+        WriteOptions options = options(request.options().condition());
         if (request instanceof WriteRequest.Put put) {
             return new WriteRequest.Put(put.table(), put.item(), options);
         } else if (request instanceof WriteRequest.UpdateItem update) {
@@ -104,7 +107,7 @@ final class MergedWrite {
         Path key = Path.of(schema.partition().name());
         Item before = tracked.before();
         if (before == null) {
-            return WriteOptions.onlyIf(new Condition.NotExists(key));
+            return options(new Condition.NotExists(key));
         }
         Set<String> names = new TreeSet<>(others);
         names.addAll(tracked.seen().names());
@@ -121,6 +124,6 @@ final class MergedWrite {
             Path path = Path.of(name);
             conditions.add(value == null ? new Condition.NotExists(path) : Condition.equal(path, value));
         }
-        return WriteOptions.onlyIf(conditions.size() == 1 ? conditions.get(0) : new Condition.And(conditions));
+        return options(conditions.size() == 1 ? conditions.get(0) : new Condition.And(conditions));
     }
 }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param seen the attributes of {@code before} on which the transaction depends
  * @param isReplaced whether {@code after} owes nothing to {@code before} but what was seen
  * @param writer the statement that wrote it last, or null if it was only read
+ * @param schemaVersion that its first write was planned for, or 0
  */
 record TrackedItem(
         ItemId id,
@@ -26,16 +27,16 @@ record TrackedItem(
         @Nullable WriteRequest onlyWrite,
         SeenAttributes seen,
         boolean isReplaced,
-        @Nullable StatementOrigin writer) {
+        @Nullable StatementOrigin writer, long schemaVersion) {
 
     /** An item as the store has it. */
     static TrackedItem read(ItemId id, @Nullable Item item) {
-        return new TrackedItem(id, true, item, item, null, SeenAttributes.NONE, false, null);
+        return new TrackedItem(id, true, item, item, null, SeenAttributes.NONE, false, null, 0);
     }
 
     /** An item of which nothing needs to be known. */
     static TrackedItem unread(ItemId id) {
-        return new TrackedItem(id, false, null, null, null, SeenAttributes.NONE, false, null);
+        return new TrackedItem(id, false, null, null, null, SeenAttributes.NONE, false, null, 0);
     }
 
     boolean isWritten() {
@@ -53,8 +54,7 @@ record TrackedItem(
                 now,
                 isAlone ? request : null,
                 seen.plus(evaluation.used()).plus(shown),
-                isReplaced || !(request instanceof WriteRequest.UpdateItem),
-                by);
+                isReplaced || !(request instanceof WriteRequest.UpdateItem), by, isWritten() ? schemaVersion : request.options().schemaVersion());
     }
 
     /** After the values of attributes were shown to the program, or decided what it was told. */
@@ -62,12 +62,12 @@ record TrackedItem(
         if (!isRead || (onlyWrite == null && seen.contains(attributes))) {
             return this;
         }
-        return new TrackedItem(id, true, before, after, null, seen.plus(attributes), isReplaced, writer);
+        return new TrackedItem(id, true, before, after, null, seen.plus(attributes), isReplaced, writer, schemaVersion);
     }
 
     /** What is left of it when all its writes are taken back. */
     TrackedItem unwritten() {
-        return new TrackedItem(id, isRead, before, before, null, seen, false, null);
+        return new TrackedItem(id, isRead, before, before, null, seen, false, null, 0);
     }
 
     /** Whether there is nothing to write, because the item was only read or has become again what it was. */

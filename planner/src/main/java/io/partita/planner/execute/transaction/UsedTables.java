@@ -66,10 +66,8 @@ final class UsedTables {
                     ? CommitFailures.ofMissingTable(Stream.of(table), missing)
                     : missing;
         }
-        if (!now.created().equals(then.created())
-                || !now.definition().key().equals(then.definition().key())
-                || !now.definition().columns().equals(then.definition().columns())) {
-            throw new QueryException(
+        if (now.schemaStatus().version() != then.schemaStatus().version() || !now.definition().key().equals(then.definition().key())) {
+throw new QueryException(
                     QueryErrorCode.TRANSACTION_CONFLICT,
                     "the table \"" + table + "\" was altered or replaced during the transaction"
                             + CommitFailures.AGAIN);

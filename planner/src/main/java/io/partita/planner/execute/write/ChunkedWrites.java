@@ -103,10 +103,11 @@ final class ChunkedWrites implements AutoCloseable {
      *
      * @param again what executing the statement again means
      */
-    QueryException halfWay(QueryException failure, String again) {
+    QueryException halfWay(QueryException stop, String again) {
         if (written == 0 || store.undoesFailures()) {
-            return failure;
+            return stop;
         }
+        QueryException failure = OutdatedPlans.afterWrites(stop);
         Throwable cause = failure.getCause() == null ? failure : failure.getCause();
         return QueryException.of(
                 failure.code(),

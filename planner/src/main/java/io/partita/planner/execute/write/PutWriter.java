@@ -38,7 +38,7 @@ final class PutWriter {
                 : WriteOptions.onlyIf(WriteKeys.notExists(put.table()));
         WriteOptions returning = returnsOld() ? conditional.returning(ReturnValues.ALL_OLD) : conditional;
         this.options =
-                new WriteOptions(returning.condition(), returning.returnValues(), put.conflict() == Conflict.UPDATE);
+                put.table().guard(new WriteOptions(returning.condition(), returning.returnValues(), put.conflict() == Conflict.UPDATE));
     }
 
     private boolean returnsOld() {

@@ -87,7 +87,8 @@ final class RowsWriter {
             }
         }
         if (first != null) {
-            throw failed(failed, begin + results.size(), first);
+            boolean hasWritten = written > 0 && !store.undoesFailures();
+            throw failed(failed, begin + results.size(), hasWritten ? OutdatedPlans.afterWrites(first) : first);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.partita.planner.execute.write;
 
+import java.util.Collections;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteOutcome;
@@ -31,6 +32,9 @@ final class WriteSender {
     private final ReadContext context;
     private final MeteredStore store;
     private final HeldBackWrites heldBack;
+
+    /** Once the store has refused the plan, later writes wait for a new one, and so keep their order. */
+    private @Nullable WriteResult outdated;
 
     WriteSender(ReadContext context) {
         this.context = context;
@@ -89,7 +93,15 @@ final class WriteSender {
         List<WriteResult> results = new ArrayList<>(writes.size());
         while (results.size() < writes.size()) {
             int end = endOfChunk(writes, results.size());
-            results.addAll(executeChunk(writes.subList(results.size(), end)));
+            List<WriteResult> chunk = outdated == null
+                    ? executeChunk(writes.subList(results.size(), end))
+                    : Collections.nCopies(end - results.size(), outdated);
+            for (WriteResult result : chunk) {
+                if (result instanceof WriteResult.Failure failed && OutdatedPlans.isRefusal(failed.failure())) {
+                    outdated = result;
+                }
+            }
+            results.addAll(chunk);
         }
         return results;
     }

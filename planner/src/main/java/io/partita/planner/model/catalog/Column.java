@@ -1,6 +1,6 @@
 package io.partita.planner.model.catalog;
 
-import io.partita.planner.model.type.ColumnDefault;
+import io.partita.engine.api.table.ColumnDefault;
 import io.partita.planner.model.type.SqlType;
 import org.jspecify.annotations.Nullable;
 

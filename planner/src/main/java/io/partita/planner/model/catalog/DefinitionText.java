@@ -7,7 +7,7 @@ import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.parser.StatementParser;
-import io.partita.planner.model.type.ColumnDefault;
+import io.partita.engine.api.table.ColumnDefault;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
@@ -127,19 +127,19 @@ public final class DefinitionText {
                 .findFirst();
         // A key has a value anyway.
         String type = declared.map(column -> table.key().contains(column.name())
-                        ? DeclaredType.of(column.sqlType()).text() + byDefault(column)
+                        ? column.typeName() + byDefault(column)
                         : type(column))
                 .orElse(SqlType.of(attribute.type()).sqlName());
         return name(attribute.name()) + " " + type + role(attribute, schema);
     }
 
     private static String type(ColumnDefinition column) {
-        DeclaredType declared = DeclaredType.of(column.sqlType());
+        DeclaredType declared = DeclaredType.of(column);
         return declared.text() + (declared.isRequired() ? " NOT NULL" : "") + byDefault(column);
     }
 
     private static String byDefault(ColumnDefinition column) {
-        ColumnDefault byDefault = DeclaredType.of(column.sqlType()).byDefault();
+        ColumnDefault byDefault = column.byDefault();
         return byDefault == null ? "" : " " + byDefault.clause();
     }
 

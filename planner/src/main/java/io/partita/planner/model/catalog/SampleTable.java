@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Where clients share their samples of large tables: an ordinary table with an item for each. It holds names and types
- * of attributes, and no values. Tags would not do: they have no conditional write, so a sample could undo an ALTER TABLE.
+ * of attributes, and no values. The schema record would not do: each new sample would change its version.
  *
  * <p>A client works without this table, so no failure of the store leaves this class unless the call has to stop.
  */

@@ -39,7 +39,7 @@ public final class SqlCatalog {
     private final Map<String, SqlTable> tables = new ConcurrentHashMap<>();
     private final AtomicLong version = new AtomicLong();
     private final AtomicLong refreshAt;
-    private final Object alterations = new Object();
+    
     private final Map<String, AtomicLong> written = new ConcurrentHashMap<>();
 
     /**
@@ -126,14 +126,16 @@ public final class SqlCatalog {
         return new Sequences(store);
     }
 
-    /** Alters a table while no other connection that shares this catalog alters one. */
-    public void alterAlone(Runnable alteration) {
-        synchronized (alterations) {
-            alteration.run();
+    /** The table as the store describes it now, for a statement that changes its schema. */
+    public SqlTable fresh(SqlTable table) {
+        SqlTable now = describe(table.name());
+        if (now == null) {
+            invalidate(table.name());
         }
+        return now == null ? table(table.name()) : now;
     }
 
-    /** What the store can do. */
+/** What the store can do. */
     public Capabilities capabilities() {
         return store.capabilities();
     }
@@ -297,8 +299,8 @@ public final class SqlCatalog {
             TableDescription description = store.describeTable(name);
             SqlTable table = new SqlTable(description, TableColumns.of(description.definition()));
             SqlTable before = tables.put(name, table);
-            if (version.get() != asked) {
-                // Something was changed meanwhile, maybe this: the next one asks again.
+            if (version.get() != asked || description.status() == TableDescription.Status.CREATING) {
+                // The table may have changed meanwhile, or is not complete yet. The next caller asks again.
                 tables.remove(name, table);
                 return table;
             }

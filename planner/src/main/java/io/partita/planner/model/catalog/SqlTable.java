@@ -1,5 +1,6 @@
 package io.partita.planner.model.catalog;
 
+import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.table.TableDescription;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,9 @@ import java.util.Optional;
  */
 public record SqlTable(TableDescription description, List<Column> columns, CollectionSizes collections)
         implements Named {
+
+    /** The SQLSTATE of the warning about a schema record that is damaged or forbidden. */
+    public static final String UNREADABLE_SCHEMA = "01P20";
 
     public SqlTable {
         columns = List.copyOf(columns);
@@ -42,6 +46,18 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
     /** Whether it has the option {@code columns = 'closed'}, which refuses undeclared attributes. */
     public boolean isClosed() {
         return TableTraits.isClosed(description.definition());
+    }
+
+    /** The options of a write that was planned for this table. A store that can refuses it if the schema has changed since. */
+    public WriteOptions guard(WriteOptions options) {
+        TableDescription.SchemaStatus status = description.schemaStatus();
+        return status.guardsWrites() ? options.withSchemaVersion(status.version()) : options;
+    }
+
+    /** The text of the warning that its schema record cannot be read, if that is so. */
+    public Optional<String> schemaWarning() {
+        return Optional.ofNullable(description.schemaStatus().fault())
+                .map(fault -> "columns, defaults and constraints of table \"" + name() + "\" may be missing: " + fault);
     }
 
     /** The column of exactly this name. */

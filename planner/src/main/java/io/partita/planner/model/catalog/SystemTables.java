@@ -1,5 +1,6 @@
 package io.partita.planner.model.catalog;
 
+import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -32,7 +33,7 @@ public final class SystemTables {
         return table.equals(ViewTable.NAME)
                 || table.equals(Sequences.TABLE)
                 || table.equals(SampleTable.NAME)
-                || table.equals(LOCKS)
+                || table.equals(TableSchema.SYSTEM_TABLE) || table.equals(LOCKS)
                 || table.equals(ROW_LOCKS);
     }
 

@@ -66,9 +66,9 @@ final class TableColumns {
     }
 
     private static Column declared(ColumnDefinition column, Origin origin) {
-        DeclaredType declared = DeclaredType.of(column.sqlType());
+        DeclaredType declared = DeclaredType.of(column);
         SqlType named = TypeNames.find(declared.text());
         SqlType type = named == null ? SqlType.of(column.type()) : named;
-        return new Column(column.name(), type, declared.text(), origin, declared.isRequired(), declared.byDefault());
+        return new Column(column.name(), type, declared.text(), origin, declared.isRequired(), column.byDefault());
     }
 }

@@ -4,7 +4,7 @@ import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.TableDefinition;
 
 /**
- * The kind of a table and whether it is closed, as its tags record them. The tags do not begin with {@code partita:},
+ * The kind of a table and whether it is closed, as the options of its schema record them. Their names do not begin with {@code partita:},
  * because older drivers print such tags in SHOW CREATE TABLE as options that they cannot read back.
  */
 public final class TableTraits {

@@ -51,7 +51,7 @@ public final class ColumnRules {
     }
 
     private static ColumnRule rule(ColumnDefinition column, Role role, boolean isOfSqlTable) {
-        DeclaredType declared = DeclaredType.of(column.sqlType());
+        DeclaredType declared = DeclaredType.of(column);
         SqlType type = TypeNames.find(declared.name());
         return new ColumnRule(
                 column.name(),

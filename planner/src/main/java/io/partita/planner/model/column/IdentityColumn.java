@@ -4,7 +4,7 @@ import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
-import io.partita.planner.model.type.ColumnDefault;
+import io.partita.engine.api.table.ColumnDefault;
 import io.partita.planner.model.type.DeclaredType;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +14,7 @@ public record IdentityColumn(String name, ColumnDefault.Identity identity) {
     /** That of a table, or null. */
     public static @Nullable IdentityColumn of(TableDefinition table) {
         for (ColumnDefinition column : table.columns()) {
-            if (DeclaredType.of(column.sqlType()).byDefault() instanceof ColumnDefault.Identity identity) {
+            if (column.byDefault() instanceof ColumnDefault.Identity identity) {
                 return new IdentityColumn(column.name(), identity);
             }
         }

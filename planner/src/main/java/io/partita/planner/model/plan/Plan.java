@@ -1,5 +1,6 @@
 package io.partita.planner.model.plan;
 
+import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.TableDefinition;
@@ -147,23 +148,18 @@ public sealed interface Plan {
      * ALTER TABLE of columns, options and the name.
      *
      * @param name the name from here on, or null if it stays
-     * @param added columns to declare; one that is declared already keeps its place
-     * @param dropped columns that are not declared any more
-     * @param tags to set
+     * @param schema the schema from here on
+     * @param version of the schema that it was made from
      * @param backfill the defaults of new columns, which the existing items get
      */
     record RedefiningTable(
             String table,
             @Nullable String name,
-            List<ColumnDefinition> added,
-            List<String> dropped,
-            Map<String, String> tags,
+            TableSchema schema, long version,
             Map<String, Scalar> backfill)
             implements Defining {
         public RedefiningTable {
-            added = List.copyOf(added);
-            dropped = List.copyOf(dropped);
-            tags = Map.copyOf(tags);
+            
             backfill = Map.copyOf(backfill);
         }
     }

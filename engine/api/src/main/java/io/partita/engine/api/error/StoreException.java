@@ -16,6 +16,8 @@ public final class StoreException extends RuntimeException {
     private static final String INDEX_BACKLOG = "The level of configured provisioned throughput for one or more global"
             + " secondary indexes of the table was exceeded";
 
+    private static final String SCHEMA_CHANGED = "The request was made for another version of the schema of table ";
+
     private final ErrorCode code;
     private final transient @Nullable Item item;
     private final transient List<Reason> reasons;
@@ -135,5 +137,16 @@ public final class StoreException extends RuntimeException {
     /** Whether a write was refused only because global indexes do not keep up. It has not happened. */
     public boolean isIndexBacklog() {
         return code == ErrorCode.THROTTLED && String.valueOf(getMessage()).contains(INDEX_BACKLOG);
+    }
+
+/** The answer to a write or a change of a table that names another schema version than the table has. */
+    public static StoreException schemaChanged(String table) {
+        return validation(SCHEMA_CHANGED + table + ", which was altered or replaced; describe the table again");
+    }
+
+    /** Whether a request, or a part of a transaction, was refused for its schema version. It has not happened. */
+    public boolean isSchemaChanged() {
+        return (code == ErrorCode.VALIDATION && String.valueOf(getMessage()).startsWith(SCHEMA_CHANGED))
+                || reasons.stream().map(Reason::failure).anyMatch(part -> part != null && part.isSchemaChanged());
     }
 }

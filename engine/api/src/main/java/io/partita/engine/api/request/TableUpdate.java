@@ -1,5 +1,8 @@
 package io.partita.engine.api.request;
 
+import io.partita.engine.api.table.TableSchema;
+import io.partita.engine.api.table.TableDescription;
+import org.jspecify.annotations.Nullable;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableSettings;
@@ -7,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One change of a table (UpdateTable). What the protocol does not know, {@link Truncate} and {@link Redefine}, is refused
- * with NOT_SUPPORTED by a store that speaks it.
+ * One change of a table (UpdateTable). The protocol can neither truncate nor rename a table, so an endpoint other than a
+ * Partita server refuses that with NOT_SUPPORTED.
  */
 public sealed interface TableUpdate {
 
@@ -24,7 +27,7 @@ public sealed interface TableUpdate {
     record Truncate(String table) implements TableUpdate {}
 
     /**
-     * Changes what does not concern the items.
+     * Replaces the name, the columns and the tags, whatever they are now. {@link Alter} loses no concurrent change.
      *
      * @param name the name from here on, which may be the old one
      * @param columns the declared columns
@@ -35,6 +38,27 @@ public sealed interface TableUpdate {
         public Redefine {
             columns = List.copyOf(columns);
             tags = Map.copyOf(tags);
+        }
+
+        /** The same change of the table as it is described. */
+        public Alter on(TableDescription now) {
+            TableSchema schema = new TableSchema(columns, TableSchema.optionsIn(tags), now.definition().comment());
+            return new Alter(table, name, schema, TableSchema.otherTags(tags), now.schemaStatus().version());
+        }
+    }
+
+    /**
+     * Replaces the schema record by compare-and-set. If the record has another version, the store changes nothing and fails
+     * with {@code StoreException.isSchemaChanged}.
+     *
+     * @param name the name from here on, which may be the old one
+     * @param otherTags all tags beside the options of the schema, or null to leave them as they are
+     * @param version that of the record which the caller has read
+     */
+    record Alter(String table, String name, TableSchema schema, @Nullable Map<String, String> otherTags, long version)
+            implements TableUpdate {
+        public Alter {
+            otherTags = otherTags == null ? null : Map.copyOf(otherTags);
         }
     }
 

@@ -17,8 +17,8 @@ import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
 /**
- * Declared columns as tags of a table, {@code partita:columns:0} and so on, so that they live and die with it wherever
- * tables have tags: names, types and declared types, packed into the few characters that values of tags may have.
+ * Declared columns as tags of a table, {@code partita:columns:0} and so on, which is where drivers of releases 0.1.0 and
+ * 0.2.0 keep them: names, types and declared types, packed into the few characters that values of tags may have.
  *
  * <p>Source: <a href="https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/Tagging.html">Tagging
  * restrictions</a>.
@@ -61,6 +61,15 @@ public final class ColumnTags {
         return all;
     }
 
+    /** Whether {@link #with} takes them. */
+    public static boolean fit(List<ColumnDefinition> columns, Map<String, String> tags) {
+        try {
+            return with(columns, tags).size() <= MAX_TAGS;
+        } catch (StoreException tooMany) {
+            return false;
+        }
+    }
+
     /** The tags without those that hold columns. */
     public static Map<String, String> without(Map<String, String> tags) {
         Map<String, String> others = new HashMap<>(tags);
@@ -78,6 +87,8 @@ public final class ColumnTags {
         for (int number = 0; tags.containsKey(PREFIX + number); number++) {
             text.append(tags.get(PREFIX + number));
         }
+        // A driver of release 0.2.0 may leave a surplus tag. The packed columns end before it, if its length is one of Base64.
+        text.setLength(text.length() - (text.length() > 1 && text.length() % 4 == 1 ? 1 : 0));
         if (text.isEmpty()) {
             return List.of();
         }

@@ -1,5 +1,6 @@
 package io.partita.engine.api.table;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param key the primary key
  * @param columns the declared columns in their order, key columns included; may be empty
  * @param indexes local and global secondary indexes
- * @param tags text by name that the store keeps for its callers, as tags do in the protocol; the query layer
- *     keeps the table's scan policy in {@code partita:scan}
+ * @param tags text by name that the store keeps for its callers, as tags do in the protocol. They include the {@link
+ *     TableSchema#options}, such as the scan policy in {@code partita:scan}
  * @param settings throughput, protection, class
  */
 public record TableDefinition(
@@ -22,7 +23,12 @@ public record TableDefinition(
         List<ColumnDefinition> columns,
         List<IndexDefinition> indexes,
         Map<String, String> tags,
-        TableSettings settings) {
+        TableSettings settings, @Nullable String comment) {
+
+    /** Without a comment. */
+    public TableDefinition(String name, KeySchema key, List<ColumnDefinition> columns, List<IndexDefinition> indexes, Map<String, String> tags, TableSettings settings) {
+        this(name, key, columns, indexes, tags, settings, null);
+    }
 
     /** With the settings that tables have by default. */
     public TableDefinition(
@@ -46,11 +52,32 @@ public record TableDefinition(
     }
 
     public TableDefinition withIndexes(List<IndexDefinition> newIndexes) {
-        return new TableDefinition(name, key, columns, newIndexes, tags, settings);
+        return new TableDefinition(name, key, columns, newIndexes, tags, settings, comment);
     }
 
     public TableDefinition withSettings(TableSettings newSettings) {
-        return new TableDefinition(name, key, columns, indexes, tags, newSettings);
+        return new TableDefinition(name, key, columns, indexes, tags, newSettings, comment);
+    }
+
+    public TableDefinition withName(String newName) {
+        return new TableDefinition(newName, key, columns, indexes, tags, settings, comment);
+    }
+
+    /** The part of the definition that is the table's schema record. */
+    public TableSchema schema() {
+        return new TableSchema(columns, TableSchema.optionsIn(tags), comment);
+    }
+
+    /** With another schema. The other tags stay. */
+    public TableDefinition withSchema(TableSchema schema) {
+        return with(schema, TableSchema.otherTags(tags));
+    }
+
+    /** With another schema, and other tags beside its options. */
+    public TableDefinition with(TableSchema schema, Map<String, String> otherTags) {
+        Map<String, String> all = new HashMap<>(otherTags);
+        all.putAll(schema.options());
+        return new TableDefinition(name, key, schema.columns(), indexes, all, settings, schema.comment());
     }
 
     /** The index of exactly this name. */

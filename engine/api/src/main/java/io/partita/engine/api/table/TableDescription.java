@@ -1,5 +1,6 @@
 package io.partita.engine.api.table;
 
+import org.jspecify.annotations.Nullable;
 import java.time.Instant;
 import java.util.Map;
 
@@ -12,6 +13,7 @@ import java.util.Map;
  * @param created when the table was made
  * @param size items and bytes; an estimate that a store may refresh seldom
  * @param indexes what there is to say of each index, by name
+ * @param schemaStatus the version of the schema record in the definition
  */
 public record TableDescription(
         TableDefinition definition,
@@ -19,7 +21,12 @@ public record TableDescription(
         long version,
         Instant created,
         Size size,
-        Map<String, IndexDescription> indexes) {
+        Map<String, IndexDescription> indexes, SchemaStatus schemaStatus) {
+
+    /** A description without the schema record. */
+    public TableDescription(TableDefinition definition, Status status, long version, Instant created, Size size, Map<String, IndexDescription> indexes) {
+        this(definition, status, version, created, size, indexes, SchemaStatus.UNREAD);
+    }
 
     public TableDescription {
         indexes = Map.copyOf(indexes);
@@ -35,6 +42,18 @@ public record TableDescription(
         ACTIVE,
         UPDATING,
         DELETING
+    }
+
+    /**
+     * The state of the schema record of a table.
+     *
+     * @param version differs between different schemas, and between tables that have had the same name. Versions have
+     *     no order. It is 0 if the record was not asked for
+     * @param guardsWrites whether the store takes {@code WriteOptions.schemaVersion}
+     * @param fault why declarations may be missing from the definition, with the cure; null if none are
+     */
+    public record SchemaStatus(long version, boolean guardsWrites, @Nullable String fault) {
+        public static final SchemaStatus UNREAD = new SchemaStatus(0, false, null);
     }
 
     /** An estimate of how much there is. */

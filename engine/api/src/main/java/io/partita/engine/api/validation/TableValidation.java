@@ -1,5 +1,7 @@
 package io.partita.engine.api.validation;
 
+import io.partita.engine.api.table.TableSchema;
+import io.partita.engine.api.table.SchemaEncoding;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.ItemSize;
@@ -31,6 +33,9 @@ public final class TableValidation {
     /** The most attributes that the indexes of a table include by name, all together. */
     public static final int MAX_INCLUDED_ATTRIBUTES = 100;
 
+    /** The most bytes of a schema record. With its key, it fits into an item. */
+    public static final int MAX_SCHEMA_BYTES = 380 * 1024;
+
     private static final int MIN_INDEX_NAME_LENGTH = 3;
     private static final int MAX_NAME_LENGTH = 255;
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9_.-]+");
@@ -55,6 +60,22 @@ public final class TableValidation {
         }
         checkCounts(table);
         checkTypes(table);
+        check(table.schema());
+    }
+
+    /**
+     * Checks the size and the options of a schema record.
+     *
+     * @throws StoreException VALIDATION
+     */
+    public static void check(TableSchema schema) {
+        long bytes = ItemSize.of(SchemaEncoding.encode(schema));
+        if (bytes > MAX_SCHEMA_BYTES) {
+            throw StoreException.validation("The schema record of the table is too large: it has " + bytes
+                    + " bytes, and the limit is " + MAX_SCHEMA_BYTES + "; declare fewer columns, or shorten defaults and comments");
+        } else if (!schema.options().keySet().stream().allMatch(TableSchema::isOption)) {
+            throw StoreException.validation("The name of an option of a schema begins with \"partita.\" or \"partita:\"");
+        }
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.partita.engine.consensus.encoding;
 
+import io.partita.engine.partitions.command.CatalogCommand.AlterTable;
 import io.partita.engine.partitions.catalog.DefinitionEncoding;
 import io.partita.engine.partitions.catalog.Placement;
 import io.partita.engine.partitions.catalog.TableEncoding;
@@ -52,18 +53,29 @@ final class CatalogCommandEncoding {
     private static final int RECORD_FILLED = 29;
     private static final int REPORT_COPIES = 30;
     private static final int SPLIT_PARTITION = 31;
+    private static final int CREATE_WITH_RECORD = 120;
+    private static final int ALTER_TABLE = 121;
 
     private static final int ROOM = 512;
 
     private CatalogCommandEncoding() {}
 
     static boolean hasKind(int kind) {
-        return kind >= ADVANCE_MOVE && kind <= SPLIT_PARTITION;
+        return (kind >= ADVANCE_MOVE && kind <= SPLIT_PARTITION) || kind == CREATE_WITH_RECORD || kind == ALTER_TABLE;
     }
 
     static ByteWriter write(CatalogCommand command) {
         ByteWriter writer = Envelope.begin(kind(command), ROOM);
-        if (command instanceof CreateTable create) {
+        if (command instanceof CreateTable create && create.asRecord()) {
+            writer.writeBytes(ItemEncoding.encode(DefinitionEncoding.encodeWithRecord(create.definition())));
+            write(writer, create.created());
+            writer.writeSigned(create.partitions());
+            writeSets(writer, create.placement());
+        } else if (command instanceof AlterTable alter) {
+            writer.writeString(alter.table());
+            writer.writeSigned(alter.version());
+            writer.writeBytes(ItemEncoding.encode(DefinitionEncoding.encodeWithRecord(alter.definition())));
+        } else if (command instanceof CreateTable create) {
             writer.writeBytes(ItemEncoding.encode(DefinitionEncoding.encode(create.definition())));
             write(writer, create.created());
             writer.writeSigned(create.partitions());
@@ -115,9 +127,13 @@ final class CatalogCommandEncoding {
 
     private static void writePlacement(ByteWriter writer, Placement placement) {
         if (!placement.equals(Placement.EMBEDDED)) {
-            writer.writeVariable(placement.sets().size());
-            placement.sets().forEach(writer::writeVariable);
+            writeSets(writer, placement);
         }
+    }
+
+    private static void writeSets(ByteWriter writer, Placement placement) {
+        writer.writeVariable(placement.sets().size());
+        placement.sets().forEach(writer::writeVariable);
     }
 
     private static void write(ByteWriter writer, Instant instant) {
@@ -126,7 +142,11 @@ final class CatalogCommandEncoding {
     }
 
     private static int kind(CatalogCommand command) {
-        if (command instanceof CreateTable create) {
+        if (command instanceof CreateTable create && create.asRecord()) {
+            return CREATE_WITH_RECORD;
+        } else if (command instanceof AlterTable) {
+            return ALTER_TABLE;
+        } else if (command instanceof CreateTable create) {
             return create.placement().equals(Placement.EMBEDDED) ? CREATE_TABLE : PLACE_TABLE;
         } else if (command instanceof DropTable) {
             return DROP_TABLE;
@@ -168,6 +188,9 @@ final class CatalogCommandEncoding {
                         instant(reader),
                         reader.readSignedInt(),
                         kind == CREATE_TABLE ? Placement.EMBEDDED : placement(reader));
+            case CREATE_WITH_RECORD -> new CreateTable(
+                    DefinitionEncoding.decodeTable(ItemEncoding.decode(reader.readBytes())), instant(reader), reader.readSignedInt(), sets(reader), true);
+            case ALTER_TABLE -> new AlterTable(reader.readString(), reader.readSignedLong(), DefinitionEncoding.decodeTable(ItemEncoding.decode(reader.readBytes())));
             case DROP_TABLE -> new DropTable(reader.readString());
             case TRUNCATE_TABLE -> new TruncateTable(reader.readString());
             case REDEFINE_TABLE ->
@@ -219,12 +242,16 @@ final class CatalogCommandEncoding {
         };
     }
 
-    private static Placement placement(ByteReader reader) {
+    private static Placement sets(ByteReader reader) {
         List<Integer> sets = new ArrayList<>();
         for (int i = reader.readCount(); i > 0; i--) {
             sets.add(reader.readVariableInt());
         }
-        Placement placement = new Placement(sets);
+        return new Placement(sets);
+    }
+
+    private static Placement placement(ByteReader reader) {
+        Placement placement = sets(reader);
         if (placement.equals(Placement.EMBEDDED)) {
             throw reader.corrupt("it has the wrong form for set 0");
         }

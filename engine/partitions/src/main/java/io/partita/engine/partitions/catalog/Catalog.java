@@ -118,6 +118,11 @@ public final class Catalog {
      * @param partitionCount how many partitions it and each of its global indexes get
      */
     public Catalog withTable(TableDefinition definition, Instant created, int partitionCount, Placement placement) {
+        return withTable(definition, created, partitionCount, placement, false);
+    }
+
+    /** The same, and says whether the schema is stored as a record. */
+    public Catalog withTable(TableDefinition definition, Instant created, int partitionCount, Placement placement, boolean asRecord) {
         int id = counters.nextId();
         IntSupplier set = placement.deal();
         PartitionMap partitions = PartitionMap.equalParts(id + 1, partitionCount, set);
@@ -130,7 +135,8 @@ public final class Catalog {
             indexes.add(added);
         }
         Counters next = new Counters(nextId, counters.version() + 1);
-        return with(next, new Table(id, definition, new Table.Revision(created, next.version()), partitions, indexes));
+        Table.Revision revision = new Table.Revision(created, next.version(), asRecord ? Table.SchemaRecord.of(definition) : null);
+        return with(next, new Table(id, definition, revision, partitions, indexes));
     }
 
     public Catalog withoutTable(Table table) {
@@ -175,14 +181,20 @@ public final class Catalog {
             indexes.add(emptied);
         }
         Counters next = new Counters(nextId, counters.version() + 1);
-        Table.Revision revision = new Table.Revision(table.created(), next.version());
+        Table.Revision revision = table.revision(next.version());
         return withoutTable(table).with(next, new Table(id, table.definition(), revision, partitions, indexes));
     }
 
     /** With another definition of a table, whose key and indexes stay. */
     public Catalog withDefinition(Table table, TableDefinition definition) {
         Counters next = new Counters(counters.nextId(), counters.version() + 1);
-        return with(next, table.with(definition, next.version()));
+        return with(next, table.with(definition, false, next.version()));
+    }
+
+    /** The same, with the schema stored as a record from here on. */
+    public Catalog withSchemaRecord(Table table, TableDefinition definition) {
+        Counters next = new Counters(counters.nextId(), counters.version() + 1);
+        return with(next, table.with(definition, true, next.version()));
     }
 
     /** With a new global index of as many partitions as the table has, which must not be there yet and cannot be read yet. */

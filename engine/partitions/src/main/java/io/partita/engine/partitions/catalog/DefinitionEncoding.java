@@ -1,5 +1,8 @@
 package io.partita.engine.partitions.catalog;
 
+import io.partita.engine.api.table.TableSchema;
+import io.partita.engine.api.table.SchemaEncoding;
+import org.jspecify.annotations.Nullable;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
@@ -25,15 +28,27 @@ import java.util.stream.Collectors;
  * its names never change. Equal definitions make equal documents.
  */
 public final class DefinitionEncoding {
+    /** The member that holds the schema record. A document without it has columns and options as release 0.2.0 stores them. */
+    static final String SCHEMA = "schema";
+
     private static final String INDEXES = "indexes";
 
     private DefinitionEncoding() {}
 
-    /** A table with its indexes. */
+    /** A table with its indexes, in the form of release 0.2.0, which has no comments. */
     public static Item encode(TableDefinition definition) {
+        return encode(definition, null);
+    }
+
+    /** A table with its indexes and its schema record. */
+    public static Item encodeWithRecord(TableDefinition definition) {
+        return encode(definition, Table.SchemaRecord.of(definition));
+    }
+
+    private static Item encode(TableDefinition definition, Table.@Nullable SchemaRecord record) {
         Map<String, AttributeValue> document = new LinkedHashMap<>();
-        write(definition, document);
-        document.put(INDEXES, list(definition.indexes(), index -> AttributeValue.of(entries(index))));
+        write(definition, record, document);
+document.put(INDEXES, list(definition.indexes(), index -> AttributeValue.of(entries(index))));
         return Item.of(document);
     }
 
@@ -49,8 +64,7 @@ public final class DefinitionEncoding {
     public static TableDefinition decodeTable(Item item) {
         return decode(
                 item,
-                document -> readTable(document)
-                        .withIndexes(document.documents(INDEXES).stream()
+                document -> withRecord(readTable(document), document).withIndexes(document.documents(INDEXES).stream()
                                 .map(DefinitionEncoding::readIndex)
                                 .toList()));
     }
@@ -73,20 +87,30 @@ public final class DefinitionEncoding {
     }
 
     /** Adds a table without its indexes to a document. */
-    static void write(TableDefinition definition, Map<String, AttributeValue> document) {
+    static void write(TableDefinition definition, Table.@Nullable SchemaRecord record, Map<String, AttributeValue> document) {
         document.put("name", AttributeValue.of(definition.name()));
         document.put("key", encode(definition.key()));
-        document.put("columns", list(definition.columns(), DefinitionEncoding::encode));
-        document.put("tags", encode(definition.tags()));
+        if (record == null) {
+            document.put("columns", list(definition.columns(), DefinitionEncoding::encode));
+            document.put("tags", encode(definition.tags()));
+        } else {
+            document.put(SCHEMA, record.document());
+            document.put("tags", encode(TableSchema.otherTags(definition.tags())));
+        }
         document.put("settings", SettingsEncoding.encode(definition.settings()));
     }
 
-    /** The table of a document, without its indexes. */
+    /** @throws StoreException CORRUPTION if the document has a schema record that cannot be read */
+    static TableDefinition withRecord(TableDefinition table, StoredMap document) {
+        return document.has(SCHEMA) ? table.withSchema(SchemaEncoding.decode(document.entries().get(SCHEMA))) : table;
+    }
+
+    /** The table of a document, without its indexes and without what its schema record holds. */
     static TableDefinition readTable(StoredMap document) {
         return new TableDefinition(
                 document.text("name"),
                 decodeKey(document),
-                document.documents("columns").stream()
+                document.has(SCHEMA) ? List.of() : document.documents("columns").stream()
                         .map(DefinitionEncoding::decodeColumn)
                         .toList(),
                 List.of(),

@@ -1,5 +1,7 @@
 package io.partita.engine.partitions.catalog;
 
+import io.partita.engine.api.table.SchemaEncoding;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.partitions.keyspace.Keyspace;
@@ -15,17 +17,22 @@ public final class Table {
     private final TableDefinition definition;
     private final long version;
     private final Instant created;
+    private final @Nullable SchemaRecord record;
     private final Keyspace items;
     private final PartitionMap partitions;
     private final List<Index> indexes;
     private final List<Index> localIndexes;
     private final List<Index> globalIndexes;
 
+    /** Computed at its first use; 0 before. */
+    private volatile long schemaVersion;
+
     Table(int id, TableDefinition definition, Revision revision, PartitionMap partitions, List<Index> indexes) {
         this.definition =
                 definition.withIndexes(indexes.stream().map(Index::definition).toList());
         this.version = revision.version();
         this.created = revision.created();
+        this.record = revision.record();
         this.items = Keyspace.ofTable(id, definition.key());
         this.partitions = partitions;
         this.indexes = List.copyOf(indexes);
@@ -37,8 +44,20 @@ public final class Table {
      * When a table was made, and when it was last changed.
      *
      * @param version of the catalog at the last change
+     * @param record the schema as it is stored, or null if the table is stored as release 0.2.0 stores it
      */
-    record Revision(Instant created, long version) {}
+    record Revision(Instant created, long version, @Nullable SchemaRecord record) {}
+
+    /**
+     * A stored schema. A damaged one stays as it is until the table is altered, so that all replicas keep equal rows.
+     *
+     * @param fault why the document cannot be read, or null
+     */
+    record SchemaRecord(AttributeValue document, @Nullable String fault) {
+        static SchemaRecord of(TableDefinition definition) {
+            return new SchemaRecord(SchemaEncoding.encode(definition.schema()), null);
+        }
+    }
 
     /** The number under which the items lie, which no other table or index has or will have. */
     public int id() {
@@ -65,6 +84,31 @@ public final class Table {
 
     public Instant created() {
         return created;
+    }
+
+    /** The version of the schema. Unlike {@link #version}, it survives splits, moves, new indexes and truncation. */
+    public long schemaVersion() {
+        long known = schemaVersion;
+        if (known == 0) {
+            known = SchemaEncoding.version(name(), created.toString(), definition.schema());
+            schemaVersion = known;
+        }
+        return known;
+    }
+
+    /** Whether the schema is stored as a record. Only commands of feature level 3 make one, so all replicas have that level. */
+    public boolean hasSchemaRecord() {
+        return record != null;
+    }
+
+    /** Why the definition lacks the schema, or null if it does not. */
+    public @Nullable String schemaFault() {
+        return record == null ? null : record.fault();
+    }
+
+    /** The creation time and the schema record, at another version. */
+    Revision revision(long newVersion) {
+        return new Revision(created, newVersion, record);
     }
 
     /** Where the items lie. */
@@ -121,12 +165,18 @@ public final class Table {
         return null;
     }
 
-    /** With another definition; the key and the indexes stay as they are. */
-    Table with(TableDefinition newDefinition, long newVersion) {
-        return new Table(id(), newDefinition, new Revision(created, newVersion), partitions, indexes);
+    /**
+     * With another definition; the key and the indexes stay as they are.
+     *
+     * @param asRecord whether the schema is stored as a record, also if it was not before
+     */
+    Table with(TableDefinition newDefinition, boolean asRecord, long newVersion) {
+        boolean isRewritten = asRecord || (record != null && !newDefinition.schema().equals(definition.schema()));
+        Revision next = new Revision(created, newVersion, isRewritten ? SchemaRecord.of(newDefinition) : record);
+        return new Table(id(), newDefinition, next, partitions, indexes);
     }
 
-    Table with(Index added, long newVersion) {
+Table with(Index added, long newVersion) {
         List<Index> more = new ArrayList<>(indexes);
         more.add(added);
         return withIndexes(more, newVersion);
@@ -148,10 +198,10 @@ public final class Table {
         List<Index> newIndexes = indexes.stream()
                 .map(index -> index.isGlobal() ? index : index.withPartitions(newPartitions))
                 .toList();
-        return new Table(id(), definition, new Revision(created, newVersion), newPartitions, newIndexes);
+        return new Table(id(), definition, revision(newVersion), newPartitions, newIndexes);
     }
 
     private Table withIndexes(List<Index> newIndexes, long newVersion) {
-        return new Table(id(), definition, new Revision(created, newVersion), partitions, newIndexes);
+        return new Table(id(), definition, revision(newVersion), partitions, newIndexes);
     }
 }

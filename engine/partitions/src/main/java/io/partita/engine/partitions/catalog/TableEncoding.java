@@ -28,7 +28,7 @@ public final class TableEncoding {
         document.put("id", AttributeValue.of(table.id()));
         document.put("version", AttributeValue.of(table.version()));
         document.put("created", AttributeValue.of(table.created().toString()));
-        DefinitionEncoding.write(table.definition(), document);
+        DefinitionEncoding.write(table.definition(), table.revision(table.version()).record(), document);
         document.put("partitions", encode(table.partitions()));
         document.put("indexes", DefinitionEncoding.list(table.indexes(), TableEncoding::encode));
         return Item.of(document);
@@ -49,16 +49,26 @@ public final class TableEncoding {
 
     private static Table decode(StoredMap document) {
         TableDefinition definition = DefinitionEncoding.readTable(document);
-        Table.Revision revision =
-                new Table.Revision(Instant.parse(document.text("created")), document.number("version"));
-        PartitionMap partitions = decodePartitions(document);
+        KeySchema key = definition.key();
+        AttributeValue schema = document.entries().get(DefinitionEncoding.SCHEMA);
+        String fault = null;
+        try {
+            definition = DefinitionEncoding.withRecord(definition, document);
+        } catch (StoreException damaged) {
+            // The items are intact, and so are the other tables.
+            fault = damaged.getMessage() + "; declare its columns again with ALTER TABLE";
+        }
+        Table.Revision revision = new Table.Revision(Instant.parse(document.text("created")), document.number("version"),
+                schema == null ? null : new Table.SchemaRecord(schema, fault));
+
+PartitionMap partitions = decodePartitions(document);
         return new Table(
                 document.integer("id"),
                 definition,
                 revision,
                 partitions,
                 document.documents("indexes").stream()
-                        .map(index -> decodeIndex(index, definition.key(), partitions))
+                        .map(index -> decodeIndex(index, key, partitions))
                         .toList());
     }
 

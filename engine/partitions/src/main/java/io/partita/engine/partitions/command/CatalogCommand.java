@@ -13,20 +13,35 @@ public sealed interface CatalogCommand extends Command {
      * Makes a table; its indexes, which are empty as it is, can be used at once.
      *
      * @param partitions how many the table gets, and each of its global indexes
+     * @param asRecord whether the schema is stored as a record, which needs feature level 3
      */
-    record CreateTable(TableDefinition definition, Instant created, int partitions, Placement placement)
-            implements CatalogCommand {}
+    record CreateTable(TableDefinition definition, Instant created, int partitions, Placement placement, boolean asRecord)
+            implements CatalogCommand {
 
-    /** Drops a table with its indexes and items. */
+        /** The command of release 0.2.0. */
+        public CreateTable(TableDefinition definition, Instant created, int partitions, Placement placement) {
+            this(definition, created, partitions, placement, false);
+        }
+    }
+
+/** Drops a table with its indexes and items. */
     record DropTable(String table) implements CatalogCommand {}
 
     /** Removes the items of a table and the entries of its indexes. */
     record TruncateTable(String table) implements CatalogCommand {}
 
-    /** Gives a table another definition with the same key and indexes. */
+    /** Gives a table another definition with the same key and indexes, whatever it has now. For feature levels below 3. */
     record RedefineTable(String table, TableDefinition definition) implements CatalogCommand {}
 
     /**
+     * Gives a table another definition with the same key and indexes, and stores its schema as a record. Refused if the
+     * table has changed since the caller read it. It needs feature level 3.
+     *
+     * @param version of the table as the caller read it
+     */
+    record AlterTable(String table, long version, TableDefinition definition) implements CatalogCommand {}
+
+/**
      * Makes a global index, of as many partitions as its table has, that takes in every change from here on and cannot be
      * read yet.
      */

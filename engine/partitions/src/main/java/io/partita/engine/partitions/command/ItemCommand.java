@@ -19,10 +19,17 @@ public sealed interface ItemCommand extends Command {
     /** Whether the error of a failed condition carries the item as it is. */
     boolean returnItemOnFailure();
 
+    /** The version that the schema of the table must have, or 0 for any. A version needs feature level 3. */
+    long schemaVersion();
+
     /** Creates or replaces the item, which is valid for its table. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record PutItem(byte[] storageKey, Item item, @Nullable Condition condition, boolean returnItemOnFailure)
-            implements ItemCommand {
+    record PutItem(byte[] storageKey, Item item, @Nullable Condition condition, boolean returnItemOnFailure, long schemaVersion) implements ItemCommand {
+
+public PutItem(byte[] storageKey, Item item, @Nullable Condition condition, boolean returnItemOnFailure) {
+this(storageKey, item, condition, returnItemOnFailure, 0);
+}
+
         @Override
         public int weight() {
             return 256 + 2 * item.sizeBytes();
@@ -36,8 +43,17 @@ public sealed interface ItemCommand extends Command {
             PrimaryKey key,
             Update update,
             @Nullable Condition condition,
-            boolean returnItemOnFailure)
-            implements ItemCommand {
+            boolean returnItemOnFailure, long schemaVersion) implements ItemCommand {
+
+public UpdateItem(
+            byte[] storageKey,
+            PrimaryKey key,
+            Update update,
+            @Nullable Condition condition,
+            boolean returnItemOnFailure) {
+this(storageKey, key, update, condition, returnItemOnFailure, 0);
+}
+
         @Override
         public int weight() {
             return 4096;
@@ -46,11 +62,19 @@ public sealed interface ItemCommand extends Command {
 
     /** Removes the item if it is there. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record DeleteItem(byte[] storageKey, @Nullable Condition condition, boolean returnItemOnFailure)
-            implements ItemCommand {}
+    record DeleteItem(byte[] storageKey, @Nullable Condition condition, boolean returnItemOnFailure, long schemaVersion) implements ItemCommand {
+
+public DeleteItem(byte[] storageKey, @Nullable Condition condition, boolean returnItemOnFailure) {
+this(storageKey, condition, returnItemOnFailure, 0);
+}
+}
 
     /** Changes nothing: only its condition matters. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record CheckItem(byte[] storageKey, @Nullable Condition condition, boolean returnItemOnFailure)
-            implements ItemCommand {}
+    record CheckItem(byte[] storageKey, @Nullable Condition condition, boolean returnItemOnFailure, long schemaVersion) implements ItemCommand {
+
+public CheckItem(byte[] storageKey, @Nullable Condition condition, boolean returnItemOnFailure) {
+this(storageKey, condition, returnItemOnFailure, 0);
+}
+}
 }

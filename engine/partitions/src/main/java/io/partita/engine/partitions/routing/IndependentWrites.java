@@ -46,7 +46,7 @@ final class IndependentWrites {
         List<Entry> page = new ArrayList<>(Math.min(writes.size(), MAX_COMMANDS));
         long weight = 0;
         for (int i = 0; i < writes.size() && page.size() < MAX_COMMANDS && weight < MAX_WEIGHT; i++) {
-            Entry entry = prepare(writes.get(i));
+            Entry entry = i > 0 && sharesRefusal(writes.get(i), writes.get(i - 1), page.get(i - 1)) ? page.get(i - 1) : prepare(writes.get(i));
             page.add(entry);
             weight += entry.prepared() == null ? 0 : entry.prepared().command().weight();
         }
@@ -56,6 +56,14 @@ final class IndependentWrites {
     /** A write of a page: what was made of it, or why it cannot be done. */
     private record Entry(
             @Nullable PreparedWrite prepared, @Nullable StoreException refusal) {}
+
+    /** Refusing a schema version costs a read of the catalog, which one write makes for those that follow it. */
+    private static boolean sharesRefusal(WriteRequest write, WriteRequest previous, Entry ofPrevious) {
+        return ofPrevious.refusal() != null
+                && ofPrevious.refusal().isSchemaChanged()
+                && write.table().equals(previous.table())
+                && write.options().schemaVersion() == previous.options().schemaVersion();
+    }
 
     private Entry prepare(WriteRequest request) {
         try {

@@ -35,7 +35,11 @@ final class ItemWrites {
     }
 
     Pending<WriteResponse> begin(WriteRequest request) {
-        PreparedWrite write = PreparedWrite.of(tables, tables.known(request.table()), request);
+        Table table = tables.known(request.table());
+        if (!PreparedWrite.fits(table, request)) {
+            throw new StoreException(ErrorCode.UNAVAILABLE, "The schema of table " + table.name() + " has to be read again");
+        }
+        PreparedWrite write = PreparedWrite.of(tables, table, request);
         return Tables.unlessMoved(proposals.begin(write)).map(result -> response(write, result));
     }
 

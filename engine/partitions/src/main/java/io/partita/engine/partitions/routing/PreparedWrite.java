@@ -28,7 +28,22 @@ record PreparedWrite(Table table, WriteRequest request, ItemCommand command) {
 
     /** @throws StoreException VALIDATION if the request breaks a rule of the data model or of the table */
     static PreparedWrite of(Tables tables, Table table, WriteRequest request) {
-        return new PreparedWrite(table, request, command(tables, table, request));
+        Table current = table;
+        if (!fits(table, request)) {
+            // The catalog of this node may be the one that lags, and this call waits for a newer one.
+            tables.awaitMoves(1);
+            current = tables.table(request.table());
+            if (!fits(current, request)) {
+                throw StoreException.schemaChanged(request.table());
+            }
+        }
+        return new PreparedWrite(current, request, command(tables, current, request));
+    }
+
+    /** Whether the table has the schema version that the write requires. If not, {@link #of} blocks. */
+    static boolean fits(Table table, WriteRequest request) {
+        long version = request.options().schemaVersion();
+        return version == 0 || version == table.schemaVersion();
     }
 
     private static ItemCommand command(Tables tables, Table table, WriteRequest request) {
@@ -37,22 +52,24 @@ record PreparedWrite(Table table, WriteRequest request, ItemCommand command) {
             ConditionLimits.check(options.condition(), "ConditionExpression");
         }
         Condition condition = tables.understood(options.condition());
+        // The replica compares the version again, in the order of its log. Older replicas cannot read it.
+        long version = table.hasSchemaRecord() ? options.schemaVersion() : 0;
         if (request instanceof WriteRequest.Put put) {
             checkReturnValues(options);
             ItemValidation.checkPut(table.definition(), put.item());
             // Encoded here, which also makes it ours: the caller cannot change what others are to read.
             Item item = ItemEncoding.decode(ItemEncoding.encode(put.item()));
             return new ItemCommand.PutItem(
-                    storageKey(table.items().keyOf(put.item())), item, condition, options.returnItemOnFailure());
+                    storageKey(table.items().keyOf(put.item())), item, condition, options.returnItemOnFailure(), version);
         } else if (request instanceof WriteRequest.Delete delete) {
             checkReturnValues(options);
             KeyValidation.check(table.key(), delete.key());
             return new ItemCommand.DeleteItem(
-                    storageKey(table.items().keyOf(delete.key())), condition, options.returnItemOnFailure());
+                    storageKey(table.items().keyOf(delete.key())), condition, options.returnItemOnFailure(), version);
         } else if (request instanceof WriteRequest.Check check) {
             KeyValidation.check(table.key(), check.key());
             return new ItemCommand.CheckItem(
-                    storageKey(table.items().keyOf(check.key())), condition, options.returnItemOnFailure());
+                    storageKey(table.items().keyOf(check.key())), condition, options.returnItemOnFailure(), version);
         } else if (request instanceof WriteRequest.UpdateItem update) {
             KeyValidation.check(table.key(), update.key());
             ItemValidation.checkUpdate(table.definition(), update.update());
@@ -61,7 +78,7 @@ record PreparedWrite(Table table, WriteRequest request, ItemCommand command) {
                     update.key(),
                     update.update(),
                     condition,
-                    options.returnItemOnFailure());
+                    options.returnItemOnFailure(), version);
         }
         throw new IllegalStateException("an unknown kind of write: " + request);
     }

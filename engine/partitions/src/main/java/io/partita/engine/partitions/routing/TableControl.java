@@ -1,5 +1,7 @@
 package io.partita.engine.partitions.routing;
 
+import io.partita.engine.api.table.SchemaAttempts;
+import io.partita.engine.partitions.catalog.Placement;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
@@ -56,9 +58,10 @@ public final class TableControl {
 
     public TableDescription create(TableDefinition definition) {
         TableValidation.check(definition);
-        changes.make(
-                new CatalogCommand.CreateTable(definition, clock.instant(), partitionsPerTable, changes.placement()));
-        return describe(definition.name());
+        Placement placement = changes.placement();
+        changes.make(new CatalogCommand.CreateTable(definition, clock.instant(), partitionsPerTable, placement, storesAsRecord(definition)));
+
+return describe(definition.name());
     }
 
     public TableDescription update(TableUpdate update) {
@@ -69,31 +72,67 @@ public final class TableControl {
         } else if (update instanceof TableUpdate.Truncate truncate) {
             changes.make(new CatalogCommand.TruncateTable(truncate.table()));
         } else if (update instanceof TableUpdate.Redefine redefine) {
-            return redefine(redefine);
+            return SchemaAttempts.repeat(() -> alter(redefine.on(describe(redefine.table()))));
+        } else if (update instanceof TableUpdate.Alter alter) {
+            return alter(alter);
         } else if (update instanceof TableUpdate.Configure configure) {
             configure(configure);
         }
         return describe(update.table());
     }
 
-    private TableDescription redefine(TableUpdate.Redefine redefine) {
-        TableDefinition now = describe(redefine.table()).definition();
-        TableDefinition definition = new TableDefinition(
-                redefine.name(), now.key(), redefine.columns(), now.indexes(), redefine.tags(), now.settings());
-        TableValidation.check(definition);
-        changes.make(new CatalogCommand.RedefineTable(redefine.table(), definition));
-        return describe(redefine.name());
+    /** The log refuses after any change of the table, such as a split. Only a change of the schema concerns the caller. */
+    private TableDescription alter(TableUpdate.Alter alter) {
+        TableValidation.check(alter.schema());
+        boolean isDone = SchemaAttempts.repeat(() -> {
+            Table table = table(alter.table());
+            if (table.schemaVersion() != alter.version()) {
+                return false;
+            }
+            TableDefinition named = table.definition().withName(alter.name());
+            TableDefinition definition = alter.otherTags() == null
+                    ? named.withSchema(alter.schema())
+                    : named.with(alter.schema(), alter.otherTags());
+            TableValidation.check(definition);
+            replace(table, definition);
+            return true;
+        });
+        if (!isDone) {
+            throw StoreException.schemaChanged(alter.table());
+        }
+        return describe(alter.name());
     }
 
     private void configure(TableUpdate.Configure configure) {
-        TableDefinition now = describe(configure.table()).definition();
-        TableSettings settings = catalog.featureLevel() < FeatureLevel.TRANSACTIONS
-                ? OlderRelease.settings(configure.settings())
-                : configure.settings();
-        changes.make(new CatalogCommand.RedefineTable(configure.table(), now.withSettings(settings)));
+        SchemaAttempts.repeat(() -> {
+            Table table = table(configure.table());
+            TableSettings settings = catalog.featureLevel() < FeatureLevel.TRANSACTIONS
+                    ? OlderRelease.settings(configure.settings())
+                    : configure.settings();
+            replace(table, table.definition().withSettings(settings));
+            return table;
+        });
     }
 
-    private void addIndex(TableUpdate.AddIndex add) {
+    private void replace(Table table, TableDefinition definition) {
+        changes.make(storesAsRecord(definition)
+                ? new CatalogCommand.AlterTable(table.name(), table.version(), definition)
+                : new CatalogCommand.RedefineTable(table.name(), definition));
+    }
+
+    /** @throws StoreException NOT_SUPPORTED if only a record can hold the definition, and a node knows no records */
+    private boolean storesAsRecord(TableDefinition definition) {
+        if (!hasRecords() && definition.schema().hasComments()) {
+            throw new StoreException(ErrorCode.NOT_SUPPORTED, "Comments need feature level 3; upgrade all nodes of the cluster");
+        }
+        return hasRecords();
+    }
+
+    private boolean hasRecords() {
+        return catalog.featureLevel() >= FeatureLevel.COMMIT_TIMES;
+    }
+
+private void addIndex(TableUpdate.AddIndex add) {
         check(add);
         changes.make(new CatalogCommand.CreateIndex(add.table(), add.index(), changes.placement()));
         changes.awaitFilled(add.table(), add.index().name());
@@ -133,6 +172,7 @@ public final class TableControl {
     }
 
     private Table table(String name) {
+        checkOpen();
         Table table = catalog.refreshed().table(name);
         if (table == null) {
             throw CatalogRefusals.noTable(name);
@@ -141,7 +181,6 @@ public final class TableControl {
     }
 
     public TableDescription describe(String name) {
-        checkOpen();
         Table table = table(name);
         Map<Integer, Size> sizes = sizes(table);
         Map<String, IndexDescription> indexes = new HashMap<>();
@@ -154,8 +193,7 @@ public final class TableControl {
                 updating ? Status.UPDATING : Status.ACTIVE,
                 table.version(),
                 table.created(),
-                sizes.getOrDefault(table.id(), Size.ZERO),
-                indexes);
+                sizes.getOrDefault(table.id(), Size.ZERO), indexes, new TableDescription.SchemaStatus(table.schemaVersion(), hasRecords(), table.schemaFault()));
     }
 
     /** The catalog is in memory, and would answer for ever. */

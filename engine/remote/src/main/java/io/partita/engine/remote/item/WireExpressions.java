@@ -1,5 +1,7 @@
 package io.partita.engine.remote.item;
 
+import io.partita.engine.api.request.WriteOptions;
+import java.util.LinkedHashMap;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.remote.expression.ExpressionWriter;
 import java.util.Map;
@@ -21,7 +23,18 @@ record WireExpressions(
         ExpressionWriter writer = new ExpressionWriter();
         String update = write instanceof WriteRequest.UpdateItem item ? writer.update(item.update()) : null;
         String condition = writer.condition(write.options().condition());
-        return new WireExpressions(update, condition, writer.names(), writer.values(), onFailure(write));
+        return new WireExpressions(update, condition, names(writer, write), writer.values(), onFailure(write));
+    }
+
+    /** The placeholders of the expressions, and the schema version that the write requires of a Partita server. */
+    static @Nullable Map<String, String> names(ExpressionWriter writer, WriteRequest write) {
+        Map<String, String> placeholders = writer.names();
+        if (write.options().schemaVersion() == 0) {
+            return placeholders;
+        }
+        Map<String, String> names = placeholders == null ? new LinkedHashMap<>() : new LinkedHashMap<>(placeholders);
+        names.put(WriteOptions.SCHEMA_VERSION_NAME, Long.toString(write.options().schemaVersion()));
+        return names;
     }
 
     static @Nullable ReturnValuesOnConditionCheckFailure onFailure(WriteRequest write) {

@@ -98,8 +98,7 @@ final class WireTransactions {
         return ConditionCheck.builder()
                 .tableName(check.table())
                 .key(KeyNames.judged(shape.key(), check.key()))
-                .conditionExpression(condition)
-                .expressionAttributeNames(expressions.names())
+                .conditionExpression(condition).expressionAttributeNames(WireExpressions.names(expressions, check))
                 .expressionAttributeValues(expressions.values())
                 .returnValuesOnConditionCheckFailure(WireExpressions.onFailure(check))
                 .build();

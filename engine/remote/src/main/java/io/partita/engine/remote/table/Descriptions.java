@@ -35,13 +35,10 @@ import software.amazon.awssdk.services.dynamodb.model.TableClass;
 final class Descriptions {
     private Descriptions() {}
 
-    /**
-     * @param tags of the table, its declared columns among them
-     * @throws StoreException INTERNAL if the endpoint describes what cannot be
-     */
+    /** @throws StoreException INTERNAL if the endpoint describes what cannot be */
     static TableDescription of(
-            software.amazon.awssdk.services.dynamodb.model.TableDescription wire, Map<String, String> tags) {
-        TableDefinition definition = definition(wire, tags);
+            software.amazon.awssdk.services.dynamodb.model.TableDescription wire, TableDeclarations declarations) {
+        TableDefinition definition = definition(wire).with(declarations.schema(), declarations.otherTags());
         Map<String, IndexDescription> indexes = new HashMap<>();
         for (LocalSecondaryIndexDescription index : wire.localSecondaryIndexes()) {
             indexes.put(
@@ -59,13 +56,12 @@ final class Descriptions {
                 status(wire.tableStatusAsString()),
                 version(wire, definition),
                 wire.creationDateTime() == null ? Instant.EPOCH : wire.creationDateTime(),
-                size(wire.itemCount(), wire.tableSizeBytes()),
-                indexes);
+                size(wire.itemCount(), wire.tableSizeBytes()), indexes, declarations.status());
     }
 
     /** @throws StoreException INTERNAL if the endpoint describes what cannot be */
     static TableDefinition definition(
-            software.amazon.awssdk.services.dynamodb.model.TableDescription wire, Map<String, String> tags) {
+            software.amazon.awssdk.services.dynamodb.model.TableDescription wire) {
         Map<String, AttributeType> types = new HashMap<>();
         for (AttributeDefinition attribute : wire.attributeDefinitions()) {
             types.put(attribute.attributeName(), AttributeType.valueOf(attribute.attributeTypeAsString()));
@@ -82,9 +78,7 @@ final class Descriptions {
         return new TableDefinition(
                 wire.tableName(),
                 key(wire.keySchema(), types),
-                ColumnTags.in(tags),
-                indexes,
-                ColumnTags.without(tags),
+                List.of(), indexes, Map.of(),
                 settings(wire));
     }
 

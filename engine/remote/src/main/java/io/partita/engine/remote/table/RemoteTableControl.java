@@ -1,5 +1,12 @@
 package io.partita.engine.remote.table;
 
+import software.amazon.awssdk.services.dynamodb.model.DeleteTableResponse;
+import io.partita.engine.api.validation.TableValidation;
+import io.partita.engine.api.table.TableSchema;
+import io.partita.engine.remote.error.ServiceErrors;
+import io.partita.engine.api.table.SchemaAttempts;
+import io.partita.engine.api.table.TableDescription.SchemaStatus;
+import software.amazon.awssdk.services.dynamodb.model.TableStatus;
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -29,11 +36,17 @@ public final class RemoteTableControl {
     /** What names of tables are like. */
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9_.-]{3,255}");
 
+    /** With the default pauses, about 20 seconds. A table that is being restored may take hours. */
+    private static final int LOOKS_FOR_A_NEW_TABLE = 17;
+
     private final Nodes nodes;
     private final KnownKeys knownKeys;
     private final TableTags tags;
-    private final Supplier<Capabilities> capabilities;
+    private final ItemSchemas schemas;
+    private final EndpointProbe capabilities;
     private final Backoff backoff;
+
+    
 
     /**
      * Control over the tables of an endpoint.
@@ -45,41 +58,129 @@ public final class RemoteTableControl {
         this.nodes = nodes;
         this.knownKeys = knownKeys;
         this.tags = new TableTags(nodes, capabilities, backoff, nanoTime);
+        this.schemas = new ItemSchemas(new SchemaItems(nodes, backoff), tags, capabilities, backoff);
         this.capabilities = capabilities;
         this.backoff = backoff;
     }
 
     /** The definition of a table without its tags, which are another request. */
     public static Function<String, TableDefinition> definitions(Nodes nodes) {
-        return table -> Descriptions.definition(describe(nodes, table), Map.of());
+        return table -> Descriptions.definition(describe(nodes, table));
     }
 
     public TableDescription create(TableDefinition definition) {
-        Map<String, String> all = keepsTags() ? ColumnTags.with(definition.columns(), definition.tags()) : Map.of();
-        CreateTableRequest request = TableRequests.create(definition, all);
-        nodes.call(CallEffect.WRITE, client -> client.createTable(request));
-        knownKeys.forget(definition.name());
-        awaitThat(definition.name(), description -> description != null && isSettled(description));
-        return AcceptedChange.finish(definition.name(), () -> {
-            if (!all.isEmpty()) {
-                tags.initialize(describe(nodes, definition.name()), all);
+        String name = definition.name();
+        TableSchema schema = definition.schema();
+        TableValidation.check(schema);
+        Map<String, String> others = keepsTags() ? TableSchema.otherTags(definition.tags()) : Map.of();
+        Map<String, String> all = keepsTags() && SchemaTags.fit(schema, others) ? SchemaTags.of(schema, others) : others;
+        software.amazon.awssdk.services.dynamodb.model.TableDescription created = send(TableRequests.create(definition, all));
+        knownKeys.forget(name);
+        boolean isInTags = schema.equals(TableSchema.EMPTY) || (keepsTags() && SchemaTags.express(schema, others));
+        // The record comes before the wait, so that it is there when other clients can use the table.
+        Keeper keeper = AcceptedChange.finish(name, () -> keepSchema(created, schema, isInTags));
+        awaitThat(name, description -> description != null && isSettled(description));
+        if (keeper == Keeper.TAGS && !isInTags) {
+            delete(name);
+            if (capabilities.isPartita()) {
+                ItemSchemas.requireTags(schema, others);
             }
-            return all.isEmpty() ? describeKeys(definition.name()) : describe(definition.name());
+            throw new StoreException(ErrorCode.ACCESS_DENIED, "tags cannot hold the declarations of table \"" + name
+                    + "\"; allow dynamodb:PutItem and dynamodb:CreateTable of " + TableSchema.SYSTEM_TABLE);
+        }
+        return AcceptedChange.finish(name, () -> {
+            if (keeper != Keeper.CATALOG && !all.isEmpty()) {
+                tags.initialize(describe(nodes, name), keeper == Keeper.TAGS ? all : others);
+            }
+            if (keeper == Keeper.ITEM) {
+                schemas.copyToTags(describe(nodes, name));
+            }
+            return all.isEmpty() && keeper == Keeper.TAGS ? describeKeys(name) : describe(name);
         });
     }
 
+    /** Where the schema of a new table is. */
+    private enum Keeper {
+        CATALOG,
+        ITEM,
+        TAGS
+    }
+
+    /** If the table exists, the caller expects to use it next. So the refusal waits while another client creates it. */
+    private software.amazon.awssdk.services.dynamodb.model.TableDescription send(CreateTableRequest request) {
+        try {
+            return nodes.call(CallEffect.WRITE, client -> client.createTable(request)).tableDescription();
+        } catch (StoreException refusal) {
+            if (refusal.code() == ErrorCode.RESOURCE_IN_USE) {
+                try {
+                    afterCreation(request.tableName());
+                } catch (StoreException unknown) {
+                    refusal.addSuppressed(unknown);
+                }
+            }
+            throw refusal;
+        }
+    }
+
+    private Keeper keepSchema(software.amazon.awssdk.services.dynamodb.model.TableDescription table, TableSchema schema, boolean isInTags) {
+        if (schema.equals(TableSchema.EMPTY)) {
+            return Keeper.TAGS;
+        }
+        String name = table.tableName();
+        TableDeclarations inCatalog = inCatalog(name);
+        if (inCatalog != null) {
+            if (!isInTags) {
+                OwnOperations.alterSchema(nodes, new TableUpdate.Alter(name, name, schema, null, inCatalog.status().version()));
+            }
+            return Keeper.CATALOG;
+        }
+        return (isInTags || !capabilities.isPartita()) && schemas.create(table, schema) ? Keeper.ITEM : Keeper.TAGS;
+    }
+
     public TableDescription describe(String table) {
-        software.amazon.awssdk.services.dynamodb.model.TableDescription wire = describe(nodes, table);
-        Map<String, String> kept = wire.tableArn() != null && keepsTags() ? tags.of(wire) : null;
-        return Descriptions.of(wire, kept == null ? Map.of() : kept);
+        // The record comes first: with a version that is older than the keys, a write is refused and planned again.
+        TableDeclarations inCatalog = inCatalog(table);
+        software.amazon.awssdk.services.dynamodb.model.TableDescription wire = afterCreation(table);
+        if (inCatalog == null && wire.tableStatus() == TableStatus.CREATING) {
+            SchemaStatus status = new SchemaStatus(0, false, "the table is still being created; wait until it is active");
+            return Descriptions.of(wire, new TableDeclarations(TableSchema.EMPTY, Map.of(), status));
+        }
+        return Descriptions.of(wire, inCatalog == null ? schemas.read(wire).declarations() : inCatalog);
     }
 
-    /** The table without its tags. */
+    /** The record in the catalog of a Partita server, or null if the endpoint keeps none there. */
+    private @Nullable TableDeclarations inCatalog(String table) {
+        if (!NAME.matcher(table).matches() || !capabilities.isPartita()) {
+            return null;
+        }
+        try {
+            return OwnOperations.describeSchema(nodes, table);
+        } catch (StoreException failure) {
+            if (!ServiceErrors.isDeniedByPolicy(failure)) {
+                throw failure;
+            }
+            SchemaStatus status = new SchemaStatus(0, false, "this user may not read its schema record; allow dynamodb:ListTagsOfResource");
+            return new TableDeclarations(TableSchema.EMPTY, Map.of(), status);
+        }
+    }
+
+    /** A table that is being created shows no tags yet, and takes no items. */
+    private software.amazon.awssdk.services.dynamodb.model.TableDescription afterCreation(String table) {
+        for (int looks = 1; ; looks++) {
+            software.amazon.awssdk.services.dynamodb.model.TableDescription wire = describe(nodes, table);
+            if (wire.tableStatus() != TableStatus.CREATING || looks == LOOKS_FOR_A_NEW_TABLE) {
+                return wire;
+            }
+            backoff.pause(looks);
+        }
+    }
+
+    /** The table without its schema record and its tags. */
     public TableDescription describeKeys(String table) {
-        return Descriptions.of(describe(nodes, table), Map.of());
+        return Descriptions.of(describe(nodes, table), TableDeclarations.UNREAD);
     }
 
-    private TableDescription changed(String table) {
+private TableDescription changed(String table) {
         return AcceptedChange.finish(table, () -> describe(table));
     }
 
@@ -93,7 +194,9 @@ public final class RemoteTableControl {
         } else if (update instanceof TableUpdate.Configure configure) {
             configure(configure);
         } else if (update instanceof TableUpdate.Redefine redefine) {
-            return redefine(redefine);
+            return SchemaAttempts.repeat(() -> alter(redefine.on(describe(redefine.table()))));
+        } else if (update instanceof TableUpdate.Alter alter) {
+            return alter(alter);
         } else if (update instanceof TableUpdate.Truncate truncate) {
             checkTableChanges("truncates tables");
             OwnOperations.truncate(nodes, truncate.table());
@@ -107,7 +210,7 @@ public final class RemoteTableControl {
             throw StoreException.validation("A local index is made with its table; only global ones can be added: "
                     + add.index().name());
         }
-        TableDefinition now = Descriptions.definition(describe(nodes, add.table()), Map.of());
+        TableDefinition now = Descriptions.definition(describe(nodes, add.table()));
         send(TableRequests.addIndex(now, add.index()));
         awaitThat(
                 add.table(),
@@ -116,55 +219,90 @@ public final class RemoteTableControl {
     }
 
     private void configure(TableUpdate.Configure configure) {
-        TableDefinition now = Descriptions.definition(describe(nodes, configure.table()), Map.of());
+        TableDefinition now = Descriptions.definition(describe(nodes, configure.table()));
         for (UpdateTableRequest request : TableRequests.configure(now, configure.settings())) {
             send(request);
             awaitThat(configure.table(), after -> after != null && isSettled(after));
         }
     }
 
-    private TableDescription redefine(TableUpdate.Redefine redefine) {
-        software.amazon.awssdk.services.dynamodb.model.TableDescription now = describe(nodes, redefine.table());
-        Map<String, String> all = ColumnTags.with(redefine.columns(), redefine.tags());
-        boolean renames = !redefine.name().equals(redefine.table());
-        if (renames) {
+    private TableDescription alter(TableUpdate.Alter alter) {
+        TableValidation.check(alter.schema());
+        if (!alter.name().equals(alter.table())) {
             checkTableChanges("renames tables");
         }
-        if (!keepsTags()) {
-            throw new StoreException(
-                    ErrorCode.NOT_SUPPORTED,
-                    capabilities.get().endpoint() + " keeps no tags of tables, and so no declared columns");
+        TableDeclarations inCatalog = inCatalog(alter.table());
+        if (inCatalog == null) {
+            alterItem(alter);
+        } else if (!alter.name().equals(alter.table()) && changesNothing(alter, inCatalog)) {
+            // This needs no permission for tags.
+            OwnOperations.rename(nodes, alter.table(), alter.name());
+        } else if (inCatalog.status().version() == 0) {
+            throw new StoreException(ErrorCode.ACCESS_DENIED, "a change of table \"" + alter.table()
+                    + "\" would overwrite declarations that cannot be read: " + inCatalog.status().fault());
+        } else {
+            OwnOperations.alterSchema(nodes, alter);
         }
-        Map<String, String> kept = tags.of(now);
-        if (kept == null && !all.isEmpty()) {
-            throw new StoreException(
-                    ErrorCode.ACCESS_DENIED,
-                    "the declared columns and options of table \"" + redefine.table()
-                            + "\" are in its tags, and a change would overwrite them unread; allow"
-                            + " dynamodb:ListTagsOfResource");
-        }
-        Map<String, String> before = kept == null ? all : kept;
-        if (!renames) {
-            tags.replace(now, before, all);
-            return changed(redefine.table());
-        }
-        OwnOperations.rename(nodes, redefine.table(), redefine.name());
-        knownKeys.forget(redefine.table());
-        knownKeys.forget(redefine.name());
-        return AcceptedChange.finish(redefine.name(), () -> {
-            tags.replace(describe(nodes, redefine.name()), before, all);
-            return describe(redefine.name());
+        knownKeys.forget(alter.table());
+        knownKeys.forget(alter.name());
+        return AcceptedChange.finish(alter.name(), () -> {
+            if (alter.otherTags() != null) {
+                replaceOtherTags(alter.name(), alter.otherTags());
+            }
+            return describe(alter.name());
         });
+    }
+
+    private static boolean changesNothing(TableUpdate.Alter alter, TableDeclarations now) {
+        return alter.version() == now.status().version() && alter.schema().equals(now.schema());
+    }
+
+    private void alterItem(TableUpdate.Alter alter) {
+        ItemSchemas.Reading before = schemas.read(describe(nodes, alter.table()));
+        if (before.declarations().status().version() != alter.version()) {
+            throw StoreException.schemaChanged(alter.table());
+        } else if (alter.name().equals(alter.table())) {
+            schemas.replace(before, alter.schema());
+            return;
+        }
+        // Only an older Partita server gets here. Its tags hold the whole schema, and move with the table.
+        ItemSchemas.requireTags(alter.schema(), before.declarations().otherTags());
+        OwnOperations.rename(nodes, alter.table(), alter.name());
+        schemas.discard(before.table());
+        if (!changesNothing(alter, before.declarations())) {
+            AcceptedChange.finish(alter.name(), () -> {
+                ItemSchemas.Reading renamed = schemas.read(describe(nodes, alter.name()));
+                if (!renamed.declarations().schema().equals(before.declarations().schema())) {
+                    throw StoreException.schemaChanged(alter.name());
+                }
+                schemas.replace(renamed, alter.schema());
+                return renamed;
+            });
+        }
+    }
+
+    private void replaceOtherTags(String table, Map<String, String> wanted) {
+        software.amazon.awssdk.services.dynamodb.model.TableDescription wire = describe(nodes, table);
+        Map<String, String> now = keepsTags() ? tags.of(wire) : null;
+        if (now != null) {
+            tags.replace(wire, now, SchemaTags.joined(wanted, SchemaTags.own(now)));
+        } else if (!wanted.isEmpty()) {
+            throw new StoreException(ErrorCode.ACCESS_DENIED, "its tags cannot be read, and so were not replaced");
+        }
     }
 
     public void delete(String table) {
         knownKeys.forget(table);
-        nodes.call(CallEffect.WRITE, client -> client.deleteTable(request -> request.tableName(table)));
+        DeleteTableResponse dropped = nodes.call(CallEffect.WRITE, client -> client.deleteTable(request -> request.tableName(table)));
         awaitThat(table, description -> description == null);
         knownKeys.forget(table);
+        if (dropped.tableDescription() != null) {
+            schemas.discard(dropped.tableDescription());
+        }
+        
     }
 
-    public List<String> list() {
+public List<String> list() {
         List<String> names = new ArrayList<>();
         String last = null;
         do {

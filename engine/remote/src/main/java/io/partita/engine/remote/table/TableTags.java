@@ -45,17 +45,16 @@ final class TableTags {
         this.written = new WrittenTags(nanoTime);
     }
 
-    /** The tags of a table, or null if the caller may not read them. */
-    @Nullable
-    Map<String, String> of(TableDescription table) {
+    /** The tags of a table once they show whole columns, or null if the caller may not read them. */
+    @Nullable Map<String, String> of(TableDescription table) {
+        Map<String, String> tags = latest(table);
+        return tags == null ? null : whole(table, tags);
+    }
+
+    /** The tags of a table after one read, or null if the caller may not read them. */
+    @Nullable Map<String, String> latest(TableDescription table) {
         try {
-            for (int looks = 1; ; looks++) {
-                Map<String, String> tags = written.latest(identity(table), shown(table.tableArn()));
-                if (!isHalfChanged(tags) || looks == LOOKS_FOR_AN_ANSWER || probe.isPartita()) {
-                    return tags;
-                }
-                backoff.pause(looks);
-            }
+            return written.latest(identity(table), shown(table.tableArn()));
         } catch (StoreException failure) {
             if (ServiceErrors.isDeniedByPolicy(failure)) {
                 return null;
@@ -64,7 +63,17 @@ final class TableTags {
         }
     }
 
-    /** Columns span several tags, which need not appear together. */
+    /** These tags, or later ones if they show half of a change. */
+    Map<String, String> whole(TableDescription table, Map<String, String> first) {
+        Map<String, String> tags = first;
+        for (int looks = 1; isHalfChanged(tags) && looks < LOOKS_FOR_AN_ANSWER && !probe.isPartita(); looks++) {
+            backoff.pause(looks);
+            tags = written.latest(identity(table), shown(table.tableArn()));
+        }
+        return tags;
+    }
+
+/** Columns span several tags, which need not appear together. */
     private static boolean isHalfChanged(Map<String, String> tags) {
         try {
             return ColumnTags.in(tags).isEmpty() && !ColumnTags.without(tags).equals(tags);
@@ -77,7 +86,8 @@ final class TableTags {
         return table.tableArn() + " " + table.tableId() + " " + table.creationDateTime();
     }
 
-    private Map<String, String> shown(String arn) {
+    /** The tags as the endpoint shows them. */
+    Map<String, String> shown(String arn) {
         Map<String, String> tags = new HashMap<>();
         String next = null;
         do {
@@ -148,6 +158,30 @@ final class TableTags {
             awaitShown(arn, changed, gone);
             return wanted;
         });
+    }
+
+    /**
+     * Replaces some tags without waiting for them to appear. One request writes all that are wanted, so that the tags of
+     * two clients do not mix.
+     */
+    void overwrite(TableDescription table, Map<String, String> now, Map<String, String> wanted) {
+        String arn = table.tableArn();
+        List<String> gone = now.keySet().stream().filter(key -> !wanted.containsKey(key)).toList();
+        Map<String, String> all = new HashMap<>(wanted);
+        gone.forEach(key -> all.put(key, ""));
+        try {
+            if (!all.isEmpty()) {
+                call(CallEffect.WRITE, client -> client.tagResource(request -> request.resourceArn(arn).tags(TableRequests.wire(all))));
+            }
+            if (!gone.isEmpty()) {
+                call(CallEffect.WRITE, client -> client.untagResource(request -> request.resourceArn(arn).tagKeys(gone)));
+            }
+        } catch (StoreException failure) {
+            // An older Partita server refuses tags that another client has lengthened meanwhile. The caller looks again.
+            if (failure.code() != ErrorCode.CORRUPTION) {
+                throw failure;
+            }
+        }
     }
 
     private void remember(TableDescription table, Map<String, String> before, Map<String, String> after) {

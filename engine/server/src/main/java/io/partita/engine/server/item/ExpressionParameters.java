@@ -1,5 +1,7 @@
 package io.partita.engine.server.item;
 
+import io.partita.engine.api.request.WriteOptions;
+import java.util.LinkedHashMap;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.expression.Update;
@@ -51,11 +53,22 @@ final class ExpressionParameters {
                                 + " parameters: {" + names(mixed) + "} Expression parameters: {" + names(given) + "}");
             }
         }
-        if (request.has(ItemMembers.NAMES) && given.isEmpty()) {
+        if (placeholders(request) != null && given.isEmpty()) {
             throw ServiceException.validation("ExpressionAttributeNames can only be specified when using expressions");
         }
         checkValuesAreOfUse(request, ofExpressions);
         return new ExpressionParameters(request, !given.isEmpty());
+    }
+
+    /** The names of the request, without the schema version that a write may carry among them; null if there are none. */
+    private static @Nullable Map<String, String> placeholders(Parameters request) {
+        Map<String, String> names = request.get(ItemMembers.NAMES);
+        if (names == null || !names.containsKey(WriteOptions.SCHEMA_VERSION_NAME) || !request.hasMember(ItemMembers.CONDITION)) {
+            return names;
+        }
+        Map<String, String> others = new LinkedHashMap<>(names);
+        others.remove(WriteOptions.SCHEMA_VERSION_NAME);
+        return others.isEmpty() ? null : others;
     }
 
     private static String names(Collection<? extends Member<?>> members) {
@@ -90,7 +103,7 @@ final class ExpressionParameters {
     }
 
     private Map<String, String> substitutedNames() {
-        Map<String, String> names = request.get(ItemMembers.NAMES);
+        Map<String, String> names = placeholders(request);
         if (names == null) {
             return Map.of();
         }

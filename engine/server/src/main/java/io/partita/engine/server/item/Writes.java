@@ -20,7 +20,20 @@ final class Writes {
         return new WriteOptions(
                 condition,
                 ReturnValues.valueOf(request.get(ItemMembers.RETURN_VALUES, "NONE")),
-                showsItemOnFailure(request));
+                showsItemOnFailure(request), schemaVersion(request));
+    }
+
+    /**
+     * The schema version that a write requires, or 0. It travels among the names, because SDKs send no members of their
+     * own. Its key is not a valid placeholder, so no request of the protocol has it.
+     */
+    private static long schemaVersion(Parameters request) {
+        String version = request.get(ItemMembers.NAMES, Map.of()).get(WriteOptions.SCHEMA_VERSION_NAME);
+        try {
+            return version == null ? 0 : Long.parseLong(version);
+        } catch (NumberFormatException malformed) {
+            throw ServiceException.validation(WriteOptions.SCHEMA_VERSION_NAME + " must be a version that DescribeSchema has reported");
+        }
     }
 
     static boolean showsItemOnFailure(Parameters request) {

@@ -1,5 +1,7 @@
 package io.partita.engine.server.table;
 
+import io.partita.engine.api.table.SchemaAttempts;
+import java.util.function.Function;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.table.TableDefinition;
@@ -36,23 +38,30 @@ final class RenameTable implements Operation {
         return "RenameTable";
     }
 
-    /** Needs the rights to drop the one table and create the other, and must give the caller no new access. */
     @Override
     public Answer answer(Call call) throws IOException {
         Parameters request = call.read(REQUEST);
         String source = request.require(SOURCE);
         String target = request.require(TARGET);
+        TableDescription renamed = SchemaAttempts.repeat(() -> rename(call, source, target, now -> new TableUpdate.Alter(
+                source, target, now.definition().schema(), null, now.schemaStatus().version())));
+return writer.answer("TableDescription", renamed);
+    }
+
+/**
+     * Needs the rights to drop the one table and create the other, and must give the caller no new access.
+     *
+     * @param change makes the update that renames the table
+     */
+    TableDescription rename(Call call, String source, String target, Function<TableDescription, TableUpdate> change) {
         call.permission().require("DeleteTable", resources.table(source));
         call.permission().require("CreateTable", resources.table(target));
         call.permission().checkRenaming(resources.table(source), resources.table(target));
-        TableDescription renamed = states.update(source, () -> {
-            TableDefinition now = store.describeTable(source).definition();
-            now.indexes()
-                    .forEach(index -> call.permission()
-                            .checkRenaming(
-                                    resources.index(source, index.name()), resources.index(target, index.name())));
-            return store.updateTable(new TableUpdate.Redefine(source, target, now.columns(), now.tags()));
+        return states.update(source, () -> {
+            TableDescription now = store.describeTable(source);
+            now.definition().indexes().forEach(index -> call.permission()
+                    .checkRenaming(resources.index(source, index.name()), resources.index(target, index.name())));
+            return store.updateTable(change.apply(now));
         });
-        return writer.answer("TableDescription", renamed);
     }
 }

@@ -31,7 +31,7 @@ public final class TableOperations {
     /** Those that the protocol does not know. */
     public static List<Operation> own(ItemStore store, TableStates states, Resources resources, InstantSource clock) {
         DescriptionWriter writer = new DescriptionWriter(resources, clock);
-        return List.of(
-                new TruncateTable(store, states, writer, resources), new RenameTable(store, states, writer, resources));
+        RenameTable renames = new RenameTable(store, states, writer, resources);
+        return List.of(new TruncateTable(store, states, writer, resources), renames, new DescribeSchema(store, resources), new AlterSchema(store, renames, resources));
     }
 }

@@ -78,7 +78,7 @@ public final class TableStates implements AutoCloseable {
                         description.version(),
                         description.created(),
                         description.size(),
-                        description.indexes());
+                        description.indexes(), description.schemaStatus());
     }
 
     TableDescription create(TableDefinition definition) {

@@ -1,5 +1,8 @@
 package io.partita.engine.server.table;
 
+import io.partita.engine.api.table.TableSchema;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.SchemaAttempts;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -14,7 +17,10 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
-/** The tags of tables, which are changed one after the other. */
+/**
+ * The tags of tables. They include a view of the schema record, through which drivers of releases 0.1.0 and 0.2.0 read and
+ * change it.
+ */
 final class Tags {
     private static final int MAX_TAGS = 50;
     private static final Pattern RESOURCE = Pattern.compile("arn:aws:dynamodb:.+:\\d+:table/[^/]{3,}");
@@ -53,30 +59,63 @@ final class Tags {
                 ErrorType.RESOURCE_NOT_FOUND, "Requested resource not found: ResourcArn: " + resource + " not found");
     }
 
-    /** All tags, those that hold the declared columns among them. */
+    /** All tags, with those that show the declared columns if they fit. */
     Map<String, String> of(String resource) {
-        TableDefinition definition = definition(table(resource), resource);
-        return ColumnTags.with(definition.columns(), definition.tags());
+        return shown(describe(table(resource), resource).definition());
     }
 
+    private static Map<String, String> shown(TableDefinition table) {
+        return ColumnTags.fit(table.columns(), table.tags()) ? ColumnTags.with(table.columns(), table.tags()) : table.tags();
+    }
+
+    /** Changes of other tags have no version, so this server makes them one after the other. */
     synchronized void change(String resource, UnaryOperator<Map<String, String>> change) {
         String table = table(resource);
-        TableDefinition now = definition(table, resource);
-        Map<String, String> tags = change.apply(new LinkedHashMap<>(ColumnTags.with(now.columns(), now.tags())));
-        checkCount(tags);
-        store.updateTable(new TableUpdate.Redefine(table, table, ColumnTags.in(tags), ColumnTags.without(tags)));
+        SchemaAttempts.repeat(() -> {
+            TableDescription now = describe(table, resource);
+            Map<String, String> before = shown(now.definition());
+            Map<String, String> after = change.apply(new LinkedHashMap<>(before));
+            checkCount(after);
+            return store.updateTable(new TableUpdate.Alter(
+                    table, table, schema(now.definition(), before, after), TableSchema.otherTags(after), now.schemaStatus().version()));
+        });
     }
 
-    /** @throws ServiceException VALIDATION if a table cannot have so many */
+    private static TableSchema schema(TableDefinition table, Map<String, String> before, Map<String, String> after) {
+        TableSchema schema = table.schema();
+        Map<String, String> old = columnTags(before);
+        Map<String, String> wanted = columnTags(after);
+        if (wanted.equals(old)) {
+            return schema.redeclared(schema.columns(), TableSchema.optionsIn(after));
+        } else if (old.isEmpty() && !schema.columns().isEmpty()) {
+            throw ServiceException.validation("The columns of table " + table.name()
+                    + " do not fit into tags; alter it with a driver of release 0.3.0 or later");
+        }
+        // A driver of release 0.2.0 removes surplus tags before it rewrites the others. Tools remove all tags that they do
+        // not manage. Neither means to remove declarations, and no driver removes that of a key.
+        boolean isRemoval = old.entrySet().containsAll(wanted.entrySet());
+        boolean declaresKey = schema.columns().stream().anyMatch(column -> table.key().contains(column.name()));
+        return isRemoval && (declaresKey || !wanted.isEmpty())
+                ? schema
+                : schema.redeclared(ColumnTags.in(after), TableSchema.optionsIn(after));
+    }
+
+    private static Map<String, String> columnTags(Map<String, String> tags) {
+        Map<String, String> ofColumns = new LinkedHashMap<>(tags);
+        ofColumns.keySet().removeIf(key -> !key.startsWith(ColumnTags.PREFIX));
+        return ofColumns;
+    }
+
+/** @throws ServiceException VALIDATION if a table cannot have so many */
     static void checkCount(Map<String, String> tags) {
         if (tags.size() > MAX_TAGS) {
             throw ServiceException.validation(Declaration.INVALID + "Too many tags: a table has at most " + MAX_TAGS);
         }
     }
 
-    private TableDefinition definition(String table, String resource) {
+    private TableDescription describe(String table, String resource) {
         try {
-            return store.describeTable(table).definition();
+            return store.describeTable(table);
         } catch (StoreException failure) {
             throw failure.code() == ErrorCode.RESOURCE_NOT_FOUND ? notFound(resource) : failure;
         }

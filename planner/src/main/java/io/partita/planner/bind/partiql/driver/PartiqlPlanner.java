@@ -69,7 +69,7 @@ public final class PartiqlPlanner {
                     statement.position());
         }
         ParsedStatement parsed = ParsedStatement.of(statement, binding);
-        SqlTable table = session.catalog().table(parsed.table());
+        SqlTable table = session.checked(session.catalog().table(parsed.table()));
         return statement instanceof Statement.QueryStatement query
                 ? new BoundStatement.Queried(read(query.query(), table, parsed.index()))
                 : write(statement, table);

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Writes to items.
  *
  * <pre>
- * all      flags (1 byte), partition, length and bytes of the storage key
+ * all      flags (1 byte), partition, length and bytes of the storage key, schema version if there is one
  * put      length and bytes of the item
  * update   partition key value, sort key value if there is one, update
  * all      condition if there is one
@@ -33,7 +33,8 @@ public final class ItemCommandEncoding {
     private static final int HAS_CONDITION = 1;
     private static final int RETURNS_ITEM = 2;
     private static final int HAS_SORT = 4;
-    private static final int ALL_FLAGS = HAS_CONDITION | RETURNS_ITEM | HAS_SORT;
+    private static final int HAS_SCHEMA_VERSION = 8;
+    private static final int ALL_FLAGS = HAS_CONDITION | RETURNS_ITEM | HAS_SORT | HAS_SCHEMA_VERSION;
 
     /** For what has no length of its own. */
     private static final int ROOM = 32;
@@ -80,8 +81,11 @@ public final class ItemCommandEncoding {
         ByteWriter writer = Envelope.begin(kind, capacity);
         writer.writeByte(flags
                 | (command.condition() == null ? 0 : HAS_CONDITION)
-                | (command.returnItemOnFailure() ? RETURNS_ITEM : 0));
+                | (command.returnItemOnFailure() ? RETURNS_ITEM : 0) | (command.schemaVersion() == 0 ? 0 : HAS_SCHEMA_VERSION));
         writer.writeBytes(command.storageKey());
+        if (command.schemaVersion() != 0) {
+            writer.writeSigned(command.schemaVersion());
+        }
         return writer;
     }
 
@@ -92,18 +96,22 @@ public final class ItemCommandEncoding {
         }
         byte[] storageKey = reader.readBytes();
         boolean returnsItem = (flags & RETURNS_ITEM) != 0;
+        long version = (flags & HAS_SCHEMA_VERSION) == 0 ? 0 : reader.readSignedLong();
+        if (version == 0 && (flags & HAS_SCHEMA_VERSION) != 0) {
+            throw reader.corrupt("its schema version is 0");
+        }
         return switch (kind) {
             case PUT ->
-                new PutItem(storageKey, ItemEncoding.decode(reader.readBytes()), condition(flags, reader), returnsItem);
+                new PutItem(storageKey, ItemEncoding.decode(reader.readBytes()), condition(flags, reader), returnsItem, version);
             case UPDATE ->
                 new UpdateItem(
                         storageKey,
                         primaryKey(flags, reader),
                         UpdateEncoding.read(reader),
                         condition(flags, reader),
-                        returnsItem);
-            case DELETE -> new DeleteItem(storageKey, condition(flags, reader), returnsItem);
-            case CHECK -> new CheckItem(storageKey, condition(flags, reader), returnsItem);
+                        returnsItem, version);
+            case DELETE -> new DeleteItem(storageKey, condition(flags, reader), returnsItem, version);
+            case CHECK -> new CheckItem(storageKey, condition(flags, reader), returnsItem, version);
             default -> throw reader.corrupt("no write to an item is of the kind " + kind);
         };
     }

@@ -18,9 +18,13 @@ public final class WriteEffect {
      * @param before null if there is no item
      * @param isPart whether the write is a part of a transaction, which the service refuses in other words if an update gives an
      *     index key another type
-     * @throws StoreException CONDITIONAL_CHECK_FAILED, or VALIDATION if the item does not allow the update
+     * @throws StoreException CONDITIONAL_CHECK_FAILED, or VALIDATION if the item does not allow the update or the
+     *     table has another schema version
      */
     public static @Nullable Item after(ItemCommand command, Table table, @Nullable Item before, boolean isPart) {
+        if (command.schemaVersion() != 0 && command.schemaVersion() != table.schemaVersion()) {
+            throw StoreException.schemaChanged(table.name());
+        }
         checkCondition(command, before);
         if (command instanceof ItemCommand.PutItem put) {
             return put.item();

@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.partition.tables;
 
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.table.TableDescription.Status;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Index;
@@ -84,7 +85,11 @@ public final class CatalogWriter {
         } else if (command instanceof CatalogCommand.TruncateTable truncate) {
             truncateTable(table(truncate.table()));
         } else if (command instanceof CatalogCommand.RedefineTable redefine) {
-            redefineTable(redefine);
+            Table table = table(redefine.table());
+            checkName(table, redefine.definition().name());
+            catalog.stage(catalog.staged().withDefinition(table, redefine.definition()));
+        } else if (command instanceof CatalogCommand.AlterTable alter) {
+            alterTable(alter);
         } else if (command instanceof CatalogCommand.CreateIndex create) {
             createIndex(create);
         } else if (command instanceof CatalogCommand.ActivateIndex activate) {
@@ -115,7 +120,7 @@ public final class CatalogWriter {
         }
         create.placement().sets().forEach(this::checkTakesPartitions);
         catalog.stage(catalog.staged()
-                .withTable(create.definition(), create.created(), create.partitions(), create.placement()));
+                .withTable(create.definition(), create.created(), create.partitions(), create.placement(), create.asRecord()));
     }
 
     private void dropTable(Table table) {
@@ -140,16 +145,22 @@ public final class CatalogWriter {
         catalog.stage(catalog.staged().withEmptied(table));
     }
 
-    private void redefineTable(CatalogCommand.RedefineTable redefine) {
-        Table table = table(redefine.table());
-        String name = redefine.definition().name();
+    private void alterTable(CatalogCommand.AlterTable alter) {
+        Table table = table(alter.table());
+        if (table.version() != alter.version()) {
+            throw StoreException.schemaChanged(table.name());
+        }
+        checkName(table, alter.definition().name());
+        catalog.stage(catalog.staged().withSchemaRecord(table, alter.definition()));
+    }
+
+    private void checkName(Table table, String name) {
         if (!name.equals(table.name()) && catalog.staged().table(name) != null) {
             throw CatalogRefusals.tableExists(name);
         }
-        catalog.stage(catalog.staged().withDefinition(table, redefine.definition()));
     }
 
-    private void renewTable(CatalogCommand.RenewTable renew) {
+private void renewTable(CatalogCommand.RenewTable renew) {
         Table table = catalog.staged().table(renew.table());
         if (table != null) {
             catalog.stage(catalog.staged().withRenewed(table));

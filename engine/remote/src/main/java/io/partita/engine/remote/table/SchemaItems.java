@@ -1,0 +1,191 @@
+package io.partita.engine.remote.table;
+
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import io.partita.engine.remote.value.WireValues;
+import io.partita.engine.api.table.TableSchema;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.table.SchemaEncoding;
+import org.jspecify.annotations.Nullable;
+import io.partita.engine.remote.client.Nodes;
+import java.util.Map;
+import io.partita.engine.api.table.KeySchema;
+import java.util.HashMap;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.remote.value.EngineValues;
+import io.partita.engine.remote.client.CallEffect;
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
+import software.amazon.awssdk.services.dynamodb.model.PutItemRequest;
+import software.amazon.awssdk.services.dynamodb.model.TableDescription;
+
+/**
+ * The schema records in the system table: one item for each table, under its name and its id. So a new table never gets
+ * the record of an earlier one of its name. Safe to share between threads.
+ */
+final class SchemaItems {
+
+    private static final String TABLE = TableSchema.SYSTEM_TABLE;
+    private static final String NAME = "name";
+    private static final String ID = "id";
+    private static final String SCHEMA = "schema";
+    private static final String REVISION = "revision";
+    private static final String IN_TAGS = "inTags";
+
+    private static final TableDefinition DEFINITION = TableDefinition.of(
+            TABLE, new KeySchema(new KeyAttribute(NAME, AttributeType.S), new KeyAttribute(ID, AttributeType.S)));
+
+    /** With the default pauses, about a minute. */
+    private static final int LOOKS_FOR_THE_TABLE = 38;
+
+    private final Nodes nodes;
+    private final Backoff backoff;
+
+    /** The names of the tables whose records this client has read. */
+    private final Set<String> recorded = ConcurrentHashMap.newKeySet();
+
+    /**
+     * The record of a table.
+     *
+     * @param revision grows with each change, and is what the conditional write compares
+     * @param isInTags whether the tags have shown this revision completely
+     */
+    record Revision(TableSchema schema, long revision, boolean isInTags) {}
+
+    SchemaItems(Nodes nodes, Backoff backoff) {
+        this.nodes = nodes;
+        this.backoff = backoff;
+    }
+
+    /** Tells a table from others that have had its name. Some endpoints have no ids. */
+    static String identity(TableDescription table) {
+        return table.tableId() == null ? String.valueOf(table.creationDateTime()) : table.tableId();
+    }
+
+    private static Map<String, AttributeValue> key(TableDescription table) {
+        return Map.of(NAME, AttributeValue.fromS(table.tableName()), ID, AttributeValue.fromS(identity(table)));
+    }
+
+    /**
+     * The record of a table, read consistently, or null if it has none.
+     *
+     * @throws StoreException CORRUPTION if it is damaged, ACCESS_DENIED if it is forbidden
+     */
+    @Nullable Revision read(TableDescription table) {
+        Map<String, AttributeValue> item;
+        try {
+            item = nodes.call(CallEffect.READ, TABLE,
+                    client -> client.getItem(request -> request.tableName(TABLE).key(key(table)).consistentRead(true))).item();
+        } catch (StoreException failure) {
+            if (failure.code() == ErrorCode.RESOURCE_NOT_FOUND) {
+                return null;
+            }
+            throw failure.code() == ErrorCode.VALIDATION
+                    ? new StoreException(ErrorCode.CORRUPTION, "the table " + TABLE + " has another key than (name, id); drop it", failure)
+                    : failure;
+        }
+        if (item.isEmpty()) {
+            return null;
+        }
+        recorded.add(table.tableName());
+        return decode(table, item);
+    }
+
+    private static Revision decode(TableDescription table, Map<String, AttributeValue> item) {
+        AttributeValue revision = item.get(REVISION);
+        AttributeValue schema = item.get(SCHEMA);
+        try {
+            if (revision == null || revision.n() == null || !revision.n().matches("[1-9][0-9]{0,9}")) {
+                throw new StoreException(ErrorCode.CORRUPTION, "the schema record has no revision");
+            }
+            return new Revision(
+                    SchemaEncoding.decode(schema == null ? null : EngineValues.of(schema)),
+                    Long.parseLong(revision.n()),
+                    AttributeValue.fromBool(true).equals(item.get(IN_TAGS)));
+        } catch (StoreException damaged) {
+            throw new StoreException(ErrorCode.CORRUPTION,
+                    damaged.getMessage() + "; use the release that wrote it, or go back to the tags with DELETE FROM " + TABLE
+                            + " WHERE name = '" + table.tableName() + "'", damaged);
+        }
+    }
+
+    /**
+     * Writes a record, and creates the system table with the first one.
+     *
+     * @param before the record that the table must still have, or null for none
+     * @return false if the table has another record by now
+     */
+    boolean replace(TableDescription table, @Nullable Revision before, TableSchema schema, long revision) {
+        Map<String, AttributeValue> item = new HashMap<>(key(table));
+        item.put(SCHEMA, WireValues.of(SchemaEncoding.encode(schema)));
+        item.put(REVISION, number(revision));
+        PutItemRequest request = PutItemRequest.builder()
+                .tableName(TABLE)
+                .item(item)
+                .conditionExpression(before == null ? "attribute_not_exists(#r)" : "#r = :r")
+                .expressionAttributeNames(Map.of("#r", REVISION))
+                .expressionAttributeValues(before == null ? null : Map.of(":r", number(before.revision())))
+                .build();
+        for (int looks = 1; ; looks++) {
+            try {
+                nodes.call(CallEffect.WRITE, TABLE, client -> client.putItem(request));
+                return true;
+            } catch (StoreException failure) {
+                if (failure.code() == ErrorCode.CONDITIONAL_CHECK_FAILED) {
+                    return false;
+                } else if (failure.code() != ErrorCode.RESOURCE_NOT_FOUND || looks == LOOKS_FOR_THE_TABLE) {
+                    throw failure;
+                }
+            }
+            if (looks == 1) {
+                createTable();
+            }
+            backoff.pause(looks);
+        }
+    }
+
+    private void createTable() {
+        try {
+            nodes.call(CallEffect.WRITE, client -> client.createTable(TableRequests.create(DEFINITION, Map.of())));
+        } catch (StoreException failure) {
+            if (failure.code() != ErrorCode.RESOURCE_IN_USE) {
+                throw failure;
+            }
+        }
+    }
+
+    /** Notes that the tags show this revision, unless there is a later one. */
+    void markInTags(TableDescription table, long revision) {
+        try {
+            nodes.call(CallEffect.WRITE, TABLE, client -> client.updateItem(request -> request.tableName(TABLE)
+                    .key(key(table))
+                    .updateExpression("SET #t = :t")
+                    .conditionExpression("#r = :r")
+                    .expressionAttributeNames(Map.of("#t", IN_TAGS, "#r", REVISION))
+                    .expressionAttributeValues(Map.of(":t", AttributeValue.fromBool(true), ":r", number(revision)))));
+        } catch (StoreException failure) {
+            if (failure.code() != ErrorCode.CONDITIONAL_CHECK_FAILED) {
+                throw failure;
+            }
+        }
+    }
+
+    /** Removes the record of a table that is gone, if this client has read it. DROP TABLE does so first. */
+    void discard(TableDescription table) {
+        if (!recorded.remove(table.tableName())) {
+            return;
+        }
+        try {
+            // Deleting twice does no harm, so it is repeated as a read is.
+ nodes.call(CallEffect.READ, TABLE, client -> client.deleteItem(request -> request.tableName(TABLE).key(key(table))));
+        } catch (StoreException absentOrDenied) {
+            // A record that stays does no harm, because no other table gets its id.
+        }
+    }
+
+    private static AttributeValue number(long value) {
+        return AttributeValue.fromN(Long.toString(value));
+    }
+}

@@ -1,0 +1,15 @@
+package io.partita.engine.remote.table;
+
+import io.partita.engine.api.table.TableSchema;
+import java.util.Map;
+import io.partita.engine.api.table.TableDescription.SchemaStatus;
+
+/**
+ * What DescribeTable does not report of a table.
+ *
+ * @param otherTags the tags that show no part of the schema
+ */
+record TableDeclarations(TableSchema schema, Map<String, String> otherTags, SchemaStatus status) {
+
+    static final TableDeclarations UNREAD = new TableDeclarations(TableSchema.EMPTY, Map.of(), SchemaStatus.UNREAD);
+}

@@ -1,0 +1,112 @@
+package io.partita.engine.server.table;
+
+import io.partita.engine.api.validation.TableValidation;
+import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.table.TableSchema;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.server.wire.Structure;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.server.error.ServiceException;
+import io.partita.engine.api.table.SchemaEncoding;
+import io.partita.engine.server.call.Resources;
+import io.partita.engine.server.wire.Parameters;
+import io.partita.engine.server.call.Operation;
+import io.partita.engine.server.wire.Member;
+import java.util.Map;
+import io.partita.engine.api.ItemStore;
+import java.io.IOException;
+import io.partita.engine.server.call.Call;
+import java.math.BigDecimal;
+import io.partita.engine.server.wire.AttributesShape;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.server.call.Answer;
+import static io.partita.engine.server.table.TableMembers.TABLE_NAME;
+
+import io.partita.engine.api.item.AttributeValue.NumberValue;
+import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.engine.server.wire.Attributes;
+
+/**
+ * Replaces the schema record of a table by compare-and-set. The protocol does not know it. The request has the shape of
+ * PutItem. Its item has the {@code schema}, the {@code version} that the caller has read, and a {@code name} if the table
+ * gets a new one. Tags can change the same, so the caller needs the right to tag the table.
+ */
+final class AlterSchema implements Operation {
+
+    private static final Member<Attributes> ITEM = Member.of("Item", AttributesShape.MEMBER).notNull();
+    private static final Structure REQUEST = Structure.of("AlterSchemaInput", TABLE_NAME, ITEM);
+
+    /** The limits of tags, which show the options. */
+    private static final int MAX_OPTION_NAME = 128;
+
+    private static final int MAX_OPTION_VALUE = 256;
+
+    private final ItemStore store;
+    private final RenameTable renames;
+    private final Resources resources;
+
+    AlterSchema(ItemStore store, RenameTable renames, Resources resources) {
+        this.store = store;
+        this.renames = renames;
+        this.resources = resources;
+    }
+
+    @Override
+    public String name() {
+        return "AlterSchema";
+    }
+
+    @Override
+    public Answer answer(Call call) throws IOException {
+        Parameters request = call.read(REQUEST);
+        String table = request.require(TABLE_NAME);
+        Map<String, AttributeValue> item = request.require(ITEM).checked();
+        TableUpdate.Alter alter = new TableUpdate.Alter(table, newName(item, table), schema(item), null, version(item));
+        call.permission().require("TagResource", resources.table(table));
+        if (alter.name().equals(table)) {
+            store.updateTable(checked(alter, store.describeTable(table)));
+        } else {
+            call.permission().require("TagResource", resources.table(alter.name()));
+            renames.rename(call, table, alter.name(), now -> checked(alter, now));
+        }
+        return Answer.EMPTY;
+    }
+
+    private static TableUpdate checked(TableUpdate.Alter alter, TableDescription now) {
+        Tags.checkCount(DescribeSchema.withRecord(now).definition().withSchema(alter.schema()).tags());
+        return alter;
+    }
+
+    private static String newName(Map<String, AttributeValue> item, String table) {
+        if (!(item.getOrDefault("name", AttributeValue.of(table)) instanceof StringValue name) || name.value().length() < 3) {
+            throw ServiceException.validation("The new name of the table must be a string of at least 3 characters");
+        }
+        TableValidation.checkTableName(name.value());
+        return name.value();
+    }
+
+    private static long version(Map<String, AttributeValue> item) {
+        if (item.get("version") instanceof NumberValue number
+                && number.value().compareTo(BigDecimal.valueOf(number.value().longValue())) == 0) {
+            return number.value().longValue();
+        }
+        throw ServiceException.validation("The item needs the version that DescribeSchema has reported");
+    }
+
+    private static TableSchema schema(Map<String, AttributeValue> item) {
+        TableSchema schema;
+        try {
+            schema = SchemaEncoding.decode(item.get("schema"));
+        } catch (StoreException malformed) {
+            throw ServiceException.validation(String.valueOf(malformed.getMessage()));
+        }
+        TableValidation.check(schema);
+        schema.options().forEach((name, value) -> {
+            if (name.length() > MAX_OPTION_NAME || value.length() > MAX_OPTION_VALUE) {
+                throw ServiceException.validation("The name of an option has at most " + MAX_OPTION_NAME
+                        + " characters, and its value at most " + MAX_OPTION_VALUE);
+            }
+        });
+        return schema;
+    }
+}

@@ -1,0 +1,76 @@
+package io.partita.engine.server.table;
+
+import java.util.TreeMap;
+import io.partita.engine.api.table.TableSchema;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.server.wire.Structure;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.table.SchemaEncoding;
+import io.partita.engine.server.call.Resources;
+import io.partita.engine.server.call.Operation;
+import java.util.Map;
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.server.wire.ItemJsonWriter;
+import io.partita.engine.api.item.Item;
+import java.io.IOException;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.server.call.Call;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.server.call.Answer;
+import static io.partita.engine.server.table.TableMembers.TABLE_NAME;
+
+/**
+ * Reports the schema record of a table with its version, and the other tags, in the shape of an answer to GetItem. The
+ * protocol does not know it. Tags show the same, so the caller needs the right to list them.
+ */
+final class DescribeSchema implements Operation {
+
+    private static final Structure REQUEST = Structure.of("DescribeSchemaInput", TABLE_NAME);
+
+    private final ItemStore store;
+    private final Resources resources;
+
+    DescribeSchema(ItemStore store, Resources resources) {
+        this.store = store;
+        this.resources = resources;
+    }
+
+    @Override
+    public String name() {
+        return "DescribeSchema";
+    }
+
+    @Override
+    public Answer answer(Call call) throws IOException {
+        String name = call.read(REQUEST).require(TABLE_NAME);
+        call.permission().require("ListTagsOfResource", resources.table(name));
+        TableDescription table = withRecord(store.describeTable(name));
+        Map<String, AttributeValue> tags = new TreeMap<>();
+        TableSchema.otherTags(table.definition().tags()).forEach((key, value) -> tags.put(key, AttributeValue.of(value)));
+        Map<String, AttributeValue> item = new TreeMap<>();
+        item.put("schema", SchemaEncoding.encode(table.definition().schema()));
+        item.put("version", AttributeValue.of(table.schemaStatus().version()));
+        item.put("tags", AttributeValue.of(tags));
+        String fault = table.schemaStatus().fault();
+        if (fault != null) {
+            item.put("fault", AttributeValue.of(fault));
+        }
+        return json -> {
+            json.writeStartObject();
+            ItemJsonWriter.writeMember(json, "Item", Item.of(item));
+            json.writeEndObject();
+        };
+    }
+
+    /**
+     * The table, if the catalog holds schema records.
+     *
+     * @throws StoreException NOT_SUPPORTED in a cluster that is being upgraded, which is what its older nodes answer
+     */
+    static TableDescription withRecord(TableDescription table) {
+        if (!table.schemaStatus().guardsWrites()) {
+            throw new StoreException(ErrorCode.NOT_SUPPORTED, "Schema records need feature level 3; upgrade all nodes of the cluster");
+        }
+        return table;
+    }
+}

@@ -1,0 +1,29 @@
+package io.partita.planner.execute.write;
+
+import io.partita.engine.api.error.StoreException;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.engine.api.error.ErrorCode;
+/** The failures of a statement whose table was altered or replaced after it was planned. */
+public final class OutdatedPlans {
+
+    private OutdatedPlans() {}
+
+    /** Whether the store has refused the schema version of the plan, and the statement has changed nothing. */
+    public static boolean isRefusal(QueryException failure) {
+        return failure.getCause() instanceof StoreException refusal && refusal.isSchemaChanged();
+    }
+
+    /** A failure of a statement that has written items for good. It must not look like one that may be repeated. */
+    static QueryException afterWrites(QueryException failure) {
+        return isRefusal(failure)
+                ? QueryException.of(new StoreException(
+                        ErrorCode.RESOURCE_IN_USE, "the table was altered or replaced while the statement was writing", failure.getCause()))
+                : failure;
+    }
+
+    /** A refusal as the conflict that the application resolves by running its work again. */
+    public static QueryException conflict(String message, QueryException refusal) {
+        return QueryException.of(QueryErrorCode.TRANSACTION_CONFLICT, message, refusal);
+    }
+}
