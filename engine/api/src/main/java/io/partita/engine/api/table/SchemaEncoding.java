@@ -91,11 +91,7 @@ public final class SchemaEncoding {
         }
         List<ColumnDefinition> columns =
                 listed.elements().stream().map(SchemaEncoding::decodeColumn).toList();
-        Set<String> names = new HashSet<>();
-        if (!columns.stream().allMatch(column -> names.add(column.name()))) {
-            throw damaged("it declares a column twice");
-        }
-        Map<String, String> options = new TreeMap<>();
+Map<String, String> options = new TreeMap<>();
         map.entries().keySet().forEach(name -> options.put(name, text(map.entries(), name)));
         return new TableSchema(columns, options, comment(document));
     }
@@ -143,7 +139,7 @@ public final class SchemaEncoding {
     }
 
     private static StoreException damaged(String reason) {
-        return new StoreException(ErrorCode.CORRUPTION, "the schema record is malformed: " + reason);
+        return new StoreException(ErrorCode.CORRUPTION, "the schema record is damaged: " + reason);
     }
 
     /**

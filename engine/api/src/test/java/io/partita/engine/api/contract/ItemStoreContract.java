@@ -27,8 +27,7 @@ public abstract class ItemStoreContract
                 GlobalIndexContract,
                 CapacityContract,
                 TransactionContract,
-                TableContract,
-                LimitContract {
+                TableContract, SchemaContract, LimitContract {
     private final List<String> names = new ArrayList<>();
     private int nextName;
     private ItemStore store;

@@ -1,5 +1,6 @@
 package io.partita.engine.consensus.encoding;
 
+import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.contract.Samples;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -115,6 +116,9 @@ final class Examples {
                 new DeleteItem(KEY, new Condition.Exists(Path.of("pk")), true),
                 new CatalogCommand.CreateTable(definition(), CREATED, 16, Placement.EMBEDDED),
                 new CatalogCommand.CreateTable(definition(), CREATED, 16, new Placement(List.of(3, 1, 2_000))),
+                new CatalogCommand.CreateTable(recorded(), CREATED, 16, Placement.EMBEDDED, true),
+                new CatalogCommand.AlterTable("table", 1_000, recorded()),
+                new PutItem(KEY, Samples.item("pk", "a"), null, false, Long.MAX_VALUE),
                 new CatalogCommand.DropTable("table"),
                 new CatalogCommand.TruncateTable("table"),
                 new CatalogCommand.RedefineTable("table", TableDefinition.of("other", Samples.PK)),
@@ -271,6 +275,13 @@ final class Examples {
     private static Table table() {
         Catalog catalog = Catalog.EMPTY.withTable(definition(), CREATED, 2, new Placement(List.of(3, 1)));
         return Objects.requireNonNull(catalog.table("table"));
+    }
+
+    private static TableDefinition recorded() {
+        List<ColumnDefinition> columns = List.of(
+                new ColumnDefinition("n", AttributeType.N, "BIGINT (NOT NULL) GENERATED ALWAYS AS IDENTITY numbers"),
+                new ColumnDefinition("v", AttributeType.S, "VARCHAR(20) (NULL) DEFAULT 'a'").withComment("a value"));
+        return definition().withSchema(new TableSchema(columns, Map.of("partita.kind", "sql"), "a table"));
     }
 
     private static TableDefinition definition() {

@@ -18,6 +18,12 @@ public sealed interface CatalogCommand extends Command {
     record CreateTable(TableDefinition definition, Instant created, int partitions, Placement placement, boolean asRecord)
             implements CatalogCommand {
 
+        public CreateTable {
+            if (!asRecord) {
+                requireNoComments(definition);
+            }
+        }
+
         /** The command of release 0.2.0. */
         public CreateTable(TableDefinition definition, Instant created, int partitions, Placement placement) {
             this(definition, created, partitions, placement, false);
@@ -31,7 +37,11 @@ public sealed interface CatalogCommand extends Command {
     record TruncateTable(String table) implements CatalogCommand {}
 
     /** Gives a table another definition with the same key and indexes, whatever it has now. For feature levels below 3. */
-    record RedefineTable(String table, TableDefinition definition) implements CatalogCommand {}
+    record RedefineTable(String table, TableDefinition definition) implements CatalogCommand {
+        public RedefineTable {
+            requireNoComments(definition);
+        }
+    }
 
     /**
      * Gives a table another definition with the same key and indexes, and stores its schema as a record. Refused if the
@@ -134,4 +144,10 @@ public sealed interface CatalogCommand extends Command {
      * command.
      */
     record ReportCopies() implements CatalogCommand {}
+
+private static void requireNoComments(TableDefinition definition) {
+        if (definition.schema().hasComments()) {
+            throw new IllegalArgumentException("only a schema record holds comments");
+        }
+    }
 }

@@ -44,7 +44,7 @@ final class AmazonLimitsTest extends DoctoredDatabase {
     }
 
     @Test
-    void aPolicyWithoutTagsLosesOnlyDeclaredColumns() throws SQLException {
+    void aPolicyWithoutTagsKeepsTheDeclaredColumns() throws SQLException {
         Function<Request, Answer> policy =
                 request -> request.is(TAGS) ? Answer.error(400, "AccessDeniedException") : endpoint.forward(request);
         Connection connection = amazon(policy);
@@ -54,9 +54,10 @@ final class AmazonLimitsTest extends DoctoredDatabase {
         assertThat(run(connection, "SELECT n FROM things WHERE k = 'a'")).containsExactly("1");
         assertThat(rows(connection.getMetaData().getColumns(null, null, "%", "k")))
                 .hasSize(1);
-        assertThat(state(() -> run(connection, "ALTER TABLE things ADD COLUMN x STRING")))
-                .isEqualTo("28000");
-        endpoint.doctor(policy);
+        run(connection, "ALTER TABLE things ADD COLUMN x STRING");
+        assertThat(run(connection, "SHOW CREATE TABLE things").get(0)).contains("n INTEGER", "x STRING");
+        // A server shows the record to those who may list tags, and renames a table without it.
+        endpoint.doctor(request -> request.is("DescribeSchema") ? Answer.error(400, "AccessDeniedException") : policy.apply(request));
         run(connect("//"), "ALTER TABLE things RENAME TO others");
         assertThat(declared("others")).containsExactly("k", "n");
     }
