@@ -225,15 +225,23 @@ private Outcome execute(
         return results;
     }
 
-    /** The positions of the executions that the store has refused for their schema version. */
+    /**
+     * The positions of the executions that the store has refused for their schema version. Later ones that have found no
+     * rows are among them, because the refused ones might have given them some.
+     */
     private static List<Integer> refused(List<BatchResult> results) {
-        return IntStream.range(0, results.size())
-                .filter(i -> results.get(i) instanceof BatchResult.Failed failed && OutdatedPlans.isRefusal(failed.failure()))
-                .boxed()
-                .toList();
+        List<Integer> positions = new ArrayList<>();
+        for (int i = 0; i < results.size(); i++) {
+            BatchResult result = results.get(i);
+            if ((result instanceof BatchResult.Failed failed && OutdatedPlans.isRefusal(failed.failure()))
+                    || (!positions.isEmpty() && result instanceof BatchResult.Done done && done.items() == 0)) {
+                positions.add(i);
+            }
+        }
+        return positions;
     }
 
-    /** The same in a transaction, which keeps what the others have written when one fails. */
+/** The same in a transaction, which keeps what the others have written when one fails. */
     public List<BatchResult> executeEach(
             List<List<@Nullable AttributeValue>> parameters, Execution execution, Transaction transaction) {
         if (plan() instanceof Plan.Writing writing && PlanExecutor.isSentTogether(writing.write())) {

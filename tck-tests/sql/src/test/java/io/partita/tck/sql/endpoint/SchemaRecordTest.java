@@ -185,6 +185,21 @@ final class SchemaRecordTest extends DoctoredDatabase {
     }
 
     @Test
+    void aBatchOfSearchesIsPlannedAgainInItsOrder() throws SQLException {
+        Connection writer = client(Product.SERVER);
+        run(writer, CREATE + " WITH (scan = 'allow')");
+        run(writer, "INSERT INTO memo (id, n) VALUES (1, 1)");
+        run(client(Product.SERVER), ADD_SIZE);
+        try (PreparedStatement update = writer.prepareStatement("UPDATE memo SET n = n + 1 WHERE n = ?")) {
+            for (int n = 1; n <= 2; n++) {
+                update.setInt(1, n);
+                update.addBatch();
+            }
+            assertThat(update.executeBatch()).containsExactly(1, 1);
+        }
+    }
+
+    @Test
     void aStatementThatHasWrittenRowsIsNotRepeated() throws SQLException {
         Connection other = client(Product.SERVER);
         run(other, CREATE);
