@@ -1,7 +1,7 @@
 package io.partita.parser;
 
-import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.Statement.AddColumn;
 import io.partita.parser.syntax.Statement.AddIndex;
 import io.partita.parser.syntax.Statement.AlterTable;
@@ -185,7 +185,8 @@ final class DefinitionFormatter {
     }
 
     void comment(Statement.Comment comment) {
-        sql.add(comment.column().isPresent() ? "COMMENT ON COLUMN " : "COMMENT ON TABLE ").name(comment.table());
+        sql.add(comment.column().isPresent() ? "COMMENT ON COLUMN " : "COMMENT ON TABLE ")
+                .name(comment.table());
         comment.column().ifPresent(column -> sql.add(".").name(column));
         sql.add(" IS ");
         comment.text().ifPresentOrElse(sql::string, () -> sql.add("NULL"));

@@ -71,8 +71,10 @@ final class StatementDispatch {
                 .on(CreateIndex.class, (f, index) -> f.formatters.definitions().createIndex(index))
                 .on(CreateView.class, (f, view) -> f.formatters.definitions().createView(view))
                 .on(AlterTable.class, (f, table) -> f.formatters.definitions().alterTable(table))
-                .on(Statement.Comment.class, (f, comment) -> f.formatters.definitions().comment(comment))
-.on(DropIndex.class, (f, index) -> f.formatters.definitions().dropIndex(index))
+                .on(
+                        Statement.Comment.class,
+                        (f, comment) -> f.formatters.definitions().comment(comment))
+                .on(DropIndex.class, (f, index) -> f.formatters.definitions().dropIndex(index))
                 .on(
                         DropTable.class,
                         (f, drop) -> f.sql.add("DROP TABLE ")

@@ -213,9 +213,11 @@ final class RandomStatements {
                         dice.list(0, 2, this::option),
                         NONE);
             case 2 -> new CreateIndex(dice.chance(30), dice.chance(30), dice.name(), index(), NONE);
-            case 3 -> dice.chance(15)
-  ? new Statement.Comment(dice.name(), dice.maybe(50, dice::name), dice.maybe(70, () -> "it's"), NONE)
-  : new AlterTable(dice.name(), dice.list(1, 3, this::alteration), NONE);
+            case 3 ->
+                dice.chance(15)
+                        ? new Statement.Comment(
+                                dice.name(), dice.maybe(50, dice::name), dice.maybe(70, () -> "it's"), NONE)
+                        : new AlterTable(dice.name(), dice.list(1, 3, this::alteration), NONE);
             case 4 ->
                 new CreateView(
                         dice.chance(50),

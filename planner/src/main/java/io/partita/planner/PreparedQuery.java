@@ -1,8 +1,5 @@
 package io.partita.planner;
 
-import io.partita.planner.execute.write.OutdatedPlans;
-import java.util.stream.IntStream;
-import io.partita.planner.execute.read.Contention;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
@@ -12,7 +9,9 @@ import io.partita.planner.execute.Outcome;
 import io.partita.planner.execute.PlanExecutor;
 import io.partita.planner.execute.explain.PlanExplanation;
 import io.partita.planner.execute.namecheck.NameCheck;
+import io.partita.planner.execute.read.Contention;
 import io.partita.planner.execute.transaction.Transaction;
+import io.partita.planner.execute.write.OutdatedPlans;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
@@ -166,7 +165,8 @@ public final class PreparedQuery {
     private Contention beforeNextPlan(@Nullable Contention contention, QueryException refusal, Execution execution) {
         if (contention != null && !contention.pause()) {
             throw OutdatedPlans.conflict(
-                    "other clients altered the table before each attempt of the statement, which has changed nothing; try again, or raise lockTimeout", refusal);
+                    "other clients altered the table before each attempt of the statement, which has changed nothing; try again, or raise lockTimeout",
+                    refusal);
         }
         Plan plan = compiled.plan() instanceof Plan.Explaining explaining ? explaining.plan() : compiled.plan();
         if (plan instanceof Plan.Writing writing) {
@@ -175,7 +175,7 @@ public final class PreparedQuery {
         return contention == null ? new Contention(engine.pause(), execution) : contention;
     }
 
-private Outcome execute(
+    private Outcome execute(
             CompiledStatement statement,
             List<@Nullable AttributeValue> parameters,
             Execution execution,
@@ -213,7 +213,8 @@ private Outcome execute(
         for (List<Integer> open = refused(results); !open.isEmpty(); open = refused(results)) {
             List<BatchResult> again;
             try {
-                contention = beforeNextPlan(contention, ((BatchResult.Failed) results.get(open.get(0))).failure(), execution);
+                contention = beforeNextPlan(
+                        contention, ((BatchResult.Failed) results.get(open.get(0))).failure(), execution);
                 again = executeEach(open.stream().map(parameters::get).toList(), execution, engine.executor());
             } catch (QueryException failure) {
                 again = Collections.nCopies(open.size(), new BatchResult.Failed(failure));
@@ -241,7 +242,7 @@ private Outcome execute(
         return positions;
     }
 
-/** The same in a transaction, which keeps what the others have written when one fails. */
+    /** The same in a transaction, which keeps what the others have written when one fails. */
     public List<BatchResult> executeEach(
             List<List<@Nullable AttributeValue>> parameters, Execution execution, Transaction transaction) {
         if (plan() instanceof Plan.Writing writing && PlanExecutor.isSentTogether(writing.write())) {
@@ -301,7 +302,8 @@ private Outcome execute(
     /** Whether the store does not know what the catalog knew: somebody else has changed a definition. */
     private static boolean isOutdated(QueryException failure) {
         return failure.getCause() instanceof StoreException refusal
-                && (failure.code() == QueryErrorCode.UNKNOWN_TABLE || failure.code() == QueryErrorCode.UNKNOWN_INDEX
+                && (failure.code() == QueryErrorCode.UNKNOWN_TABLE
+                        || failure.code() == QueryErrorCode.UNKNOWN_INDEX
                         || "The provided key element does not match the schema".equals(refusal.getMessage()));
     }
 

@@ -1,8 +1,5 @@
 package io.partita.planner;
 
-import io.partita.planner.model.error.QueryException;
-import io.partita.planner.execute.write.OutdatedPlans;
-import java.util.stream.Collectors;
 import io.partita.engine.api.ItemStore;
 import io.partita.parser.StatementParser;
 import io.partita.planner.bind.ViewDefinitionBinder;
@@ -14,7 +11,9 @@ import io.partita.planner.execute.transaction.Commit;
 import io.partita.planner.execute.transaction.Resolution;
 import io.partita.planner.execute.transaction.Transaction;
 import io.partita.planner.execute.transaction.Transactions;
+import io.partita.planner.execute.write.OutdatedPlans;
 import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.SessionOptions;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 
 /**
  * The query layer over one store: catalog, plan cache and workers, shared by all sessions. Safe to share
@@ -71,7 +71,7 @@ public final class QueryEngine implements AutoCloseable {
         this.executor = new PlanExecutor(
                 transactions, catalog, workers, clock, view -> ViewDefinitionBinder.tables(view, catalog));
         this.clock = clock;
- this.pause = workers.pause();
+        this.pause = workers.pause();
         this.stopWorkers = stopWorkers;
     }
 
@@ -95,7 +95,8 @@ public final class QueryEngine implements AutoCloseable {
             }
             commit.tables().forEach(catalog::invalidate);
             throw OutdatedPlans.conflict(
-                    "the table " + commit.tables().map(table -> '"' + table + '"').collect(Collectors.joining(" or "))
+                    "the table "
+                            + commit.tables().map(table -> '"' + table + '"').collect(Collectors.joining(" or "))
                             + " was altered or replaced after the transaction's statements were planned; nothing was committed. Run the whole transaction again, its reads included",
                     failure);
         }

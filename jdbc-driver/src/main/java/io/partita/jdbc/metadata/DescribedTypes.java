@@ -95,7 +95,8 @@ public final class DescribedTypes {
         JdbcType type = JdbcType.of(column.type(), nativeDocuments);
         for (ColumnDefinition declared : declarations) {
             if (declared.name().equals(column.name())) {
-                return type.declaredAs(DeclaredType.of(declared), declared.byDefault() instanceof ColumnDefault.Identity);
+                return type.declaredAs(
+                        DeclaredType.of(declared), declared.byDefault() instanceof ColumnDefault.Identity);
             }
         }
         return type;

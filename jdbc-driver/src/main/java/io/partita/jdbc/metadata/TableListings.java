@@ -2,6 +2,7 @@ package io.partita.jdbc.metadata;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
@@ -18,7 +19,6 @@ import io.partita.planner.model.catalog.TableSamples;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
-import io.partita.engine.api.table.ColumnDefault;
 import java.sql.DatabaseMetaData;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -82,7 +82,9 @@ public final class TableListings {
 
     private @Nullable String comment(String name) {
         try {
-            return find(name).map(table -> table.description().definition().comment()).orElse(null);
+            return find(name)
+                    .map(table -> table.description().definition().comment())
+                    .orElse(null);
         } catch (QueryException failure) {
             if (!isDenial(failure)) {
                 throw failure;
@@ -91,7 +93,12 @@ public final class TableListings {
         }
     }
 
-    private static void add(List<@Nullable Object[]> rows, String type, List<@Nullable String> wanted, Stream<String> names, @Nullable String remarks) {
+    private static void add(
+            List<@Nullable Object[]> rows,
+            String type,
+            List<@Nullable String> wanted,
+            Stream<String> names,
+            @Nullable String remarks) {
         if (wanted.contains(type)) {
             names.forEach(name ->
                     rows.add(new @Nullable Object[] {null, null, name, type, remarks, null, null, null, null, null}));
@@ -110,7 +117,7 @@ public final class TableListings {
         for (TableSamples.Listed listed : catalog.samples().list(described(tables(names)), mayWrite)) {
             SqlTable table = listed.table();
             table.schemaWarning().ifPresent(warnings);
- if (listed.isDenied()) {
+            if (listed.isDenied()) {
                 warnings.accept(
                         "undeclared columns of \"" + table.name()
                                 + "\" are not listed, because this user may not scan it; allow dynamodb:Scan, or declare the columns");
@@ -164,7 +171,7 @@ public final class TableListings {
     }
 
     private @Nullable Object[] column(String table, Column column, List<ColumnDefinition> declarations, int position) {
- JdbcType type = columnTypes.of(column, declarations);
+        JdbcType type = columnTypes.of(column, declarations);
         boolean required = isPrimaryKey(column) || column.isRequired();
         return new @Nullable Object[] {
             null,
@@ -178,7 +185,11 @@ public final class TableListings {
             type.isNumeric() ? type.scale() : null,
             type.isNumeric() ? 10 : null,
             required ? DatabaseMetaData.columnNoNulls : DatabaseMetaData.columnNullable,
-            declarations.stream().filter(declared -> declared.name().equals(column.name())).findFirst().map(ColumnDefinition::comment).orElse(remarks(column)),
+            declarations.stream()
+                    .filter(declared -> declared.name().equals(column.name()))
+                    .findFirst()
+                    .map(ColumnDefinition::comment)
+                    .orElse(remarks(column)),
             column.byDefault() instanceof ColumnDefault.Value value ? value.expression() : null,
             null,
             null,

@@ -1,6 +1,5 @@
 package io.partita.jdbc.value;
 
-import io.partita.engine.api.table.ColumnDefault;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.SqlType;
 import java.math.BigDecimal;
@@ -95,7 +94,7 @@ public record JdbcType(String name, int code, Class<?> javaClass, int precision,
                 declared.isKept() && (code == Types.DECIMAL || code == Types.VARBINARY || name.equals("VARCHAR"));
         List<Integer> size = isSized ? declared.arguments() : List.of();
         String shown = OTHER_NAMES.contains(declared.name()) ? declared.name() : name;
-        
+
         return size.isEmpty()
                 ? new JdbcType(shown, code, javaClass, precision, scale, generated)
                 : new JdbcType(shown, code, javaClass, size.get(0), size.size() > 1 ? size.get(1) : 0, generated);

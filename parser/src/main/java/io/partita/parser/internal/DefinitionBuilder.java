@@ -312,7 +312,8 @@ final class DefinitionBuilder {
         return new Statement.Comment(
                 name(context.identifier(0)),
                 Optional.ofNullable(context.identifier(1)).map(this::name),
-                Optional.ofNullable(context.STRING()).map(text -> LiteralBuilder.unquote(source.text(text.getSymbol()))),
+                Optional.ofNullable(context.STRING())
+                        .map(text -> LiteralBuilder.unquote(source.text(text.getSymbol()))),
                 source.position(context));
     }
 

@@ -48,7 +48,7 @@ final class StatementBuilder {
             case PartitaParser.RULE_drop -> builders.definitions().drop((PartitaParser.DropContext) statement);
             case PartitaParser.RULE_alter -> builders.definitions().alter((PartitaParser.AlterContext) statement);
             case PartitaParser.RULE_comment -> builders.definitions().comment((PartitaParser.CommentContext) statement);
- case PartitaParser.RULE_show -> show((PartitaParser.ShowContext) statement);
+            case PartitaParser.RULE_show -> show((PartitaParser.ShowContext) statement);
             case PartitaParser.RULE_describe ->
                 new Describe(name(((PartitaParser.DescribeContext) statement).identifier()), position);
             case PartitaParser.RULE_begin -> begin((PartitaParser.BeginContext) statement, position);

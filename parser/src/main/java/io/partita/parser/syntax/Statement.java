@@ -281,7 +281,8 @@ public sealed interface Statement extends Node {
     }
 
     /** {@code COMMENT ON TABLE table IS 'text'}, or {@code ON COLUMN table.column}; {@code IS NULL} has no text. */
-    record Comment(Identifier table, Optional<Identifier> column, Optional<String> text, Position position) implements Statement {}
+    record Comment(Identifier table, Optional<Identifier> column, Optional<String> text, Position position)
+            implements Statement {}
 
     sealed interface Alteration extends Node {}
 

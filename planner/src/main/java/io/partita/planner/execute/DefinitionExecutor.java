@@ -4,8 +4,6 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
-import io.partita.engine.api.table.ColumnDefinition;
-import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.execute.read.BatchBackoff;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.View;
@@ -14,10 +12,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 
 /** Executes definitions, and lets the catalog know. */
@@ -77,11 +72,11 @@ final class DefinitionExecutor {
         try {
             store.updateTable(update);
         } catch (StoreException failure) {
-            if (failure.code() == ErrorCode.RESOURCE_IN_USE && update instanceof TableUpdate.Alter alter && !alter.name().equals(alter.table())) {
+            if (failure.code() == ErrorCode.RESOURCE_IN_USE
+                    && update instanceof TableUpdate.Alter alter
+                    && !alter.name().equals(alter.table())) {
                 throw QueryException.of(
-                        QueryErrorCode.DUPLICATE_TABLE,
-                        "there is a table \"" + alter.name() + "\" already",
-                        failure);
+                        QueryErrorCode.DUPLICATE_TABLE, "there is a table \"" + alter.name() + "\" already", failure);
             }
             throw QueryException.of(failure);
         } finally {
@@ -111,7 +106,7 @@ final class DefinitionExecutor {
         }
     }
 
-private void create(Plan.CreatingSequence plan) {
+    private void create(Plan.CreatingSequence plan) {
         if (!catalog.sequences().create(plan.sequence()) && !plan.ifNotExists()) {
             throw new QueryException(
                     QueryErrorCode.DUPLICATE_TABLE,

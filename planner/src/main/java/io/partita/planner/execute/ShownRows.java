@@ -1,12 +1,12 @@
 package io.partita.planner.execute;
 
-import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableDescription.IndexDescription;
+import io.partita.engine.api.table.TableSchema;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.Column.Origin;
 import io.partita.planner.model.catalog.DefinitionText;
@@ -69,9 +69,10 @@ final class ShownRows {
     private RowCursor tables(@Nullable String pattern) {
         LikePattern like = LikePattern.of(pattern == null ? "%" : pattern, "");
         for (String name : catalog.tableNames()) {
-            TableDescription description = like.matches(name) && !name.equals(SampleTable.NAME) && !name.equals(TableSchema.SYSTEM_TABLE)
-                    ? catalog.keysOf(name).orElse(null)
-                    : null;
+            TableDescription description =
+                    like.matches(name) && !name.equals(SampleTable.NAME) && !name.equals(TableSchema.SYSTEM_TABLE)
+                            ? catalog.keysOf(name).orElse(null)
+                            : null;
             if (description != null) {
                 KeySchema key = description.definition().key();
                 add(

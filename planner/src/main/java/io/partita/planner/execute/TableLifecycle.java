@@ -3,20 +3,18 @@ package io.partita.planner.execute;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.parser.syntax.Statement.Dependents;
 import io.partita.planner.model.catalog.Sequence;
 import io.partita.planner.model.catalog.SqlCatalog;
-import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.catalog.ViewTable;
 import io.partita.planner.model.column.IdentityColumn;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
-import io.partita.engine.api.table.ColumnDefault;
-import io.partita.planner.model.type.DeclaredType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -35,7 +33,7 @@ final class TableLifecycle {
     /** The sequence comes first, so that no client sees the table without it. */
     void create(Plan.CreatingTable plan) {
         String name = plan.definition().name();
-String sequence = plan.sequence() == null ? null : createUnderFreeName(plan.sequence());
+        String sequence = plan.sequence() == null ? null : createUnderFreeName(plan.sequence());
         try {
             store.createTable(sequence == null ? plan.definition() : withSequence(plan.definition(), sequence));
         } catch (StoreException failure) {
@@ -71,7 +69,7 @@ String sequence = plan.sequence() == null ? null : createUnderFreeName(plan.sequ
         columns.replaceAll(column -> column.byDefault() instanceof ColumnDefault.Identity identity
                 ? column.withDefault(new ColumnDefault.Identity(identity.always(), sequence))
                 : column);
-return new TableDefinition(table.name(), table.key(), columns, table.indexes(), table.tags());
+        return new TableDefinition(table.name(), table.key(), columns, table.indexes(), table.tags());
     }
 
     /** The sequence that the table has now, or null. */

@@ -1,10 +1,10 @@
 package io.partita.planner.bind.context;
 
-import io.partita.planner.model.catalog.Named;
-import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Hint;
+import io.partita.parser.syntax.Identifier;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.InferredTypes;
+import io.partita.planner.model.catalog.Named;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.View;
@@ -83,7 +83,7 @@ public record Binding(
     }
 
     /** The table, after a warning if its schema record cannot be read. */
- public SqlTable checked(SqlTable table) {
+    public SqlTable checked(SqlTable table) {
         table.schemaWarning().ifPresent(text -> warnings.add(new Warning(SqlTable.UNREADABLE_SCHEMA, text)));
         return table;
     }

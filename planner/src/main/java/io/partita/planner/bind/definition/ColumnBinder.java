@@ -1,10 +1,11 @@
 package io.partita.planner.bind.definition;
 
-import io.partita.engine.api.table.ColumnDefinition.Nullability;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.engine.api.table.ColumnDefinition.Nullability;
 import io.partita.parser.StatementFormatter;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Statement;
@@ -13,8 +14,6 @@ import io.partita.planner.model.column.ColumnRules;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Scalar;
-import io.partita.engine.api.table.ColumnDefault;
-import io.partita.planner.model.type.DeclaredType;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -40,7 +39,7 @@ final class ColumnBinder {
         AttributeType stored = KnownAttributeTypes.stored(KnownAttributeTypes.resolve(column.type()), column.type());
         boolean isRequired = column.notNull() || column.identity().isPresent();
         ColumnDefault sequence = null;
-if (column.identity().isPresent()) {
+        if (column.identity().isPresent()) {
             Statement.Identity identity = column.identity().get();
             if (stored != AttributeType.N || column.defaultValue().isPresent()) {
                 throw Refusal.invalid(
@@ -49,8 +48,14 @@ if (column.identity().isPresent()) {
             }
             sequence = new ColumnDefault.Identity(identity.always(), sequenceName(table, column));
         }
-        ColumnDefinition definition = new ColumnDefinition(column.name().text(), stored, KnownAttributeTypes.text(column.type()), isRequired ? Nullability.NOT_NULL : Nullability.NULLABLE, sequence, null);
- return column.defaultValue()
+        ColumnDefinition definition = new ColumnDefinition(
+                column.name().text(),
+                stored,
+                KnownAttributeTypes.text(column.type()),
+                isRequired ? Nullability.NOT_NULL : Nullability.NULLABLE,
+                sequence,
+                null);
+        return column.defaultValue()
                 .map(value -> withDefault(definition, value))
                 .orElse(definition);
     }
@@ -65,8 +70,7 @@ if (column.identity().isPresent()) {
         if (text.length() > LONGEST_DEFAULT) {
             throw Refusal.invalid("a DEFAULT has at most " + LONGEST_DEFAULT + " characters", value.position());
         }
-        ColumnDefinition changed =
-                column.withDefault(new ColumnDefault.Value(text));
+        ColumnDefinition changed = column.withDefault(new ColumnDefault.Value(text));
         Scalar scalar = value(value);
         Arguments arguments = new Arguments(List.of(), Instant.EPOCH, ZoneOffset.UTC, Arguments.NONE.stopCheck());
         try {
@@ -84,6 +88,4 @@ if (column.identity().isPresent()) {
     Scalar value(Expression value) {
         return values.apply(value);
     }
-
-    
 }

@@ -1,11 +1,12 @@
 package io.partita.planner.bind.definition;
 
-import io.partita.engine.api.table.TableSchema;
-import io.partita.engine.api.table.ColumnDefinition.Nullability;
+import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.engine.api.table.ColumnDefinition.Nullability;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableSchema;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.Statement.Alteration;
@@ -17,8 +18,6 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.Plan;
-import io.partita.engine.api.table.ColumnDefault;
-import io.partita.planner.model.type.DeclaredType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -41,14 +40,14 @@ final class TableAlteration {
     private final ColumnBinder binder;
     private final KeyConstraints constraints;
     private @Nullable String name;
- private @Nullable String comment;
+    private @Nullable String comment;
 
     TableAlteration(SqlTable table, ColumnBinder binder) {
         this.table = table.description().definition();
         this.version = table.description().schemaStatus().version();
-this.columns = new ArrayList<>(this.table.columns());
-this.comment = this.table.comment();
- this.binder = binder;
+        this.columns = new ArrayList<>(this.table.columns());
+        this.comment = this.table.comment();
+        this.binder = binder;
         this.constraints = new KeyConstraints(this.table.key(), table.columns());
     }
 
@@ -77,7 +76,8 @@ this.comment = this.table.comment();
     private Plan plan() {
         Map<String, String> options = TableSchema.optionsIn(table.tags());
         options.putAll(tags);
-        return new Plan.RedefiningTable(table.name(), name, new TableSchema(columns, options, comment), version, backfill);
+        return new Plan.RedefiningTable(
+                table.name(), name, new TableSchema(columns, options, comment), version, backfill);
     }
 
     private void add(Alteration alteration) {
@@ -122,7 +122,7 @@ this.comment = this.table.comment();
             constraints.checkUnique(List.of(columnName));
         }
         if (columns.stream().anyMatch(other -> other.name().equals(columnName.text()))) {
-throw Refusal.twice("column", columnName);
+            throw Refusal.twice("column", columnName);
         }
         ColumnDefinition definition = binder.bind(column, table.name());
         column.defaultValue().ifPresent(value -> backfill.put(columnName.text(), binder.value(value)));
@@ -153,7 +153,7 @@ throw Refusal.twice("column", columnName);
         return column.nullability() == Nullability.NOT_NULL ? column.withNullability(Nullability.NULLABLE) : column;
     }
 
-private ColumnDefinition existing(Identifier column, String cure) {
+    private ColumnDefinition existing(Identifier column, String cure) {
         return find(column)
                 .orElseThrow(() -> new QueryException(
                         QueryErrorCode.UNKNOWN_COLUMN,
@@ -179,7 +179,7 @@ private ColumnDefinition existing(Identifier column, String cure) {
         backfill.remove(columnName);
     }
 
-private Optional<KeyAttribute> keyAttribute(String column) {
+    private Optional<KeyAttribute> keyAttribute(String column) {
         return Stream.concat(
                         table.key().attributes().stream(),
                         table.indexes().stream().map(IndexDefinition::key).flatMap(key -> key.attributes().stream()))

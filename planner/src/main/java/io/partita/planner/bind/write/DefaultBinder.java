@@ -1,5 +1,6 @@
 package io.partita.planner.bind.write;
 
+import io.partita.engine.api.table.ColumnDefault;
 import io.partita.parser.StatementParser;
 import io.partita.parser.SyntaxException;
 import io.partita.parser.syntax.Expression;
@@ -17,7 +18,6 @@ import io.partita.planner.model.column.RowDefaults;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
-import io.partita.engine.api.table.ColumnDefault;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,11 @@
 package io.partita.planner.execute.transaction;
 
-import io.partita.engine.api.request.ReturnValues;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.expression.Update;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.ReturnValues;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.ColumnDefinition;
@@ -48,7 +48,8 @@ final class MergedWrite {
         Item after = tracked.after();
         if (!tracked.isRead()) {
             return after == null
-                    ? new WriteRequest.Delete(table, tracked.id().key(), options(null)) : new WriteRequest.Put(table, after, options(null));
+                    ? new WriteRequest.Delete(table, tracked.id().key(), options(null))
+                    : new WriteRequest.Put(table, after, options(null));
         }
         Set<String> changed = changed(before, after);
         boolean isReplaced = tracked.isReplaced() && after != null;

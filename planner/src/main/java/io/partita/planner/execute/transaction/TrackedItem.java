@@ -27,7 +27,8 @@ record TrackedItem(
         @Nullable WriteRequest onlyWrite,
         SeenAttributes seen,
         boolean isReplaced,
-        @Nullable StatementOrigin writer, long schemaVersion) {
+        @Nullable StatementOrigin writer,
+        long schemaVersion) {
 
     /** An item as the store has it. */
     static TrackedItem read(ItemId id, @Nullable Item item) {
@@ -54,7 +55,9 @@ record TrackedItem(
                 now,
                 isAlone ? request : null,
                 seen.plus(evaluation.used()).plus(shown),
-                isReplaced || !(request instanceof WriteRequest.UpdateItem), by, isWritten() ? schemaVersion : request.options().schemaVersion());
+                isReplaced || !(request instanceof WriteRequest.UpdateItem),
+                by,
+                isWritten() ? schemaVersion : request.options().schemaVersion());
     }
 
     /** After the values of attributes were shown to the program, or decided what it was told. */

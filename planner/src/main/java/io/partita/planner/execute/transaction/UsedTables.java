@@ -66,8 +66,9 @@ final class UsedTables {
                     ? CommitFailures.ofMissingTable(Stream.of(table), missing)
                     : missing;
         }
-        if (now.schemaStatus().version() != then.schemaStatus().version() || !now.definition().key().equals(then.definition().key())) {
-throw new QueryException(
+        if (now.schemaStatus().version() != then.schemaStatus().version()
+                || !now.definition().key().equals(then.definition().key())) {
+            throw new QueryException(
                     QueryErrorCode.TRANSACTION_CONFLICT,
                     "the table \"" + table + "\" was altered or replaced during the transaction"
                             + CommitFailures.AGAIN);

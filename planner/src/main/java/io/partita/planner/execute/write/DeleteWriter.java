@@ -37,7 +37,8 @@ final class DeleteWriter {
         }
         WriteOptions options = delete.failsOnCondition() ? strict(condition) : lenient(condition);
         return new KeyedRequest(
-                new WriteRequest.Delete(delete.table().name(), key, delete.table().guard(options)),
+                new WriteRequest.Delete(
+                        delete.table().name(), key, delete.table().guard(options)),
                 this::deleted,
                 delete.failsOnCondition() ? null : item -> PendingWrite.Step.over(Written.NOTHING));
     }

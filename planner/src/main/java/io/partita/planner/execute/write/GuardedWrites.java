@@ -117,12 +117,17 @@ final class GuardedWrites {
             PrimaryKey key = KeyValues.of(WriteKeys.schema(table), item);
             if (assignments == null) {
                 return new WriteRequest.Delete(
-                        table.name(), key, table.guard(new WriteOptions(conditions(List.of()), Images.ofDelete(returned), true)));
+                        table.name(),
+                        key,
+                        table.guard(new WriteOptions(conditions(List.of()), Images.ofDelete(returned), true)));
             }
             Change change = new UpdateTranslator(item, isWhole, arguments).translate(assignments);
             Condition all = conditions(change.conditions());
             return new WriteRequest.UpdateItem(
-                    table.name(), key, change.update(), table.guard(new WriteOptions(all, Images.ofUpdate(returned), true)));
+                    table.name(),
+                    key,
+                    change.update(),
+                    table.guard(new WriteOptions(all, Images.ofUpdate(returned), true)));
         }
 
         private Condition conditions(List<Condition> ofChange) {

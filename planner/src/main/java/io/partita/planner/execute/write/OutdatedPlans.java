@@ -1,9 +1,10 @@
 package io.partita.planner.execute.write;
 
-import io.partita.engine.api.error.StoreException;
-import io.partita.planner.model.error.QueryException;
-import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+
 /** The failures of a statement whose table was altered or replaced after it was planned. */
 public final class OutdatedPlans {
 
@@ -18,7 +19,9 @@ public final class OutdatedPlans {
     static QueryException afterWrites(QueryException failure) {
         return isRefusal(failure)
                 ? QueryException.of(new StoreException(
-                        ErrorCode.RESOURCE_IN_USE, "the table was altered or replaced while the statement was writing", failure.getCause()))
+                        ErrorCode.RESOURCE_IN_USE,
+                        "the table was altered or replaced while the statement was writing",
+                        failure.getCause()))
                 : failure;
     }
 

@@ -37,8 +37,9 @@ final class PutWriter {
                 ? WriteOptions.DEFAULT
                 : WriteOptions.onlyIf(WriteKeys.notExists(put.table()));
         WriteOptions returning = returnsOld() ? conditional.returning(ReturnValues.ALL_OLD) : conditional;
-        this.options =
-                put.table().guard(new WriteOptions(returning.condition(), returning.returnValues(), put.conflict() == Conflict.UPDATE));
+        this.options = put.table()
+                .guard(new WriteOptions(
+                        returning.condition(), returning.returnValues(), put.conflict() == Conflict.UPDATE));
     }
 
     private boolean returnsOld() {

@@ -65,7 +65,8 @@ final class UpdateWriter {
             PrimaryKey key, Update changes, List<Condition> conditions, boolean returnItemOnFailure) {
         Condition condition = conditions.size() == 1 ? conditions.get(0) : new Condition.And(conditions);
         WriteOptions options = new WriteOptions(condition, Images.ofUpdate(update.returned()), returnItemOnFailure);
-        return new WriteRequest.UpdateItem(update.table().name(), key, changes, update.table().guard(options));
+        return new WriteRequest.UpdateItem(
+                update.table().name(), key, changes, update.table().guard(options));
     }
 
     /** The item is absent, its WHERE is false, or the store would have made another value of it than SQL does. */

@@ -1,6 +1,5 @@
 package io.partita.planner.execute.write;
 
-import java.util.Collections;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteOutcome;
@@ -11,6 +10,7 @@ import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

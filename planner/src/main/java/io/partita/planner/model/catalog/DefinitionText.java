@@ -1,5 +1,6 @@
 package io.partita.planner.model.catalog;
 
+import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.IndexProjection;
@@ -7,7 +8,6 @@ import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.parser.StatementParser;
-import io.partita.engine.api.table.ColumnDefault;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
@@ -126,9 +126,8 @@ public final class DefinitionText {
                 .filter(column -> column.name().equals(attribute.name()))
                 .findFirst();
         // A key has a value anyway.
-        String type = declared.map(column -> table.key().contains(column.name())
-                        ? column.typeName() + byDefault(column)
-                        : type(column))
+        String type = declared.map(column ->
+                        table.key().contains(column.name()) ? column.typeName() + byDefault(column) : type(column))
                 .orElse(SqlType.of(attribute.type()).sqlName());
         return name(attribute.name()) + " " + type + role(attribute, schema);
     }

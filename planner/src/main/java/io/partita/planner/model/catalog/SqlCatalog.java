@@ -39,7 +39,7 @@ public final class SqlCatalog {
     private final Map<String, SqlTable> tables = new ConcurrentHashMap<>();
     private final AtomicLong version = new AtomicLong();
     private final AtomicLong refreshAt;
-    
+
     private final Map<String, AtomicLong> written = new ConcurrentHashMap<>();
 
     /**
@@ -135,7 +135,7 @@ public final class SqlCatalog {
         return now == null ? table(table.name()) : now;
     }
 
-/** What the store can do. */
+    /** What the store can do. */
     public Capabilities capabilities() {
         return store.capabilities();
     }

@@ -20,7 +20,9 @@ final class Staleness {
     private Staleness() {}
 
     static boolean isStale(TableDescription before, TableDescription now) {
-        return before.version() != now.version() || !before.schemaStatus().equals(now.schemaStatus()) || differ(before.size(), now.size());
+        return before.version() != now.version()
+                || !before.schemaStatus().equals(now.schemaStatus())
+                || differ(before.size(), now.size());
     }
 
     /** Whether so many items more may make plans stale. */

@@ -1,6 +1,5 @@
 package io.partita.planner.model.catalog;
 
-import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -15,6 +14,7 @@ import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableSchema;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -33,7 +33,8 @@ public final class SystemTables {
         return table.equals(ViewTable.NAME)
                 || table.equals(Sequences.TABLE)
                 || table.equals(SampleTable.NAME)
-                || table.equals(TableSchema.SYSTEM_TABLE) || table.equals(LOCKS)
+                || table.equals(TableSchema.SYSTEM_TABLE)
+                || table.equals(LOCKS)
                 || table.equals(ROW_LOCKS);
     }
 

@@ -1,11 +1,10 @@
 package io.partita.planner.model.column;
 
+import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
-import io.partita.engine.api.table.ColumnDefault;
-import io.partita.planner.model.type.DeclaredType;
 import org.jspecify.annotations.Nullable;
 
 /** The column of a table that a sequence fills. A table has at most one. */

@@ -1,9 +1,8 @@
 package io.partita.planner.model.plan;
 
-import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.request.TableUpdate;
-import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableSchema;
 import io.partita.parser.syntax.Statement.Dependents;
 import io.partita.parser.syntax.Statement.ExplainFormat;
 import io.partita.planner.model.catalog.Column;
@@ -153,13 +152,10 @@ public sealed interface Plan {
      * @param backfill the defaults of new columns, which the existing items get
      */
     record RedefiningTable(
-            String table,
-            @Nullable String name,
-            TableSchema schema, long version,
-            Map<String, Scalar> backfill)
+            String table, @Nullable String name, TableSchema schema, long version, Map<String, Scalar> backfill)
             implements Defining {
         public RedefiningTable {
-            
+
             backfill = Map.copyOf(backfill);
         }
     }

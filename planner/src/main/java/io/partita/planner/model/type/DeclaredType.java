@@ -4,9 +4,6 @@ import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.ColumnDefinition.Nullability;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The declared type of a column. Unless writes keep the declaration, its lengths and ranges are documentation only.
@@ -17,8 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record DeclaredType(String text, boolean isKept, boolean isRequired) {
 
-    
-
     /** A type that is only named. */
     public static DeclaredType of(String text) {
         return new DeclaredType(text, false, false);
@@ -26,10 +21,13 @@ public record DeclaredType(String text, boolean isKept, boolean isRequired) {
 
     /** The type of a declared column. */
     public static DeclaredType of(ColumnDefinition column) {
-        return new DeclaredType(column.typeName(), column.nullability() != Nullability.UNCHECKED, column.nullability() == Nullability.NOT_NULL);
+        return new DeclaredType(
+                column.typeName(),
+                column.nullability() != Nullability.UNCHECKED,
+                column.nullability() == Nullability.NOT_NULL);
     }
 
-/** The name of the type, without length or precision. */
+    /** The name of the type, without length or precision. */
     public String name() {
         int arguments = text.indexOf('(');
         return arguments < 0 ? text : text.substring(0, arguments).strip();

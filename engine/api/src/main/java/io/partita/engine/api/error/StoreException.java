@@ -139,7 +139,7 @@ public final class StoreException extends RuntimeException {
         return code == ErrorCode.THROTTLED && String.valueOf(getMessage()).contains(INDEX_BACKLOG);
     }
 
-/** The answer to a write or a change of a table that names another schema version than the table has. */
+    /** The answer to a write or a change of a table that names another schema version than the table has. */
     public static StoreException schemaChanged(String table) {
         return validation(SCHEMA_CHANGED + table + ", which was altered or replaced; describe the table again");
     }

@@ -1,13 +1,13 @@
 package io.partita.engine.api.request;
 
-import io.partita.engine.api.table.TableSchema;
-import io.partita.engine.api.table.TableDescription;
-import org.jspecify.annotations.Nullable;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.table.TableSettings;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One change of a table (UpdateTable). The protocol can neither truncate nor rename a table, so an endpoint other than a
@@ -42,8 +42,14 @@ public sealed interface TableUpdate {
 
         /** The same change of the table as it is described. */
         public Alter on(TableDescription now) {
-            TableSchema schema = new TableSchema(columns, TableSchema.optionsIn(tags), now.definition().comment());
-            return new Alter(table, name, schema, TableSchema.otherTags(tags), now.schemaStatus().version());
+            TableSchema schema = new TableSchema(
+                    columns, TableSchema.optionsIn(tags), now.definition().comment());
+            return new Alter(
+                    table,
+                    name,
+                    schema,
+                    TableSchema.otherTags(tags),
+                    now.schemaStatus().version());
         }
     }
 
@@ -55,8 +61,12 @@ public sealed interface TableUpdate {
      * @param otherTags all tags beside the options of the schema, or null to leave them as they are
      * @param version that of the record which the caller has read
      */
-    record Alter(String table, String name, TableSchema schema, @Nullable Map<String, String> otherTags, long version)
-            implements TableUpdate {
+    record Alter(
+            String table,
+            String name,
+            TableSchema schema,
+            @Nullable Map<String, String> otherTags,
+            long version) implements TableUpdate {
         public Alter {
             otherTags = otherTags == null ? null : Map.copyOf(otherTags);
         }

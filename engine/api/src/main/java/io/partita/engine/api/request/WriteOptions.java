@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param schemaVersion the version that the table's schema record must have, or 0 for any. With another version, the write
  *     fails with {@code StoreException.isSchemaChanged}. Only for a table whose {@code SchemaStatus.guardsWrites}
  */
-public record WriteOptions(@Nullable Condition condition, ReturnValues returnValues, boolean returnItemOnFailure, long schemaVersion) {
+public record WriteOptions(
+        @Nullable Condition condition, ReturnValues returnValues, boolean returnItemOnFailure, long schemaVersion) {
 
     /** The entry of ExpressionAttributeNames in which a request to a Partita server carries the schema version. */
     public static final String SCHEMA_VERSION_NAME = "#partita.schemaVersion";

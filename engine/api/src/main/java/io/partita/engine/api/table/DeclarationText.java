@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The one text in which releases 0.1.0 and 0.2.0 keep the type, nullability and default of a column. */
-record DeclarationText(String typeName, Nullability nullability, @Nullable ColumnDefault byDefault) {
+record DeclarationText(
+        String typeName, Nullability nullability, @Nullable ColumnDefault byDefault) {
 
     private static final Pattern NULLABILITY = Pattern.compile(" \\((NOT )?NULL\\)(?: |$)");
 

@@ -13,7 +13,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -91,7 +90,7 @@ public final class SchemaEncoding {
         }
         List<ColumnDefinition> columns =
                 listed.elements().stream().map(SchemaEncoding::decodeColumn).toList();
-Map<String, String> options = new TreeMap<>();
+        Map<String, String> options = new TreeMap<>();
         map.entries().keySet().forEach(name -> options.put(name, text(map.entries(), name)));
         return new TableSchema(columns, options, comment(document));
     }

@@ -23,10 +23,17 @@ public record TableDefinition(
         List<ColumnDefinition> columns,
         List<IndexDefinition> indexes,
         Map<String, String> tags,
-        TableSettings settings, @Nullable String comment) {
+        TableSettings settings,
+        @Nullable String comment) {
 
     /** Without a comment. */
-    public TableDefinition(String name, KeySchema key, List<ColumnDefinition> columns, List<IndexDefinition> indexes, Map<String, String> tags, TableSettings settings) {
+    public TableDefinition(
+            String name,
+            KeySchema key,
+            List<ColumnDefinition> columns,
+            List<IndexDefinition> indexes,
+            Map<String, String> tags,
+            TableSettings settings) {
         this(name, key, columns, indexes, tags, settings, null);
     }
 

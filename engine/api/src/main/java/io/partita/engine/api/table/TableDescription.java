@@ -1,8 +1,8 @@
 package io.partita.engine.api.table;
 
-import org.jspecify.annotations.Nullable;
 import java.time.Instant;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a store says of a table.
@@ -21,10 +21,17 @@ public record TableDescription(
         long version,
         Instant created,
         Size size,
-        Map<String, IndexDescription> indexes, SchemaStatus schemaStatus) {
+        Map<String, IndexDescription> indexes,
+        SchemaStatus schemaStatus) {
 
     /** A description without the schema record. */
-    public TableDescription(TableDefinition definition, Status status, long version, Instant created, Size size, Map<String, IndexDescription> indexes) {
+    public TableDescription(
+            TableDefinition definition,
+            Status status,
+            long version,
+            Instant created,
+            Size size,
+            Map<String, IndexDescription> indexes) {
         this(definition, status, version, created, size, indexes, SchemaStatus.UNREAD);
     }
 
@@ -52,7 +59,8 @@ public record TableDescription(
      * @param guardsWrites whether the store takes {@code WriteOptions.schemaVersion}
      * @param fault why declarations may be missing from the definition, with the cure; null if none are
      */
-    public record SchemaStatus(long version, boolean guardsWrites, @Nullable String fault) {
+    public record SchemaStatus(
+            long version, boolean guardsWrites, @Nullable String fault) {
         public static final SchemaStatus UNREAD = new SchemaStatus(0, false, null);
     }
 

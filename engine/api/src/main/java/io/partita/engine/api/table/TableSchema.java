@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param columns in their order, with their defaults, constraints and comments
  * @param options the kind of the table and its options, under the names of the tags that show them
  */
-public record TableSchema(List<ColumnDefinition> columns, Map<String, String> options, @Nullable String comment) {
+public record TableSchema(
+        List<ColumnDefinition> columns,
+        Map<String, String> options,
+        @Nullable String comment) {
 
     /** The table that holds schema records at an endpoint whose catalog does not. */
     public static final String SYSTEM_TABLE = "partita_schemas";

@@ -1,7 +1,5 @@
 package io.partita.engine.api.validation;
 
-import io.partita.engine.api.table.TableSchema;
-import io.partita.engine.api.table.SchemaEncoding;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.ItemSize;
@@ -9,7 +7,9 @@ import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.engine.api.table.SchemaEncoding;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableSchema;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -71,10 +71,12 @@ public final class TableValidation {
     public static void check(TableSchema schema) {
         long bytes = ItemSize.of(SchemaEncoding.encode(schema));
         if (bytes > MAX_SCHEMA_BYTES) {
-            throw StoreException.validation("The schema record of the table is too large: it has " + bytes
-                    + " bytes, and the limit is " + MAX_SCHEMA_BYTES + "; declare fewer columns, or shorten defaults and comments");
+            throw StoreException.validation(
+                    "The schema record of the table is too large: it has " + bytes + " bytes, and the limit is "
+                            + MAX_SCHEMA_BYTES + "; declare fewer columns, or shorten defaults and comments");
         } else if (!schema.options().keySet().stream().allMatch(TableSchema::isOption)) {
-            throw StoreException.validation("The name of an option of a schema begins with \"partita.\" or \"partita:\"");
+            throw StoreException.validation(
+                    "The name of an option of a schema begins with \"partita.\" or \"partita:\"");
         }
     }
 

@@ -27,7 +27,9 @@ public abstract class ItemStoreContract
                 GlobalIndexContract,
                 CapacityContract,
                 TransactionContract,
-                TableContract, SchemaContract, LimitContract {
+                TableContract,
+                SchemaContract,
+                LimitContract {
     private final List<String> names = new ArrayList<>();
     private int nextName;
     private ItemStore store;

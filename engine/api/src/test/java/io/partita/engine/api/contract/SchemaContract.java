@@ -1,42 +1,41 @@
 package io.partita.engine.api.contract;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.partita.engine.api.request.WriteRequest;
-import io.partita.engine.api.request.WriteOutcome;
-import io.partita.engine.api.request.WriteOptions;
-import io.partita.engine.api.request.TransactWriteRequest;
-import org.junit.jupiter.api.Test;
-import io.partita.engine.api.validation.TableValidation;
-import io.partita.engine.api.request.TableUpdate;
-import io.partita.engine.api.table.TableSettings;
-import io.partita.engine.api.table.TableSchema;
-import io.partita.engine.api.table.TableDescription;
-import io.partita.engine.api.table.TableDefinition;
-import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.table.SchemaAttempts;
-import java.util.Random;
-import java.util.Map;
-import java.util.List;
-import java.util.stream.IntStream;
-import io.partita.engine.api.table.IndexProjection;
-import io.partita.engine.api.table.ColumnTags;
-import io.partita.engine.api.table.ColumnDefinition;
-import io.partita.engine.api.table.ColumnDefault;
-import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.AttributeType;
-import java.util.ArrayList;
-import io.partita.engine.api.expression.Update;
-import io.partita.engine.api.contract.Samples;
-import static io.partita.engine.api.contract.Samples.key;
-import static io.partita.engine.api.contract.Samples.item;
-import static io.partita.engine.api.contract.Samples.global;
 import static io.partita.engine.api.contract.Samples.PK;
+import static io.partita.engine.api.contract.Samples.global;
+import static io.partita.engine.api.contract.Samples.item;
+import static io.partita.engine.api.contract.Samples.key;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.expression.Update;
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.request.TransactWriteRequest;
+import io.partita.engine.api.request.WriteOptions;
+import io.partita.engine.api.request.WriteOutcome;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.table.ColumnDefault;
+import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.ColumnDefinition.Nullability;
+import io.partita.engine.api.table.ColumnTags;
+import io.partita.engine.api.table.IndexProjection;
+import io.partita.engine.api.table.SchemaAttempts;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.TableSchema;
+import io.partita.engine.api.table.TableSettings;
+import io.partita.engine.api.validation.TableValidation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 /** The schema record of a table: its content, its version, and the writes that require one. */
 interface SchemaContract extends StoreUnderTest {
@@ -48,7 +47,8 @@ interface SchemaContract extends StoreUnderTest {
     }
 
     private TableDescription alter(TableDescription read, TableSchema schema) {
-        return store().updateTable(new TableUpdate.Alter(read.name(), read.name(), schema, null, read.schemaStatus().version()));
+        return store().updateTable(new TableUpdate.Alter(
+                read.name(), read.name(), schema, null, read.schemaStatus().version()));
     }
 
     private TableDescription addColumn(TableDescription read, String column) {
@@ -56,7 +56,8 @@ interface SchemaContract extends StoreUnderTest {
     }
 
     private static void assertOutdated(Runnable call) {
-        assertThatThrownBy(call::run).matches(failure -> failure instanceof StoreException refusal && refusal.isSchemaChanged());
+        assertThatThrownBy(call::run)
+                .matches(failure -> failure instanceof StoreException refusal && refusal.isSchemaChanged());
     }
 
     @Test
@@ -66,16 +67,30 @@ interface SchemaContract extends StoreUnderTest {
         TableSchema schema = new TableSchema(
                 List.of(
                         new ColumnDefinition("pk", AttributeType.S, "STRING"),
-                        new ColumnDefinition("n", AttributeType.N, "BIGINT", Nullability.NOT_NULL, new ColumnDefault.Identity(true, "numbers"), null),
-                        new ColumnDefinition("v", AttributeType.S, "VARCHAR(9)", Nullability.NULLABLE, new ColumnDefault.Value("' (NULL)'"), "naïve")),
+                        new ColumnDefinition(
+                                "n",
+                                AttributeType.N,
+                                "BIGINT",
+                                Nullability.NOT_NULL,
+                                new ColumnDefault.Identity(true, "numbers"),
+                                null),
+                        new ColumnDefinition(
+                                "v",
+                                AttributeType.S,
+                                "VARCHAR(9)",
+                                Nullability.NULLABLE,
+                                new ColumnDefault.Value("' (NULL)'"),
+                                "naïve")),
                 Map.of("partita:scan", "warn"),
                 "a table");
         TableDescription before = store().describeTable(name);
         TableDescription altered = alter(before, schema);
         assertThat(altered.definition().schema()).isEqualTo(schema);
         assertThat(altered.schemaStatus()).isEqualTo(store().describeTable(name).schemaStatus());
-        assertThat(altered.schemaStatus().version()).isNotEqualTo(before.schemaStatus().version());
-        assertThat(altered.definition().tags()).containsAllEntriesOf(before.definition().tags());
+        assertThat(altered.schemaStatus().version())
+                .isNotEqualTo(before.schemaStatus().version());
+        assertThat(altered.definition().tags())
+                .containsAllEntriesOf(before.definition().tags());
     }
 
     @Test
@@ -83,7 +98,8 @@ interface SchemaContract extends StoreUnderTest {
         TableDescription read = store().describeTable(table(PK));
         TableDescription first = addColumn(read, "a");
         assertOutdated(() -> addColumn(read, "b"));
-        assertThat(store().describeTable(read.name()).definition().columns()).isEqualTo(first.definition().columns());
+        assertThat(store().describeTable(read.name()).definition().columns())
+                .isEqualTo(first.definition().columns());
     }
 
     @Test
@@ -122,12 +138,16 @@ interface SchemaContract extends StoreUnderTest {
         store().createTable(new TableDefinition(name, PK, columns, List.of(), Map.of()));
         TableDescription wide = addColumn(store().describeTable(name), "last");
         assertThat(wide.definition().columns()).hasSize(1_501).startsWith(columns.get(0));
-        invalid("too large", () -> alter(wide, new TableSchema(List.of(), Map.of(), "x".repeat(TableValidation.MAX_SCHEMA_BYTES))));
+        invalid(
+                "too large",
+                () -> alter(wide, new TableSchema(List.of(), Map.of(), "x".repeat(TableValidation.MAX_SCHEMA_BYTES))));
     }
 
     private static List<WriteRequest> writes(TableDescription planned) {
-        WriteOptions options = WriteOptions.DEFAULT.withSchemaVersion(planned.schemaStatus().version());
-        Update update = new Update(List.of(new Update.SetTo(Samples.path("v"), new Update.Constant(AttributeValue.of(1)))));
+        WriteOptions options =
+                WriteOptions.DEFAULT.withSchemaVersion(planned.schemaStatus().version());
+        Update update =
+                new Update(List.of(new Update.SetTo(Samples.path("v"), new Update.Constant(AttributeValue.of(1)))));
         return List.of(
                 new WriteRequest.Put(planned.name(), item("pk", "put"), options),
                 new WriteRequest.UpdateItem(planned.name(), key("updated"), update, options),
@@ -145,7 +165,8 @@ interface SchemaContract extends StoreUnderTest {
         writes(old).forEach(write -> assertOutdated(() -> store().write(write)));
         store().writeEach(writes(old)).forEach(outcome -> assertOutdated(outcome::response));
         assertOutdated(() -> store().commit(new TransactWriteRequest(writes(old), null)));
-        WriteRequest check = new WriteRequest.Check(old.name(), key("a"), writes(old).get(0).options());
+        WriteRequest check =
+                new WriteRequest.Check(old.name(), key("a"), writes(old).get(0).options());
         assertOutdated(() -> store().transactWrite(new TransactWriteRequest(List.of(check), null)));
         assertThat(scanAll(old.name(), null)).containsExactly(kept);
 

@@ -1,6 +1,5 @@
 package io.partita.engine.consensus.encoding;
 
-import io.partita.engine.partitions.command.CatalogCommand.AlterTable;
 import io.partita.engine.partitions.catalog.DefinitionEncoding;
 import io.partita.engine.partitions.catalog.Placement;
 import io.partita.engine.partitions.catalog.TableEncoding;
@@ -8,6 +7,7 @@ import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.command.CatalogCommand.ActivateIndex;
 import io.partita.engine.partitions.command.CatalogCommand.AdoptTable;
 import io.partita.engine.partitions.command.CatalogCommand.AdvanceMove;
+import io.partita.engine.partitions.command.CatalogCommand.AlterTable;
 import io.partita.engine.partitions.command.CatalogCommand.CreateIndex;
 import io.partita.engine.partitions.command.CatalogCommand.CreateTable;
 import io.partita.engine.partitions.command.CatalogCommand.DropIndex;
@@ -188,9 +188,18 @@ final class CatalogCommandEncoding {
                         instant(reader),
                         reader.readSignedInt(),
                         kind == CREATE_TABLE ? Placement.EMBEDDED : placement(reader));
-            case CREATE_WITH_RECORD -> new CreateTable(
-                    DefinitionEncoding.decodeTable(ItemEncoding.decode(reader.readBytes())), instant(reader), reader.readSignedInt(), sets(reader), true);
-            case ALTER_TABLE -> new AlterTable(reader.readString(), reader.readSignedLong(), DefinitionEncoding.decodeTable(ItemEncoding.decode(reader.readBytes())));
+            case CREATE_WITH_RECORD ->
+                new CreateTable(
+                        DefinitionEncoding.decodeTable(ItemEncoding.decode(reader.readBytes())),
+                        instant(reader),
+                        reader.readSignedInt(),
+                        sets(reader),
+                        true);
+            case ALTER_TABLE ->
+                new AlterTable(
+                        reader.readString(),
+                        reader.readSignedLong(),
+                        DefinitionEncoding.decodeTable(ItemEncoding.decode(reader.readBytes())));
             case DROP_TABLE -> new DropTable(reader.readString());
             case TRUNCATE_TABLE -> new TruncateTable(reader.readString());
             case REDEFINE_TABLE ->

@@ -1,6 +1,5 @@
 package io.partita.engine.consensus.encoding;
 
-import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.contract.Samples;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -19,6 +18,7 @@ import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.api.table.TableSettings.Throughput;
 import io.partita.engine.partitions.catalog.Catalog;

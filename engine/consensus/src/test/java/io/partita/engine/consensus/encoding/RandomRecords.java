@@ -119,7 +119,12 @@ final class RandomRecords {
         int count = 1 + random.nextInt(4);
         Catalog catalog = Catalog.EMPTY
                 .withTable(TableDefinition.of("other", next(KeySchema.class)), Instant.EPOCH, count, placement)
-                .withTable(definition, next(Instant.class), count, placement, definition.schema().hasComments() || random.nextBoolean());
+                .withTable(
+                        definition,
+                        next(Instant.class),
+                        count,
+                        placement,
+                        definition.schema().hasComments() || random.nextBoolean());
         return Objects.requireNonNull(catalog.table(definition.name()));
     }
 

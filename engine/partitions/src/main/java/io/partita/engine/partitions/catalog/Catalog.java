@@ -122,7 +122,8 @@ public final class Catalog {
     }
 
     /** The same, and says whether the schema is stored as a record. */
-    public Catalog withTable(TableDefinition definition, Instant created, int partitionCount, Placement placement, boolean asRecord) {
+    public Catalog withTable(
+            TableDefinition definition, Instant created, int partitionCount, Placement placement, boolean asRecord) {
         int id = counters.nextId();
         IntSupplier set = placement.deal();
         PartitionMap partitions = PartitionMap.equalParts(id + 1, partitionCount, set);
@@ -135,7 +136,8 @@ public final class Catalog {
             indexes.add(added);
         }
         Counters next = new Counters(nextId, counters.version() + 1);
-        Table.Revision revision = new Table.Revision(created, next.version(), asRecord ? Table.SchemaRecord.of(definition) : null);
+        Table.Revision revision =
+                new Table.Revision(created, next.version(), asRecord ? Table.SchemaRecord.of(definition) : null);
         return with(next, new Table(id, definition, revision, partitions, indexes));
     }
 

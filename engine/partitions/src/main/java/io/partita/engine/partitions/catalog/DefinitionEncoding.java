@@ -1,8 +1,5 @@
 package io.partita.engine.partitions.catalog;
 
-import io.partita.engine.api.table.TableSchema;
-import io.partita.engine.api.table.SchemaEncoding;
-import org.jspecify.annotations.Nullable;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
@@ -14,7 +11,9 @@ import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.engine.api.table.SchemaEncoding;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableSchema;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tables and indexes as they were declared, as documents, and back. What lies in stores and logs can be added to, and
@@ -48,7 +48,7 @@ public final class DefinitionEncoding {
     private static Item encode(TableDefinition definition, Table.@Nullable SchemaRecord record) {
         Map<String, AttributeValue> document = new LinkedHashMap<>();
         write(definition, record, document);
-document.put(INDEXES, list(definition.indexes(), index -> AttributeValue.of(entries(index))));
+        document.put(INDEXES, list(definition.indexes(), index -> AttributeValue.of(entries(index))));
         return Item.of(document);
     }
 
@@ -64,7 +64,8 @@ document.put(INDEXES, list(definition.indexes(), index -> AttributeValue.of(entr
     public static TableDefinition decodeTable(Item item) {
         return decode(
                 item,
-                document -> withRecord(readTable(document), document).withIndexes(document.documents(INDEXES).stream()
+                document -> withRecord(readTable(document), document)
+                        .withIndexes(document.documents(INDEXES).stream()
                                 .map(DefinitionEncoding::readIndex)
                                 .toList()));
     }
@@ -87,7 +88,8 @@ document.put(INDEXES, list(definition.indexes(), index -> AttributeValue.of(entr
     }
 
     /** Adds a table without its indexes to a document. */
-    static void write(TableDefinition definition, Table.@Nullable SchemaRecord record, Map<String, AttributeValue> document) {
+    static void write(
+            TableDefinition definition, Table.@Nullable SchemaRecord record, Map<String, AttributeValue> document) {
         document.put("name", AttributeValue.of(definition.name()));
         document.put("key", encode(definition.key()));
         if (record == null) {
@@ -102,7 +104,9 @@ document.put(INDEXES, list(definition.indexes(), index -> AttributeValue.of(entr
 
     /** @throws StoreException CORRUPTION if the document has a schema record that cannot be read */
     static TableDefinition withRecord(TableDefinition table, StoredMap document) {
-        return document.has(SCHEMA) ? table.withSchema(SchemaEncoding.decode(document.entries().get(SCHEMA))) : table;
+        return document.has(SCHEMA)
+                ? table.withSchema(SchemaEncoding.decode(document.entries().get(SCHEMA)))
+                : table;
     }
 
     /** The table of a document, without its indexes and without what its schema record holds. */
@@ -110,9 +114,11 @@ document.put(INDEXES, list(definition.indexes(), index -> AttributeValue.of(entr
         return new TableDefinition(
                 document.text("name"),
                 decodeKey(document),
-                document.has(SCHEMA) ? List.of() : document.documents("columns").stream()
-                        .map(DefinitionEncoding::decodeColumn)
-                        .toList(),
+                document.has(SCHEMA)
+                        ? List.of()
+                        : document.documents("columns").stream()
+                                .map(DefinitionEncoding::decodeColumn)
+                                .toList(),
                 List.of(),
                 decodeTags(document.document("tags")),
                 SettingsEncoding.decode(document));

@@ -1,8 +1,8 @@
 package io.partita.engine.partitions.catalog;
 
-import io.partita.engine.api.table.SchemaEncoding;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.api.table.SchemaEncoding;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import java.time.Instant;
@@ -171,12 +171,13 @@ public final class Table {
      * @param asRecord whether the schema is stored as a record, also if it was not before
      */
     Table with(TableDefinition newDefinition, boolean asRecord, long newVersion) {
-        boolean isRewritten = asRecord || (record != null && !newDefinition.schema().equals(definition.schema()));
+        boolean isRewritten =
+                asRecord || (record != null && !newDefinition.schema().equals(definition.schema()));
         Revision next = new Revision(created, newVersion, isRewritten ? SchemaRecord.of(newDefinition) : record);
         return new Table(id(), newDefinition, next, partitions, indexes);
     }
 
-Table with(Index added, long newVersion) {
+    Table with(Index added, long newVersion) {
         List<Index> more = new ArrayList<>(indexes);
         more.add(added);
         return withIndexes(more, newVersion);

@@ -28,7 +28,8 @@ public final class TableEncoding {
         document.put("id", AttributeValue.of(table.id()));
         document.put("version", AttributeValue.of(table.version()));
         document.put("created", AttributeValue.of(table.created().toString()));
-        DefinitionEncoding.write(table.definition(), table.revision(table.version()).record(), document);
+        DefinitionEncoding.write(
+                table.definition(), table.revision(table.version()).record(), document);
         document.put("partitions", encode(table.partitions()));
         document.put("indexes", DefinitionEncoding.list(table.indexes(), TableEncoding::encode));
         return Item.of(document);
@@ -58,10 +59,12 @@ public final class TableEncoding {
             // The items are intact, and so are the other tables.
             fault = damaged.getMessage() + "; declare its columns again with ALTER TABLE";
         }
-        Table.Revision revision = new Table.Revision(Instant.parse(document.text("created")), document.number("version"),
+        Table.Revision revision = new Table.Revision(
+                Instant.parse(document.text("created")),
+                document.number("version"),
                 schema == null ? null : new Table.SchemaRecord(schema, fault));
 
-PartitionMap partitions = decodePartitions(document);
+        PartitionMap partitions = decodePartitions(document);
         return new Table(
                 document.integer("id"),
                 definition,

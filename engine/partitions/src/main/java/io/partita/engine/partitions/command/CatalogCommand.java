@@ -15,7 +15,8 @@ public sealed interface CatalogCommand extends Command {
      * @param partitions how many the table gets, and each of its global indexes
      * @param asRecord whether the schema is stored as a record, which needs feature level 3
      */
-    record CreateTable(TableDefinition definition, Instant created, int partitions, Placement placement, boolean asRecord)
+    record CreateTable(
+            TableDefinition definition, Instant created, int partitions, Placement placement, boolean asRecord)
             implements CatalogCommand {
 
         public CreateTable {
@@ -30,7 +31,7 @@ public sealed interface CatalogCommand extends Command {
         }
     }
 
-/** Drops a table with its indexes and items. */
+    /** Drops a table with its indexes and items. */
     record DropTable(String table) implements CatalogCommand {}
 
     /** Removes the items of a table and the entries of its indexes. */
@@ -51,7 +52,7 @@ public sealed interface CatalogCommand extends Command {
      */
     record AlterTable(String table, long version, TableDefinition definition) implements CatalogCommand {}
 
-/**
+    /**
      * Makes a global index, of as many partitions as its table has, that takes in every change from here on and cannot be
      * read yet.
      */
@@ -145,7 +146,7 @@ public sealed interface CatalogCommand extends Command {
      */
     record ReportCopies() implements CatalogCommand {}
 
-private static void requireNoComments(TableDefinition definition) {
+    private static void requireNoComments(TableDefinition definition) {
         if (definition.schema().hasComments()) {
             throw new IllegalArgumentException("only a schema record holds comments");
         }

@@ -24,11 +24,17 @@ public sealed interface ItemCommand extends Command {
 
     /** Creates or replaces the item, which is valid for its table. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record PutItem(byte[] storageKey, Item item, @Nullable Condition condition, boolean returnItemOnFailure, long schemaVersion) implements ItemCommand {
+    record PutItem(
+            byte[] storageKey,
+            Item item,
+            @Nullable Condition condition,
+            boolean returnItemOnFailure,
+            long schemaVersion)
+            implements ItemCommand {
 
-public PutItem(byte[] storageKey, Item item, @Nullable Condition condition, boolean returnItemOnFailure) {
-this(storageKey, item, condition, returnItemOnFailure, 0);
-}
+        public PutItem(byte[] storageKey, Item item, @Nullable Condition condition, boolean returnItemOnFailure) {
+            this(storageKey, item, condition, returnItemOnFailure, 0);
+        }
 
         @Override
         public int weight() {
@@ -43,16 +49,18 @@ this(storageKey, item, condition, returnItemOnFailure, 0);
             PrimaryKey key,
             Update update,
             @Nullable Condition condition,
-            boolean returnItemOnFailure, long schemaVersion) implements ItemCommand {
+            boolean returnItemOnFailure,
+            long schemaVersion)
+            implements ItemCommand {
 
-public UpdateItem(
-            byte[] storageKey,
-            PrimaryKey key,
-            Update update,
-            @Nullable Condition condition,
-            boolean returnItemOnFailure) {
-this(storageKey, key, update, condition, returnItemOnFailure, 0);
-}
+        public UpdateItem(
+                byte[] storageKey,
+                PrimaryKey key,
+                Update update,
+                @Nullable Condition condition,
+                boolean returnItemOnFailure) {
+            this(storageKey, key, update, condition, returnItemOnFailure, 0);
+        }
 
         @Override
         public int weight() {
@@ -62,19 +70,21 @@ this(storageKey, key, update, condition, returnItemOnFailure, 0);
 
     /** Removes the item if it is there. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record DeleteItem(byte[] storageKey, @Nullable Condition condition, boolean returnItemOnFailure, long schemaVersion) implements ItemCommand {
+    record DeleteItem(byte[] storageKey, @Nullable Condition condition, boolean returnItemOnFailure, long schemaVersion)
+            implements ItemCommand {
 
-public DeleteItem(byte[] storageKey, @Nullable Condition condition, boolean returnItemOnFailure) {
-this(storageKey, condition, returnItemOnFailure, 0);
-}
-}
+        public DeleteItem(byte[] storageKey, @Nullable Condition condition, boolean returnItemOnFailure) {
+            this(storageKey, condition, returnItemOnFailure, 0);
+        }
+    }
 
     /** Changes nothing: only its condition matters. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record CheckItem(byte[] storageKey, @Nullable Condition condition, boolean returnItemOnFailure, long schemaVersion) implements ItemCommand {
+    record CheckItem(byte[] storageKey, @Nullable Condition condition, boolean returnItemOnFailure, long schemaVersion)
+            implements ItemCommand {
 
-public CheckItem(byte[] storageKey, @Nullable Condition condition, boolean returnItemOnFailure) {
-this(storageKey, condition, returnItemOnFailure, 0);
-}
-}
+        public CheckItem(byte[] storageKey, @Nullable Condition condition, boolean returnItemOnFailure) {
+            this(storageKey, condition, returnItemOnFailure, 0);
+        }
+    }
 }

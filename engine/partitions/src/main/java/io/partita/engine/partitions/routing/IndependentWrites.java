@@ -46,7 +46,9 @@ final class IndependentWrites {
         List<Entry> page = new ArrayList<>(Math.min(writes.size(), MAX_COMMANDS));
         long weight = 0;
         for (int i = 0; i < writes.size() && page.size() < MAX_COMMANDS && weight < MAX_WEIGHT; i++) {
-            Entry entry = i > 0 && sharesRefusal(writes.get(i), writes.get(i - 1), page.get(i - 1)) ? page.get(i - 1) : prepare(writes.get(i));
+            Entry entry = i > 0 && sharesRefusal(writes.get(i), writes.get(i - 1), page.get(i - 1))
+                    ? page.get(i - 1)
+                    : prepare(writes.get(i));
             page.add(entry);
             weight += entry.prepared() == null ? 0 : entry.prepared().command().weight();
         }

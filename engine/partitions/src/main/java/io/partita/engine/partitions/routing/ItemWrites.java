@@ -37,7 +37,8 @@ final class ItemWrites {
     Pending<WriteResponse> begin(WriteRequest request) {
         Table table = tables.known(request.table());
         if (!PreparedWrite.fits(table, request)) {
-            throw new StoreException(ErrorCode.UNAVAILABLE, "The schema of table " + table.name() + " has to be read again");
+            throw new StoreException(
+                    ErrorCode.UNAVAILABLE, "The schema of table " + table.name() + " has to be read again");
         }
         PreparedWrite write = PreparedWrite.of(tables, table, request);
         return Tables.unlessMoved(proposals.begin(write)).map(result -> response(write, result));

@@ -60,7 +60,11 @@ record PreparedWrite(Table table, WriteRequest request, ItemCommand command) {
             // Encoded here, which also makes it ours: the caller cannot change what others are to read.
             Item item = ItemEncoding.decode(ItemEncoding.encode(put.item()));
             return new ItemCommand.PutItem(
-                    storageKey(table.items().keyOf(put.item())), item, condition, options.returnItemOnFailure(), version);
+                    storageKey(table.items().keyOf(put.item())),
+                    item,
+                    condition,
+                    options.returnItemOnFailure(),
+                    version);
         } else if (request instanceof WriteRequest.Delete delete) {
             checkReturnValues(options);
             KeyValidation.check(table.key(), delete.key());
@@ -78,7 +82,8 @@ record PreparedWrite(Table table, WriteRequest request, ItemCommand command) {
                     update.key(),
                     update.update(),
                     condition,
-                    options.returnItemOnFailure(), version);
+                    options.returnItemOnFailure(),
+                    version);
         }
         throw new IllegalStateException("an unknown kind of write: " + request);
     }

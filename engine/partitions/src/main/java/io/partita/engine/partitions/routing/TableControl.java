@@ -1,11 +1,10 @@
 package io.partita.engine.partitions.routing;
 
-import io.partita.engine.api.table.SchemaAttempts;
-import io.partita.engine.partitions.catalog.Placement;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.SchemaAttempts;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableDescription.IndexDescription;
@@ -14,6 +13,7 @@ import io.partita.engine.api.table.TableDescription.Status;
 import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.api.validation.TableValidation;
 import io.partita.engine.partitions.catalog.Index;
+import io.partita.engine.partitions.catalog.Placement;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.metadata.FeatureLevel;
@@ -59,9 +59,10 @@ public final class TableControl {
     public TableDescription create(TableDefinition definition) {
         TableValidation.check(definition);
         Placement placement = changes.placement();
-        changes.make(new CatalogCommand.CreateTable(definition, clock.instant(), partitionsPerTable, placement, storesAsRecord(definition)));
+        changes.make(new CatalogCommand.CreateTable(
+                definition, clock.instant(), partitionsPerTable, placement, storesAsRecord(definition)));
 
-return describe(definition.name());
+        return describe(definition.name());
     }
 
     public TableDescription update(TableUpdate update) {
@@ -115,15 +116,17 @@ return describe(definition.name());
     }
 
     private void replace(Table table, TableDefinition definition) {
-        changes.make(storesAsRecord(definition)
-                ? new CatalogCommand.AlterTable(table.name(), table.version(), definition)
-                : new CatalogCommand.RedefineTable(table.name(), definition));
+        changes.make(
+                storesAsRecord(definition)
+                        ? new CatalogCommand.AlterTable(table.name(), table.version(), definition)
+                        : new CatalogCommand.RedefineTable(table.name(), definition));
     }
 
     /** @throws StoreException NOT_SUPPORTED if only a record can hold the definition, and a node knows no records */
     private boolean storesAsRecord(TableDefinition definition) {
         if (!hasRecords() && definition.schema().hasComments()) {
-            throw new StoreException(ErrorCode.NOT_SUPPORTED, "Comments need feature level 3; upgrade all nodes of the cluster");
+            throw new StoreException(
+                    ErrorCode.NOT_SUPPORTED, "Comments need feature level 3; upgrade all nodes of the cluster");
         }
         return hasRecords();
     }
@@ -132,7 +135,7 @@ return describe(definition.name());
         return catalog.featureLevel() >= FeatureLevel.COMMIT_TIMES;
     }
 
-private void addIndex(TableUpdate.AddIndex add) {
+    private void addIndex(TableUpdate.AddIndex add) {
         check(add);
         changes.make(new CatalogCommand.CreateIndex(add.table(), add.index(), changes.placement()));
         changes.awaitFilled(add.table(), add.index().name());
@@ -193,7 +196,9 @@ private void addIndex(TableUpdate.AddIndex add) {
                 updating ? Status.UPDATING : Status.ACTIVE,
                 table.version(),
                 table.created(),
-                sizes.getOrDefault(table.id(), Size.ZERO), indexes, new TableDescription.SchemaStatus(table.schemaVersion(), hasRecords(), table.schemaFault()));
+                sizes.getOrDefault(table.id(), Size.ZERO),
+                indexes,
+                new TableDescription.SchemaStatus(table.schemaVersion(), hasRecords(), table.schemaFault()));
     }
 
     /** The catalog is in memory, and would answer for ever. */

@@ -1,49 +1,52 @@
 package io.partita.engine.partitions.routing;
 
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.partita.engine.api.request.WriteRequest;
-import io.partita.engine.api.request.WriteOptions;
-import org.junit.jupiter.api.Test;
-import io.partita.engine.api.request.TableUpdate;
-import io.partita.engine.api.table.TableSettings;
-import io.partita.engine.api.table.TableSchema;
-import io.partita.engine.partitions.catalog.TableEncoding;
-import io.partita.engine.api.table.TableDescription;
-import io.partita.engine.api.table.TableDefinition;
-import io.partita.engine.api.error.StoreException;
-import io.partita.engine.partitions.replication.SingleReplicaGroup;
-import io.partita.engine.partitions.partition.Replica;
-import io.partita.engine.partitions.catalog.Placement;
-import io.partita.engine.storage.open.OrderedStores;
-import java.util.Objects;
-import java.util.Map;
-import io.partita.engine.partitions.replicaset.LocalReplicaSet;
-import java.util.List;
-import java.util.LinkedHashMap;
-import io.partita.engine.partitions.command.ItemCommand;
-import java.time.InstantSource;
-import io.partita.engine.partitions.replicaset.IndexBacklog;
-import io.partita.engine.partitions.replication.GroupLimits;
-import io.partita.engine.partitions.metadata.FeatureLevel;
-import io.partita.engine.api.table.ColumnDefinition;
-import io.partita.engine.partitions.command.CatalogCommand;
-import io.partita.engine.partitions.catalog.Catalog;
-import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.AttributeType;
-import java.util.ArrayList;
-import org.junit.jupiter.api.AfterEach;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
 import io.partita.engine.api.contract.Samples;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.request.WriteOptions;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.TableSchema;
+import io.partita.engine.api.table.TableSettings;
+import io.partita.engine.partitions.catalog.Catalog;
+import io.partita.engine.partitions.catalog.Placement;
 import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.catalog.TableEncoding;
+import io.partita.engine.partitions.command.CatalogCommand;
+import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.command.Result;
+import io.partita.engine.partitions.metadata.FeatureLevel;
+import io.partita.engine.partitions.partition.Replica;
+import io.partita.engine.partitions.replicaset.IndexBacklog;
+import io.partita.engine.partitions.replicaset.LocalReplicaSet;
+import io.partita.engine.partitions.replication.GroupLimits;
+import io.partita.engine.partitions.replication.SingleReplicaGroup;
+import io.partita.engine.storage.open.OrderedStores;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 /** Schema versions in the order of the log, and at the feature levels that have none. */
 final class SchemaVersionsTest {
 
     private static final TableSchema SCHEMA = new TableSchema(
-            List.of(new ColumnDefinition("v", AttributeType.N, "INT (NOT NULL) DEFAULT 4")), Map.of("partita.kind", "sql"), null);
+            List.of(new ColumnDefinition("v", AttributeType.N, "INT (NOT NULL) DEFAULT 4")),
+            Map.of("partita.kind", "sql"),
+            null);
 
     private final Replica replica = Replica.open(OrderedStores.inMemory(), 0);
     private final SingleReplicaGroup group = new SingleReplicaGroup(replica, GroupLimits.DEFAULT, Runnable::run);
@@ -83,7 +86,11 @@ final class SchemaVersionsTest {
     };
 
     private final TableControl control = new TableControl(
-            source, changes, id -> new LocalReplicaSet(group, () -> replica, IndexBacklog.IGNORED), InstantSource.system(), 1);
+            source,
+            changes,
+            id -> new LocalReplicaSet(group, () -> replica, IndexBacklog.IGNORED),
+            InstantSource.system(),
+            1);
 
     @AfterEach
     void close() {
@@ -105,7 +112,9 @@ final class SchemaVersionsTest {
     private ItemCommand put(CatalogSource router) {
         Tables tables = new Tables(router);
         WriteOptions options = WriteOptions.DEFAULT.withSchemaVersion(table().schemaVersion());
-        return PreparedWrite.of(tables, tables.table("notes"), new WriteRequest.Put("notes", Samples.item("pk", "a"), options)).command();
+        return PreparedWrite.of(
+                        tables, tables.table("notes"), new WriteRequest.Put("notes", Samples.item("pk", "a"), options))
+                .command();
     }
 
     @Test
@@ -113,7 +122,9 @@ final class SchemaVersionsTest {
         create();
         ItemCommand overtaken = put(source);
         alter(SCHEMA);
-        assertThat(catchThrowableOfType(StoreException.class, () -> group.apply(overtaken)).isSchemaChanged()).isTrue();
+        assertThat(catchThrowableOfType(StoreException.class, () -> group.apply(overtaken))
+                        .isSchemaChanged())
+                .isTrue();
         assertThat(group.apply(put(source))).isInstanceOf(Result.Written.class);
     }
 
@@ -144,7 +155,10 @@ final class SchemaVersionsTest {
         create();
         TableSettings settings = TableSettings.DEFAULT.withInfrequentAccess(true);
         beforeChange = () -> alter(SCHEMA);
-        assertThat(control.update(new TableUpdate.Configure("notes", settings)).definition().schema()).isEqualTo(SCHEMA);
+        assertThat(control.update(new TableUpdate.Configure("notes", settings))
+                        .definition()
+                        .schema())
+                .isEqualTo(SCHEMA);
 
         beforeChange = () -> control.update(new TableUpdate.Configure("notes", TableSettings.DEFAULT));
         assertThat(alter(TableSchema.EMPTY).definition()).isEqualTo(TableDefinition.of("notes", Samples.PK));
@@ -158,20 +172,26 @@ final class SchemaVersionsTest {
         assertThat(((CatalogCommand.CreateTable) log.get(0)).asRecord()).isFalse();
         assertThat(log.get(1)).isInstanceOf(CatalogCommand.RedefineTable.class);
         assertThat(put(source).schemaVersion()).isZero();
-        assertThat(TableEncoding.encode(table()).attributes()).containsKey("columns").doesNotContainKey("schema");
-        assertThatThrownBy(() -> alter(new TableSchema(List.of(), Map.of(), "a comment"))).hasMessageContaining("upgrade all nodes");
+        assertThat(TableEncoding.encode(table()).attributes())
+                .containsKey("columns")
+                .doesNotContainKey("schema");
+        assertThatThrownBy(() -> alter(new TableSchema(List.of(), Map.of(), "a comment")))
+                .hasMessageContaining("upgrade all nodes");
 
         long version = table().schemaVersion();
         level = FeatureLevel.COMMIT_TIMES;
         alter(SCHEMA);
         assertThat(put(source).schemaVersion()).isEqualTo(version);
-        assertThat(TableEncoding.encode(table()).attributes()).containsKey("schema").doesNotContainKey("columns");
+        assertThat(TableEncoding.encode(table()).attributes())
+                .containsKey("schema")
+                .doesNotContainKey("columns");
     }
 
     @Test
     void aTableWithADamagedRecordOpensAndKeepsItsRow() {
         create();
-        Map<String, AttributeValue> row = new LinkedHashMap<>(TableEncoding.encode(table()).attributes());
+        Map<String, AttributeValue> row =
+                new LinkedHashMap<>(TableEncoding.encode(table()).attributes());
         row.put("schema", AttributeValue.of("nonsense"));
         Table damaged = TableEncoding.decode(Item.of(row));
         assertThat(damaged.schemaFault()).contains("damaged");

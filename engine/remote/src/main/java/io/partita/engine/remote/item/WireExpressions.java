@@ -1,9 +1,9 @@
 package io.partita.engine.remote.item;
 
 import io.partita.engine.api.request.WriteOptions;
-import java.util.LinkedHashMap;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.remote.expression.ExpressionWriter;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
@@ -33,7 +33,8 @@ record WireExpressions(
             return placeholders;
         }
         Map<String, String> names = placeholders == null ? new LinkedHashMap<>() : new LinkedHashMap<>(placeholders);
-        names.put(WriteOptions.SCHEMA_VERSION_NAME, Long.toString(write.options().schemaVersion()));
+        names.put(
+                WriteOptions.SCHEMA_VERSION_NAME, Long.toString(write.options().schemaVersion()));
         return names;
     }
 

@@ -98,7 +98,8 @@ final class WireTransactions {
         return ConditionCheck.builder()
                 .tableName(check.table())
                 .key(KeyNames.judged(shape.key(), check.key()))
-                .conditionExpression(condition).expressionAttributeNames(WireExpressions.names(expressions, check))
+                .conditionExpression(condition)
+                .expressionAttributeNames(WireExpressions.names(expressions, check))
                 .expressionAttributeValues(expressions.values())
                 .returnValuesOnConditionCheckFailure(WireExpressions.onFailure(check))
                 .build();

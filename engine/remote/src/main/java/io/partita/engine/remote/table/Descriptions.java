@@ -3,7 +3,6 @@ package io.partita.engine.remote.table;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
-import io.partita.engine.api.table.ColumnTags;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.IndexDefinition.Scope;
 import io.partita.engine.api.table.IndexProjection;
@@ -56,12 +55,13 @@ final class Descriptions {
                 status(wire.tableStatusAsString()),
                 version(wire, definition),
                 wire.creationDateTime() == null ? Instant.EPOCH : wire.creationDateTime(),
-                size(wire.itemCount(), wire.tableSizeBytes()), indexes, declarations.status());
+                size(wire.itemCount(), wire.tableSizeBytes()),
+                indexes,
+                declarations.status());
     }
 
     /** @throws StoreException INTERNAL if the endpoint describes what cannot be */
-    static TableDefinition definition(
-            software.amazon.awssdk.services.dynamodb.model.TableDescription wire) {
+    static TableDefinition definition(software.amazon.awssdk.services.dynamodb.model.TableDescription wire) {
         Map<String, AttributeType> types = new HashMap<>();
         for (AttributeDefinition attribute : wire.attributeDefinitions()) {
             types.put(attribute.attributeName(), AttributeType.valueOf(attribute.attributeTypeAsString()));
@@ -76,10 +76,7 @@ final class Descriptions {
                     index.indexName(), Scope.GLOBAL, key(index.keySchema(), types), projection(index.projection())));
         }
         return new TableDefinition(
-                wire.tableName(),
-                key(wire.keySchema(), types),
-                List.of(), indexes, Map.of(),
-                settings(wire));
+                wire.tableName(), key(wire.keySchema(), types), List.of(), indexes, Map.of(), settings(wire));
     }
 
     private static TableSettings settings(software.amazon.awssdk.services.dynamodb.model.TableDescription wire) {

@@ -1,16 +1,16 @@
 package io.partita.engine.remote.table;
 
-import io.partita.engine.api.table.TableSchema;
-import io.partita.engine.api.error.StoreException;
-import io.partita.engine.remote.error.ServiceErrors;
-import io.partita.engine.api.table.SchemaEncoding;
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
 import io.partita.engine.api.error.ErrorCode;
-import io.partita.engine.remote.probe.EndpointProbe;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.table.ColumnTags;
+import io.partita.engine.api.table.SchemaEncoding;
 import io.partita.engine.api.table.TableDescription.SchemaStatus;
+import io.partita.engine.api.table.TableSchema;
+import io.partita.engine.remote.error.ServiceErrors;
+import io.partita.engine.remote.probe.EndpointProbe;
 import io.partita.engine.remote.table.SchemaItems.Revision;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.dynamodb.model.TableDescription;
 
 /**
@@ -65,9 +65,13 @@ final class ItemSchemas {
             } else if (!ServiceErrors.isDeniedByPolicy(failure)) {
                 throw failure;
             }
-            // Policies deny the system table whether it exists or not, so only the tags can show that there is a record.
+            // Policies deny the system table whether it exists or not, so only the tags can show that there is a
+            // record.
             boolean mayExist = shown == null || !hasTags(table) || SchemaTags.revision(shown) > 0;
-            return fromTags(table, shown, mayExist ? denial("its schema record", "GetItem of " + TableSchema.SYSTEM_TABLE) : null);
+            return fromTags(
+                    table,
+                    shown,
+                    mayExist ? denial("its schema record", "GetItem of " + TableSchema.SYSTEM_TABLE) : null);
         }
         return record == null
                 ? fromTags(table, shown, shown == null ? denial("its tags", "ListTagsOfResource") : null)
@@ -75,17 +79,21 @@ final class ItemSchemas {
     }
 
     private static StoreException denial(String what, String action) {
-        return new StoreException(ErrorCode.ACCESS_DENIED, "this user may not read " + what + "; allow dynamodb:" + action);
+        return new StoreException(
+                ErrorCode.ACCESS_DENIED, "this user may not read " + what + "; allow dynamodb:" + action);
     }
 
-    private Reading fromTags(TableDescription table, @Nullable Map<String, String> shown, @Nullable StoreException obstacle) {
+    private Reading fromTags(
+            TableDescription table, @Nullable Map<String, String> shown, @Nullable StoreException obstacle) {
         Map<String, String> whole = shown == null ? null : tags.whole(table, shown);
         String fault = obstacle == null ? null : obstacle.getMessage();
         TableSchema schema = TableSchema.EMPTY;
         try {
             schema = SchemaTags.read(whole == null ? Map.of() : whole, TableSchema.EMPTY);
         } catch (StoreException damaged) {
-            fault = fault == null ? "its tags " + ColumnTags.PREFIX + "* are damaged; declare its columns again with ALTER TABLE" : fault;
+            fault = fault == null
+                    ? "its tags " + ColumnTags.PREFIX + "* are damaged; declare its columns again with ALTER TABLE"
+                    : fault;
         }
         return new Reading(table, declarations(table, schema, whole, fault), null, whole, obstacle);
     }
@@ -105,7 +113,8 @@ final class ItemSchemas {
     private static TableDeclarations declarations(
             TableDescription table, TableSchema schema, @Nullable Map<String, String> shown, @Nullable String fault) {
         long version = SchemaEncoding.version(table.tableName(), SchemaItems.identity(table), schema);
-        return new TableDeclarations(schema, shown == null ? Map.of() : SchemaTags.others(shown), new SchemaStatus(version, false, fault));
+        return new TableDeclarations(
+                schema, shown == null ? Map.of() : SchemaTags.others(shown), new SchemaStatus(version, false, fault));
     }
 
     /**
@@ -131,21 +140,27 @@ final class ItemSchemas {
         TableDescription table = before.table();
         StoreException obstacle = before.obstacle();
         if (obstacle != null) {
-            throw new StoreException(obstacle.code(),
-                    "a change of table \"" + table.tableName() + "\" would overwrite declarations that cannot be read: " + obstacle.getMessage());
+            throw new StoreException(
+                    obstacle.code(),
+                    "a change of table \"" + table.tableName() + "\" would overwrite declarations that cannot be read: "
+                            + obstacle.getMessage());
         }
         Map<String, String> others = before.declarations().otherTags();
         if (probe.isPartita()) {
             requireTags(schema, others);
         }
         Map<String, String> shown = before.allTags() == null ? Map.of() : before.allTags();
-        long revision = Math.max(before.record() == null ? 0 : before.record().revision(), SchemaTags.revision(shown)) + 1;
+        long revision =
+                Math.max(before.record() == null ? 0 : before.record().revision(), SchemaTags.revision(shown)) + 1;
         try {
             if (!items.replace(table, before.record(), schema, revision)) {
                 throw StoreException.schemaChanged(table.tableName());
             }
         } catch (StoreException failure) {
-            if (!ServiceErrors.isDeniedByPolicy(failure) || before.record() != null || !hasTags(table) || !SchemaTags.express(schema, others)) {
+            if (!ServiceErrors.isDeniedByPolicy(failure)
+                    || before.record() != null
+                    || !hasTags(table)
+                    || !SchemaTags.express(schema, others)) {
                 throw failure;
             }
             // The permissions that were enough for release 0.2.0 still are, for a table that has only tags.
@@ -161,7 +176,8 @@ final class ItemSchemas {
     /** An older Partita server keeps the tags in its catalog, and after its upgrade they are the record. So they must hold all. */
     static void requireTags(TableSchema schema, Map<String, String> otherTags) {
         if (!SchemaTags.express(schema, otherTags)) {
-            throw new StoreException(ErrorCode.NOT_SUPPORTED,
+            throw new StoreException(
+                    ErrorCode.NOT_SUPPORTED,
                     "this server keeps declarations in 50 tags, which hold no comments and not so many columns; upgrade the server, or all nodes of the cluster");
         }
     }

@@ -1,24 +1,24 @@
 package io.partita.engine.remote.table;
 
-import io.partita.engine.remote.value.WireValues;
-import io.partita.engine.api.request.TableUpdate;
-import io.partita.engine.api.table.TableSchema;
-import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.table.SchemaEncoding;
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import io.partita.engine.api.item.Item;
-import java.util.HashMap;
 import io.partita.engine.api.error.ErrorCode;
-import io.partita.engine.remote.value.EngineValues;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.AttributeValue.MapValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
-import io.partita.engine.api.item.AttributeValue.MapValue;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.table.SchemaEncoding;
 import io.partita.engine.api.table.TableDescription.SchemaStatus;
+import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.remote.client.CallEffect;
 import io.partita.engine.remote.client.Nodes;
 import io.partita.engine.remote.client.OtherTarget;
+import io.partita.engine.remote.value.EngineValues;
+import io.partita.engine.remote.value.WireValues;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Requests that only a Partita server knows. Each has the body and the answer of a request of the protocol and another
@@ -51,12 +51,15 @@ final class OwnOperations {
                         .overrideConfiguration(OtherTarget.own("RenameTable"))));
     }
 
-/** The schema record in the catalog of the server, or null if the catalog holds none. */
+    /** The schema record in the catalog of the server, or null if the catalog holds none. */
     static @Nullable TableDeclarations describeSchema(Nodes nodes, String table) {
         Item item;
         try {
-            item = EngineValues.item(nodes.call(CallEffect.READ, client -> client.getItem(
-                    request -> request.tableName(table).overrideConfiguration(OtherTarget.own("DescribeSchema")))).item());
+            item = EngineValues.item(nodes.call(
+                            CallEffect.READ,
+                            client -> client.getItem(request ->
+                                    request.tableName(table).overrideConfiguration(OtherTarget.own("DescribeSchema"))))
+                    .item());
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.NOT_SUPPORTED) {
                 return null;
@@ -67,13 +70,21 @@ final class OwnOperations {
         if (item.get("tags") instanceof MapValue map) {
             map.entries().forEach((key, value) -> tags.put(key, value instanceof StringValue text ? text.value() : ""));
         }
-        long version = item.get("version") instanceof NumberValue number ? number.value().longValue() : 0;
+        long version = item.get("version") instanceof NumberValue number
+                ? number.value().longValue()
+                : 0;
         String fault = item.get("fault") instanceof StringValue text ? text.value() : null;
         try {
-            return new TableDeclarations(SchemaEncoding.decode(item.get("schema")), SchemaTags.others(tags), new SchemaStatus(version, true, fault));
+            return new TableDeclarations(
+                    SchemaEncoding.decode(item.get("schema")),
+                    SchemaTags.others(tags),
+                    new SchemaStatus(version, true, fault));
         } catch (StoreException newer) {
             // Without the version, this driver cannot overwrite what it has not understood.
-            return new TableDeclarations(TableSchema.EMPTY, SchemaTags.others(tags), new SchemaStatus(0, false, newer.getMessage() + "; use a driver of the server's release"));
+            return new TableDeclarations(
+                    TableSchema.EMPTY,
+                    SchemaTags.others(tags),
+                    new SchemaStatus(0, false, newer.getMessage() + "; use a driver of the server's release"));
         }
     }
 
@@ -82,8 +93,10 @@ final class OwnOperations {
                 "schema", SchemaEncoding.encode(alter.schema()),
                 "version", AttributeValue.of(alter.version()),
                 "name", AttributeValue.of(alter.name())));
-        nodes.call(CallEffect.WRITE, client -> client.putItem(request -> request.tableName(alter.table())
-                .item(WireValues.of(item))
-                .overrideConfiguration(OtherTarget.own("AlterSchema"))));
+        nodes.call(
+                CallEffect.WRITE,
+                client -> client.putItem(request -> request.tableName(alter.table())
+                        .item(WireValues.of(item))
+                        .overrideConfiguration(OtherTarget.own("AlterSchema"))));
     }
 }

@@ -1,22 +1,18 @@
 package io.partita.engine.remote.table;
 
-import software.amazon.awssdk.services.dynamodb.model.DeleteTableResponse;
-import io.partita.engine.api.validation.TableValidation;
-import io.partita.engine.api.table.TableSchema;
-import io.partita.engine.remote.error.ServiceErrors;
-import io.partita.engine.api.table.SchemaAttempts;
-import io.partita.engine.api.table.TableDescription.SchemaStatus;
-import software.amazon.awssdk.services.dynamodb.model.TableStatus;
-import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
-import io.partita.engine.api.table.ColumnTags;
+import io.partita.engine.api.table.SchemaAttempts;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.TableDescription.SchemaStatus;
 import io.partita.engine.api.table.TableDescription.Status;
+import io.partita.engine.api.table.TableSchema;
+import io.partita.engine.api.validation.TableValidation;
 import io.partita.engine.remote.client.CallEffect;
 import io.partita.engine.remote.client.Nodes;
+import io.partita.engine.remote.error.ServiceErrors;
 import io.partita.engine.remote.probe.EndpointProbe;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,11 +20,12 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.dynamodb.model.CreateTableRequest;
+import software.amazon.awssdk.services.dynamodb.model.DeleteTableResponse;
 import software.amazon.awssdk.services.dynamodb.model.ListTablesResponse;
+import software.amazon.awssdk.services.dynamodb.model.TableStatus;
 import software.amazon.awssdk.services.dynamodb.model.UpdateTableRequest;
 
 /** Makes, describes, changes and drops tables, and waits until that is so. Safe to share between threads. */
@@ -45,8 +42,6 @@ public final class RemoteTableControl {
     private final ItemSchemas schemas;
     private final EndpointProbe capabilities;
     private final Backoff backoff;
-
-    
 
     /**
      * Control over the tables of an endpoint.
@@ -73,8 +68,10 @@ public final class RemoteTableControl {
         TableSchema schema = definition.schema();
         TableValidation.check(schema);
         Map<String, String> others = keepsTags() ? TableSchema.otherTags(definition.tags()) : Map.of();
-        Map<String, String> all = keepsTags() && SchemaTags.fit(schema, others) ? SchemaTags.of(schema, others) : others;
-        software.amazon.awssdk.services.dynamodb.model.TableDescription created = send(TableRequests.create(definition, all));
+        Map<String, String> all =
+                keepsTags() && SchemaTags.fit(schema, others) ? SchemaTags.of(schema, others) : others;
+        software.amazon.awssdk.services.dynamodb.model.TableDescription created =
+                send(TableRequests.create(definition, all));
         knownKeys.forget(name);
         boolean isInTags = schema.equals(TableSchema.EMPTY) || (keepsTags() && SchemaTags.express(schema, others));
         // The record comes before the wait, so that it is there when other clients can use the table.
@@ -85,8 +82,10 @@ public final class RemoteTableControl {
             if (capabilities.isPartita()) {
                 ItemSchemas.requireTags(schema, others);
             }
-            throw new StoreException(ErrorCode.ACCESS_DENIED, "tags cannot hold the declarations of table \"" + name
-                    + "\"; allow dynamodb:PutItem and dynamodb:CreateTable of " + TableSchema.SYSTEM_TABLE);
+            throw new StoreException(
+                    ErrorCode.ACCESS_DENIED,
+                    "tags cannot hold the declarations of table \"" + name
+                            + "\"; allow dynamodb:PutItem and dynamodb:CreateTable of " + TableSchema.SYSTEM_TABLE);
         }
         return AcceptedChange.finish(name, () -> {
             if (keeper != Keeper.CATALOG && !all.isEmpty()) {
@@ -109,7 +108,8 @@ public final class RemoteTableControl {
     /** If the table exists, the caller expects to use it next. So the refusal waits while another client creates it. */
     private software.amazon.awssdk.services.dynamodb.model.TableDescription send(CreateTableRequest request) {
         try {
-            return nodes.call(CallEffect.WRITE, client -> client.createTable(request)).tableDescription();
+            return nodes.call(CallEffect.WRITE, client -> client.createTable(request))
+                    .tableDescription();
         } catch (StoreException refusal) {
             if (refusal.code() == ErrorCode.RESOURCE_IN_USE) {
                 try {
@@ -122,7 +122,10 @@ public final class RemoteTableControl {
         }
     }
 
-    private Keeper keepSchema(software.amazon.awssdk.services.dynamodb.model.TableDescription table, TableSchema schema, boolean isInTags) {
+    private Keeper keepSchema(
+            software.amazon.awssdk.services.dynamodb.model.TableDescription table,
+            TableSchema schema,
+            boolean isInTags) {
         if (schema.equals(TableSchema.EMPTY)) {
             return Keeper.TAGS;
         }
@@ -130,7 +133,10 @@ public final class RemoteTableControl {
         TableDeclarations inCatalog = inCatalog(name);
         if (inCatalog != null) {
             if (!isInTags) {
-                OwnOperations.alterSchema(nodes, new TableUpdate.Alter(name, name, schema, null, inCatalog.status().version()));
+                OwnOperations.alterSchema(
+                        nodes,
+                        new TableUpdate.Alter(
+                                name, name, schema, null, inCatalog.status().version()));
             }
             return Keeper.CATALOG;
         }
@@ -142,7 +148,8 @@ public final class RemoteTableControl {
         TableDeclarations inCatalog = inCatalog(table);
         software.amazon.awssdk.services.dynamodb.model.TableDescription wire = afterCreation(table);
         if (inCatalog == null && wire.tableStatus() == TableStatus.CREATING) {
-            SchemaStatus status = new SchemaStatus(0, false, "the table is still being created; wait until it is active");
+            SchemaStatus status =
+                    new SchemaStatus(0, false, "the table is still being created; wait until it is active");
             return Descriptions.of(wire, new TableDeclarations(TableSchema.EMPTY, Map.of(), status));
         }
         return Descriptions.of(wire, inCatalog == null ? schemas.read(wire).declarations() : inCatalog);
@@ -159,7 +166,8 @@ public final class RemoteTableControl {
             if (!ServiceErrors.isDeniedByPolicy(failure)) {
                 throw failure;
             }
-            SchemaStatus status = new SchemaStatus(0, false, "this user may not read its schema record; allow dynamodb:ListTagsOfResource");
+            SchemaStatus status = new SchemaStatus(
+                    0, false, "this user may not read its schema record; allow dynamodb:ListTagsOfResource");
             return new TableDeclarations(TableSchema.EMPTY, Map.of(), status);
         }
     }
@@ -180,7 +188,7 @@ public final class RemoteTableControl {
         return Descriptions.of(describe(nodes, table), TableDeclarations.UNREAD);
     }
 
-private TableDescription changed(String table) {
+    private TableDescription changed(String table) {
         return AcceptedChange.finish(table, () -> describe(table));
     }
 
@@ -238,8 +246,10 @@ private TableDescription changed(String table) {
             // This needs no permission for tags.
             OwnOperations.rename(nodes, alter.table(), alter.name());
         } else if (inCatalog.status().version() == 0) {
-            throw new StoreException(ErrorCode.ACCESS_DENIED, "a change of table \"" + alter.table()
-                    + "\" would overwrite declarations that cannot be read: " + inCatalog.status().fault());
+            throw new StoreException(
+                    ErrorCode.ACCESS_DENIED,
+                    "a change of table \"" + alter.table() + "\" would overwrite declarations that cannot be read: "
+                            + inCatalog.status().fault());
         } else {
             OwnOperations.alterSchema(nodes, alter);
         }
@@ -272,7 +282,9 @@ private TableDescription changed(String table) {
         if (!changesNothing(alter, before.declarations())) {
             AcceptedChange.finish(alter.name(), () -> {
                 ItemSchemas.Reading renamed = schemas.read(describe(nodes, alter.name()));
-                if (!renamed.declarations().schema().equals(before.declarations().schema())) {
+                if (!renamed.declarations()
+                        .schema()
+                        .equals(before.declarations().schema())) {
                     throw StoreException.schemaChanged(alter.name());
                 }
                 schemas.replace(renamed, alter.schema());
@@ -293,16 +305,16 @@ private TableDescription changed(String table) {
 
     public void delete(String table) {
         knownKeys.forget(table);
-        DeleteTableResponse dropped = nodes.call(CallEffect.WRITE, client -> client.deleteTable(request -> request.tableName(table)));
+        DeleteTableResponse dropped =
+                nodes.call(CallEffect.WRITE, client -> client.deleteTable(request -> request.tableName(table)));
         awaitThat(table, description -> description == null);
         knownKeys.forget(table);
         if (dropped.tableDescription() != null) {
             schemas.discard(dropped.tableDescription());
         }
-        
     }
 
-public List<String> list() {
+    public List<String> list() {
         List<String> names = new ArrayList<>();
         String last = null;
         do {

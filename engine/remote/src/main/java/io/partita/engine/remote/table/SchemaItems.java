@@ -1,22 +1,22 @@
 package io.partita.engine.remote.table;
 
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.engine.api.table.SchemaEncoding;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableSchema;
+import io.partita.engine.remote.client.CallEffect;
+import io.partita.engine.remote.client.Nodes;
+import io.partita.engine.remote.value.EngineValues;
+import io.partita.engine.remote.value.WireValues;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import io.partita.engine.remote.value.WireValues;
-import io.partita.engine.api.table.TableSchema;
-import io.partita.engine.api.table.TableDefinition;
-import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.table.SchemaEncoding;
 import org.jspecify.annotations.Nullable;
-import io.partita.engine.remote.client.Nodes;
-import java.util.Map;
-import io.partita.engine.api.table.KeySchema;
-import java.util.HashMap;
-import io.partita.engine.api.error.ErrorCode;
-import io.partita.engine.remote.value.EngineValues;
-import io.partita.engine.remote.client.CallEffect;
-import io.partita.engine.api.item.AttributeType;
-import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.PutItemRequest;
 import software.amazon.awssdk.services.dynamodb.model.TableDescription;
@@ -73,17 +73,25 @@ final class SchemaItems {
      *
      * @throws StoreException CORRUPTION if it is damaged, ACCESS_DENIED if it is forbidden
      */
-    @Nullable Revision read(TableDescription table) {
+    @Nullable
+    Revision read(TableDescription table) {
         Map<String, AttributeValue> item;
         try {
-            item = nodes.call(CallEffect.READ, TABLE,
-                    client -> client.getItem(request -> request.tableName(TABLE).key(key(table)).consistentRead(true))).item();
+            item = nodes.call(
+                            CallEffect.READ,
+                            TABLE,
+                            client -> client.getItem(request ->
+                                    request.tableName(TABLE).key(key(table)).consistentRead(true)))
+                    .item();
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.RESOURCE_NOT_FOUND) {
                 return null;
             }
             throw failure.code() == ErrorCode.VALIDATION
-                    ? new StoreException(ErrorCode.CORRUPTION, "the table " + TABLE + " has another key than (name, id); drop it", failure)
+                    ? new StoreException(
+                            ErrorCode.CORRUPTION,
+                            "the table " + TABLE + " has another key than (name, id); drop it",
+                            failure)
                     : failure;
         }
         if (item.isEmpty()) {
@@ -105,9 +113,11 @@ final class SchemaItems {
                     Long.parseLong(revision.n()),
                     AttributeValue.fromBool(true).equals(item.get(IN_TAGS)));
         } catch (StoreException damaged) {
-            throw new StoreException(ErrorCode.CORRUPTION,
-                    damaged.getMessage() + "; use the release that wrote it, or go back to the tags with DELETE FROM " + TABLE
-                            + " WHERE name = '" + table.tableName() + "'", damaged);
+            throw new StoreException(
+                    ErrorCode.CORRUPTION,
+                    damaged.getMessage() + "; use the release that wrote it, or go back to the tags with DELETE FROM "
+                            + TABLE + " WHERE name = '" + table.tableName() + "'",
+                    damaged);
         }
     }
 
@@ -159,12 +169,16 @@ final class SchemaItems {
     /** Notes that the tags show this revision, unless there is a later one. */
     void markInTags(TableDescription table, long revision) {
         try {
-            nodes.call(CallEffect.WRITE, TABLE, client -> client.updateItem(request -> request.tableName(TABLE)
-                    .key(key(table))
-                    .updateExpression("SET #t = :t")
-                    .conditionExpression("#r = :r")
-                    .expressionAttributeNames(Map.of("#t", IN_TAGS, "#r", REVISION))
-                    .expressionAttributeValues(Map.of(":t", AttributeValue.fromBool(true), ":r", number(revision)))));
+            nodes.call(
+                    CallEffect.WRITE,
+                    TABLE,
+                    client -> client.updateItem(request -> request.tableName(TABLE)
+                            .key(key(table))
+                            .updateExpression("SET #t = :t")
+                            .conditionExpression("#r = :r")
+                            .expressionAttributeNames(Map.of("#t", IN_TAGS, "#r", REVISION))
+                            .expressionAttributeValues(
+                                    Map.of(":t", AttributeValue.fromBool(true), ":r", number(revision)))));
         } catch (StoreException failure) {
             if (failure.code() != ErrorCode.CONDITIONAL_CHECK_FAILED) {
                 throw failure;
@@ -179,7 +193,11 @@ final class SchemaItems {
         }
         try {
             // Deleting twice does no harm, so it is repeated as a read is.
- nodes.call(CallEffect.READ, TABLE, client -> client.deleteItem(request -> request.tableName(TABLE).key(key(table))));
+            nodes.call(
+                    CallEffect.READ,
+                    TABLE,
+                    client -> client.deleteItem(
+                            request -> request.tableName(TABLE).key(key(table))));
         } catch (StoreException absentOrDenied) {
             // A record that stays does no harm, because no other table gets its id.
         }

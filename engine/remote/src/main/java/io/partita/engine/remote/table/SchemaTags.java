@@ -1,9 +1,10 @@
 package io.partita.engine.remote.table;
 
-import io.partita.engine.api.table.TableSchema;
-import java.util.Map;
-import java.util.HashMap;
 import io.partita.engine.api.table.ColumnTags;
+import io.partita.engine.api.table.TableSchema;
+import java.util.HashMap;
+import java.util.Map;
+
 /**
  * A schema as tags, in which drivers of releases 0.1.0 and 0.2.0 read and change it. One more tag has the revision of the
  * record that they were copied from. Those drivers leave it as it is, which tells their changes from an outdated copy.

@@ -1,8 +1,8 @@
 package io.partita.engine.remote.table;
 
+import io.partita.engine.api.table.TableDescription.SchemaStatus;
 import io.partita.engine.api.table.TableSchema;
 import java.util.Map;
-import io.partita.engine.api.table.TableDescription.SchemaStatus;
 
 /**
  * What DescribeTable does not report of a table.

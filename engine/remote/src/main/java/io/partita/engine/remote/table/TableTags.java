@@ -46,13 +46,15 @@ final class TableTags {
     }
 
     /** The tags of a table once they show whole columns, or null if the caller may not read them. */
-    @Nullable Map<String, String> of(TableDescription table) {
+    @Nullable
+    Map<String, String> of(TableDescription table) {
         Map<String, String> tags = latest(table);
         return tags == null ? null : whole(table, tags);
     }
 
     /** The tags of a table after one read, or null if the caller may not read them. */
-    @Nullable Map<String, String> latest(TableDescription table) {
+    @Nullable
+    Map<String, String> latest(TableDescription table) {
         try {
             return written.latest(identity(table), shown(table.tableArn()));
         } catch (StoreException failure) {
@@ -73,7 +75,7 @@ final class TableTags {
         return tags;
     }
 
-/** Columns span several tags, which need not appear together. */
+    /** Columns span several tags, which need not appear together. */
     private static boolean isHalfChanged(Map<String, String> tags) {
         try {
             return ColumnTags.in(tags).isEmpty() && !ColumnTags.without(tags).equals(tags);
@@ -166,18 +168,26 @@ final class TableTags {
      */
     void overwrite(TableDescription table, Map<String, String> now, Map<String, String> wanted) {
         String arn = table.tableArn();
-        List<String> gone = now.keySet().stream().filter(key -> !wanted.containsKey(key)).toList();
+        List<String> gone =
+                now.keySet().stream().filter(key -> !wanted.containsKey(key)).toList();
         Map<String, String> all = new HashMap<>(wanted);
         gone.forEach(key -> all.put(key, ""));
         try {
             if (!all.isEmpty()) {
-                call(CallEffect.WRITE, client -> client.tagResource(request -> request.resourceArn(arn).tags(TableRequests.wire(all))));
+                call(
+                        CallEffect.WRITE,
+                        client -> client.tagResource(
+                                request -> request.resourceArn(arn).tags(TableRequests.wire(all))));
             }
             if (!gone.isEmpty()) {
-                call(CallEffect.WRITE, client -> client.untagResource(request -> request.resourceArn(arn).tagKeys(gone)));
+                call(
+                        CallEffect.WRITE,
+                        client -> client.untagResource(
+                                request -> request.resourceArn(arn).tagKeys(gone)));
             }
         } catch (StoreException failure) {
-            // An older Partita server refuses tags that another client has lengthened meanwhile. The caller looks again.
+            // An older Partita server refuses tags that another client has lengthened meanwhile. The caller looks
+            // again.
             if (failure.code() != ErrorCode.CORRUPTION) {
                 throw failure;
             }

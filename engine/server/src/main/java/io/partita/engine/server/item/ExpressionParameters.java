@@ -1,11 +1,10 @@
 package io.partita.engine.server.item;
 
-import io.partita.engine.api.request.WriteOptions;
-import java.util.LinkedHashMap;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.expression.Update;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.expression.Expressions;
 import io.partita.engine.server.expression.KeyTerms;
@@ -13,6 +12,7 @@ import io.partita.engine.server.wire.Attributes;
 import io.partita.engine.server.wire.Member;
 import io.partita.engine.server.wire.Parameters;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +63,9 @@ final class ExpressionParameters {
     /** The names of the request, without the schema version that a write may carry among them; null if there are none. */
     private static @Nullable Map<String, String> placeholders(Parameters request) {
         Map<String, String> names = request.get(ItemMembers.NAMES);
-        if (names == null || !names.containsKey(WriteOptions.SCHEMA_VERSION_NAME) || !request.hasMember(ItemMembers.CONDITION)) {
+        if (names == null
+                || !names.containsKey(WriteOptions.SCHEMA_VERSION_NAME)
+                || !request.hasMember(ItemMembers.CONDITION)) {
             return names;
         }
         Map<String, String> others = new LinkedHashMap<>(names);

@@ -20,7 +20,8 @@ final class Writes {
         return new WriteOptions(
                 condition,
                 ReturnValues.valueOf(request.get(ItemMembers.RETURN_VALUES, "NONE")),
-                showsItemOnFailure(request), schemaVersion(request));
+                showsItemOnFailure(request),
+                schemaVersion(request));
     }
 
     /**
@@ -32,7 +33,8 @@ final class Writes {
         try {
             return version == null ? 0 : Long.parseLong(version);
         } catch (NumberFormatException malformed) {
-            throw ServiceException.validation(WriteOptions.SCHEMA_VERSION_NAME + " must be a version that DescribeSchema has reported");
+            throw ServiceException.validation(
+                    WriteOptions.SCHEMA_VERSION_NAME + " must be a version that DescribeSchema has reported");
         }
     }
 

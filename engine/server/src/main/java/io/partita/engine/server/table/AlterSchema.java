@@ -1,30 +1,30 @@
 package io.partita.engine.server.table;
 
-import io.partita.engine.api.validation.TableValidation;
-import io.partita.engine.api.request.TableUpdate;
-import io.partita.engine.api.table.TableSchema;
-import io.partita.engine.api.table.TableDescription;
-import io.partita.engine.server.wire.Structure;
-import io.partita.engine.api.error.StoreException;
-import io.partita.engine.server.error.ServiceException;
-import io.partita.engine.api.table.SchemaEncoding;
-import io.partita.engine.server.call.Resources;
-import io.partita.engine.server.wire.Parameters;
-import io.partita.engine.server.call.Operation;
-import io.partita.engine.server.wire.Member;
-import java.util.Map;
-import io.partita.engine.api.ItemStore;
-import java.io.IOException;
-import io.partita.engine.server.call.Call;
-import java.math.BigDecimal;
-import io.partita.engine.server.wire.AttributesShape;
-import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.server.call.Answer;
 import static io.partita.engine.server.table.TableMembers.TABLE_NAME;
 
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.table.SchemaEncoding;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.TableSchema;
+import io.partita.engine.api.validation.TableValidation;
+import io.partita.engine.server.call.Answer;
+import io.partita.engine.server.call.Call;
+import io.partita.engine.server.call.Operation;
+import io.partita.engine.server.call.Resources;
+import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.wire.Attributes;
+import io.partita.engine.server.wire.AttributesShape;
+import io.partita.engine.server.wire.Member;
+import io.partita.engine.server.wire.Parameters;
+import io.partita.engine.server.wire.Structure;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.Map;
 
 /**
  * Replaces the schema record of a table by compare-and-set. The protocol does not know it. The request has the shape of
@@ -33,7 +33,8 @@ import io.partita.engine.server.wire.Attributes;
  */
 final class AlterSchema implements Operation {
 
-    private static final Member<Attributes> ITEM = Member.of("Item", AttributesShape.MEMBER).notNull();
+    private static final Member<Attributes> ITEM =
+            Member.of("Item", AttributesShape.MEMBER).notNull();
     private static final Structure REQUEST = Structure.of("AlterSchemaInput", TABLE_NAME, ITEM);
 
     /** The limits of tags, which show the options. */
@@ -73,12 +74,16 @@ final class AlterSchema implements Operation {
     }
 
     private static TableUpdate checked(TableUpdate.Alter alter, TableDescription now) {
-        Tags.checkCount(DescribeSchema.withRecord(now).definition().withSchema(alter.schema()).tags());
+        Tags.checkCount(DescribeSchema.withRecord(now)
+                .definition()
+                .withSchema(alter.schema())
+                .tags());
         return alter;
     }
 
     private static String newName(Map<String, AttributeValue> item, String table) {
-        if (!(item.getOrDefault("name", AttributeValue.of(table)) instanceof StringValue name) || name.value().length() < 3) {
+        if (!(item.getOrDefault("name", AttributeValue.of(table)) instanceof StringValue name)
+                || name.value().length() < 3) {
             throw ServiceException.validation("The new name of the table must be a string of at least 3 characters");
         }
         TableValidation.checkTableName(name.value());

@@ -1,23 +1,24 @@
 package io.partita.engine.server.table;
 
-import java.util.TreeMap;
-import io.partita.engine.api.table.TableSchema;
-import io.partita.engine.api.table.TableDescription;
-import io.partita.engine.server.wire.Structure;
-import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.table.SchemaEncoding;
-import io.partita.engine.server.call.Resources;
-import io.partita.engine.server.call.Operation;
-import java.util.Map;
-import io.partita.engine.api.ItemStore;
-import io.partita.engine.server.wire.ItemJsonWriter;
-import io.partita.engine.api.item.Item;
-import java.io.IOException;
-import io.partita.engine.api.error.ErrorCode;
-import io.partita.engine.server.call.Call;
-import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.server.call.Answer;
 import static io.partita.engine.server.table.TableMembers.TABLE_NAME;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.table.SchemaEncoding;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.TableSchema;
+import io.partita.engine.server.call.Answer;
+import io.partita.engine.server.call.Call;
+import io.partita.engine.server.call.Operation;
+import io.partita.engine.server.call.Resources;
+import io.partita.engine.server.wire.ItemJsonWriter;
+import io.partita.engine.server.wire.Structure;
+import java.io.IOException;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Reports the schema record of a table with its version, and the other tags, in the shape of an answer to GetItem. The
@@ -46,7 +47,8 @@ final class DescribeSchema implements Operation {
         call.permission().require("ListTagsOfResource", resources.table(name));
         TableDescription table = withRecord(store.describeTable(name));
         Map<String, AttributeValue> tags = new TreeMap<>();
-        TableSchema.otherTags(table.definition().tags()).forEach((key, value) -> tags.put(key, AttributeValue.of(value)));
+        TableSchema.otherTags(table.definition().tags())
+                .forEach((key, value) -> tags.put(key, AttributeValue.of(value)));
         Map<String, AttributeValue> item = new TreeMap<>();
         item.put("schema", SchemaEncoding.encode(table.definition().schema()));
         item.put("version", AttributeValue.of(table.schemaStatus().version()));
@@ -69,7 +71,8 @@ final class DescribeSchema implements Operation {
      */
     static TableDescription withRecord(TableDescription table) {
         if (!table.schemaStatus().guardsWrites()) {
-            throw new StoreException(ErrorCode.NOT_SUPPORTED, "Schema records need feature level 3; upgrade all nodes of the cluster");
+            throw new StoreException(
+                    ErrorCode.NOT_SUPPORTED, "Schema records need feature level 3; upgrade all nodes of the cluster");
         }
         return table;
     }

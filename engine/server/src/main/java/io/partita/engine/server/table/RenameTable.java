@@ -1,10 +1,8 @@
 package io.partita.engine.server.table;
 
-import io.partita.engine.api.table.SchemaAttempts;
-import java.util.function.Function;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.request.TableUpdate;
-import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.SchemaAttempts;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.server.call.Answer;
 import io.partita.engine.server.call.Call;
@@ -14,6 +12,7 @@ import io.partita.engine.server.wire.Member;
 import io.partita.engine.server.wire.Parameters;
 import io.partita.engine.server.wire.Structure;
 import java.io.IOException;
+import java.util.function.Function;
 
 /** Gives a table another name. The protocol does not know it. */
 final class RenameTable implements Operation {
@@ -43,12 +42,20 @@ final class RenameTable implements Operation {
         Parameters request = call.read(REQUEST);
         String source = request.require(SOURCE);
         String target = request.require(TARGET);
-        TableDescription renamed = SchemaAttempts.repeat(() -> rename(call, source, target, now -> new TableUpdate.Alter(
-                source, target, now.definition().schema(), null, now.schemaStatus().version())));
-return writer.answer("TableDescription", renamed);
+        TableDescription renamed = SchemaAttempts.repeat(() -> rename(
+                call,
+                source,
+                target,
+                now -> new TableUpdate.Alter(
+                        source,
+                        target,
+                        now.definition().schema(),
+                        null,
+                        now.schemaStatus().version())));
+        return writer.answer("TableDescription", renamed);
     }
 
-/**
+    /**
      * Needs the rights to drop the one table and create the other, and must give the caller no new access.
      *
      * @param change makes the update that renames the table
@@ -59,8 +66,11 @@ return writer.answer("TableDescription", renamed);
         call.permission().checkRenaming(resources.table(source), resources.table(target));
         return states.update(source, () -> {
             TableDescription now = store.describeTable(source);
-            now.definition().indexes().forEach(index -> call.permission()
-                    .checkRenaming(resources.index(source, index.name()), resources.index(target, index.name())));
+            now.definition()
+                    .indexes()
+                    .forEach(index -> call.permission()
+                            .checkRenaming(
+                                    resources.index(source, index.name()), resources.index(target, index.name())));
             return store.updateTable(change.apply(now));
         });
     }

@@ -32,6 +32,10 @@ public final class TableOperations {
     public static List<Operation> own(ItemStore store, TableStates states, Resources resources, InstantSource clock) {
         DescriptionWriter writer = new DescriptionWriter(resources, clock);
         RenameTable renames = new RenameTable(store, states, writer, resources);
-        return List.of(new TruncateTable(store, states, writer, resources), renames, new DescribeSchema(store, resources), new AlterSchema(store, renames, resources));
+        return List.of(
+                new TruncateTable(store, states, writer, resources),
+                renames,
+                new DescribeSchema(store, resources),
+                new AlterSchema(store, renames, resources));
     }
 }

@@ -78,7 +78,8 @@ public final class TableStates implements AutoCloseable {
                         description.version(),
                         description.created(),
                         description.size(),
-                        description.indexes(), description.schemaStatus());
+                        description.indexes(),
+                        description.schemaStatus());
     }
 
     TableDescription create(TableDefinition definition) {

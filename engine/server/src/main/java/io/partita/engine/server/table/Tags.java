@@ -1,14 +1,14 @@
 package io.partita.engine.server.table;
 
-import io.partita.engine.api.table.TableSchema;
-import io.partita.engine.api.table.TableDescription;
-import io.partita.engine.api.table.SchemaAttempts;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.table.ColumnTags;
+import io.partita.engine.api.table.SchemaAttempts;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.server.call.Resources;
 import io.partita.engine.server.error.ErrorType;
 import io.partita.engine.server.error.ServiceException;
@@ -65,7 +65,9 @@ final class Tags {
     }
 
     private static Map<String, String> shown(TableDefinition table) {
-        return ColumnTags.fit(table.columns(), table.tags()) ? ColumnTags.with(table.columns(), table.tags()) : table.tags();
+        return ColumnTags.fit(table.columns(), table.tags())
+                ? ColumnTags.with(table.columns(), table.tags())
+                : table.tags();
     }
 
     /** Changes of other tags have no version, so this server makes them one after the other. */
@@ -77,7 +79,11 @@ final class Tags {
             Map<String, String> after = change.apply(new LinkedHashMap<>(before));
             checkCount(after);
             return store.updateTable(new TableUpdate.Alter(
-                    table, table, schema(now.definition(), before, after), TableSchema.otherTags(after), now.schemaStatus().version()));
+                    table,
+                    table,
+                    schema(now.definition(), before, after),
+                    TableSchema.otherTags(after),
+                    now.schemaStatus().version()));
         });
     }
 
@@ -91,10 +97,12 @@ final class Tags {
             throw ServiceException.validation("The columns of table " + table.name()
                     + " do not fit into tags; alter it with a driver of release 0.3.0 or later");
         }
-        // A driver of release 0.2.0 removes surplus tags before it rewrites the others. Tools remove all tags that they do
+        // A driver of release 0.2.0 removes surplus tags before it rewrites the others. Tools remove all tags that they
+        // do
         // not manage. Neither means to remove declarations, and no driver removes that of a key.
         boolean isRemoval = old.entrySet().containsAll(wanted.entrySet());
-        boolean declaresKey = schema.columns().stream().anyMatch(column -> table.key().contains(column.name()));
+        boolean declaresKey =
+                schema.columns().stream().anyMatch(column -> table.key().contains(column.name()));
         return isRemoval && (declaresKey || !wanted.isEmpty())
                 ? schema
                 : schema.redeclared(ColumnTags.in(after), TableSchema.optionsIn(after));
@@ -106,7 +114,7 @@ final class Tags {
         return ofColumns;
     }
 
-/** @throws ServiceException VALIDATION if a table cannot have so many */
+    /** @throws ServiceException VALIDATION if a table cannot have so many */
     static void checkCount(Map<String, String> tags) {
         if (tags.size() > MAX_TAGS) {
             throw ServiceException.validation(Declaration.INVALID + "Too many tags: a table has at most " + MAX_TAGS);

@@ -57,7 +57,8 @@ final class AmazonLimitsTest extends DoctoredDatabase {
         run(connection, "ALTER TABLE things ADD COLUMN x STRING");
         assertThat(run(connection, "SHOW CREATE TABLE things").get(0)).contains("n INTEGER", "x STRING");
         // A server shows the record to those who may list tags, and renames a table without it.
-        endpoint.doctor(request -> request.is("DescribeSchema") ? Answer.error(400, "AccessDeniedException") : policy.apply(request));
+        endpoint.doctor(request ->
+                request.is("DescribeSchema") ? Answer.error(400, "AccessDeniedException") : policy.apply(request));
         run(connect("//"), "ALTER TABLE things RENAME TO others");
         assertThat(declared("others")).containsExactly("k", "n");
     }

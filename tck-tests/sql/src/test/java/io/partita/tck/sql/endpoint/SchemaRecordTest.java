@@ -1,42 +1,43 @@
 package io.partita.tck.sql.endpoint;
 
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.api.Test;
-import io.partita.engine.api.table.TableSchema;
-import io.partita.engine.api.table.TableDefinition;
-import java.util.stream.Stream;
-import java.util.Random;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Map;
-import java.util.List;
-import io.partita.engine.api.table.KeySchema;
-import java.util.stream.IntStream;
-import org.junit.jupiter.params.provider.EnumSource;
-import java.sql.DriverManager;
-import java.sql.DatabaseMetaData;
-import java.util.concurrent.CopyOnWriteArrayList;
-import io.partita.engine.api.table.ColumnTags;
-import io.partita.engine.api.table.ColumnDefinition;
-import java.util.stream.Collectors;
-import io.partita.engine.api.item.AttributeType;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.ArrayList;
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.engine.api.table.ColumnTags;
+import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.remote.doctored.Answer;
 import io.partita.engine.remote.doctored.DoctoredEndpoint.Request;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two clients that share no catalog alter and write one table. */
 final class SchemaRecordTest extends DoctoredDatabase {
@@ -60,23 +61,32 @@ final class SchemaRecordTest extends DoctoredDatabase {
             case AMAZON -> endpoint.forward(request).asAmazon();
             case WITHOUT_TAGS -> {
                 Answer plain = (request.operation().contains("Tag") ? unknown : endpoint.forward(request)).asAmazon();
-                yield new Answer(plain.status(), plain.headers().replace("Server: Server", "Server: Jetty"), plain.body(), false);
+                yield new Answer(
+                        plain.status(),
+                        plain.headers().replace("Server: Server", "Server: Jetty"),
+                        plain.body(),
+                        false);
             }
         });
         return connect(product == Product.SERVER || product == Product.OLDER_SERVER ? "//" : "dynamodb://");
     }
 
     private Function<Request, Answer> denying(Predicate<Request> isDenied) {
-        return request -> isDenied.test(request) ? Answer.error(400, "AccessDeniedException") : endpoint.forward(request);
+        return request ->
+                isDenied.test(request) ? Answer.error(400, "AccessDeniedException") : endpoint.forward(request);
     }
 
     private static List<String> columns(Connection connection) throws SQLException {
-        return run(connection, "DESCRIBE memo").stream().map(row -> row.substring(0, row.indexOf('|'))).toList();
+        return run(connection, "DESCRIBE memo").stream()
+                .map(row -> row.substring(0, row.indexOf('|')))
+                .toList();
     }
 
     /** The columns as a driver of release 0.2.0 reads them. */
     private List<String> columnsInTags() {
-        return endpoint.store().describeTable("memo").definition().columns().stream().map(ColumnDefinition::name).toList();
+        return endpoint.store().describeTable("memo").definition().columns().stream()
+                .map(ColumnDefinition::name)
+                .toList();
     }
 
     private static String warning(Connection connection, String sql) throws SQLException {
@@ -88,14 +98,17 @@ final class SchemaRecordTest extends DoctoredDatabase {
     }
 
     private Answer send(String operation, String members) {
-        return endpoint.forward(new Request((operation.endsWith("Schema") ? "Partita_20261101." : "DynamoDB_20120810.") + operation, "{" + members + "}"));
+        return endpoint.forward(new Request(
+                (operation.endsWith("Schema") ? "Partita_20261101." : "DynamoDB_20120810.") + operation,
+                "{" + members + "}"));
     }
 
     private void tag(Map<String, String> tags) {
         String list = tags.entrySet().stream()
                 .map(tag -> "{\"Key\":\"" + tag.getKey() + "\",\"Value\":\"" + tag.getValue() + "\"}")
                 .collect(Collectors.joining(","));
-        assertThat(send("TagResource", ARN + ",\"Tags\":[" + list + "]").status()).isEqualTo(200);
+        assertThat(send("TagResource", ARN + ",\"Tags\":[" + list + "]").status())
+                .isEqualTo(200);
     }
 
     @ParameterizedTest
@@ -126,18 +139,21 @@ final class SchemaRecordTest extends DoctoredDatabase {
         run(first, CREATE);
         run(first, "INSERT INTO memo (id) VALUES (1)");
         run(second, "ALTER TABLE memo ADD COLUMN x DATE, ADD COLUMN y DATE");
-        assertThatThrownBy(() -> run(first, "ALTER TABLE memo ADD COLUMN x INTEGER")).hasMessageContaining("twice");
+        assertThatThrownBy(() -> run(first, "ALTER TABLE memo ADD COLUMN x INTEGER"))
+                .hasMessageContaining("twice");
         run(second, "ALTER TABLE memo ADD COLUMN z DATE");
         run(first, "ALTER TABLE memo DROP COLUMN z, DROP COLUMN y");
         assertThat(columns(client(product))).containsExactly("id", "n", "x");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "INSERT INTO memo (id) VALUES (2)",
-        "INSERT INTO memo (id) VALUES (2), (3)",
-        "INSERT INTO memo (id) SELECT id + 1 FROM memo WHERE id = 1",
-        "REPLACE INTO memo (id) VALUES (1)"})
+    @ValueSource(
+            strings = {
+                "INSERT INTO memo (id) VALUES (2)",
+                "INSERT INTO memo (id) VALUES (2), (3)",
+                "INSERT INTO memo (id) SELECT id + 1 FROM memo WHERE id = 1",
+                "REPLACE INTO memo (id) VALUES (1)"
+            })
     void anInsertOfAnOlderPlanGetsTheNewDefault(String insert) throws SQLException {
         Connection writer = client(Product.SERVER);
         run(writer, CREATE);
@@ -148,10 +164,12 @@ final class SchemaRecordTest extends DoctoredDatabase {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "UPDATE memo SET n = 100 WHERE id = 1",
-        "UPDATE memo SET n = 100",
-        "INSERT INTO memo (id, n) VALUES (1, 1) ON CONFLICT DO UPDATE SET n = 100"})
+    @ValueSource(
+            strings = {
+                "UPDATE memo SET n = 100 WHERE id = 1",
+                "UPDATE memo SET n = 100",
+                "INSERT INTO memo (id, n) VALUES (1, 1) ON CONFLICT DO UPDATE SET n = 100"
+            })
     void anUpdateOfAnOlderPlanKeepsToTheNewType(String update) throws SQLException {
         Connection writer = client(Product.SERVER);
         run(writer, CREATE + " WITH (scan = 'allow')");
@@ -206,13 +224,15 @@ final class SchemaRecordTest extends DoctoredDatabase {
         AtomicInteger pages = new AtomicInteger();
         endpoint.doctor(request -> {
             if (request.is("WriteItems") && pages.incrementAndGet() == 2) {
-                assertThatCode(() -> run(other, "ALTER TABLE memo ADD COLUMN x DATE")).doesNotThrowAnyException();
+                assertThatCode(() -> run(other, "ALTER TABLE memo ADD COLUMN x DATE"))
+                        .doesNotThrowAnyException();
             }
             return endpoint.forward(request);
         });
         String rows = IntStream.range(0, 600).mapToObj(i -> "(" + i + ")").collect(Collectors.joining(", "));
         try (Connection writer = DriverManager.getConnection(url("//") + "&atomicStatements=false")) {
-            SQLException failure = catchThrowableOfType(SQLException.class, () -> run(writer, "INSERT INTO memo (id) VALUES " + rows));
+            SQLException failure =
+                    catchThrowableOfType(SQLException.class, () -> run(writer, "INSERT INTO memo (id) VALUES " + rows));
             assertThat(failure.getSQLState()).isEqualTo("55006");
             assertThat(failure.getMessage()).contains("500 rows were written");
         }
@@ -238,7 +258,9 @@ final class SchemaRecordTest extends DoctoredDatabase {
         Connection writer = client(Product.SERVER);
         run(writer, CREATE);
         writer.setAutoCommit(false);
-        String insert = IntStream.range(0, rows).mapToObj(i -> "(" + i + ")").collect(Collectors.joining(", ", "INSERT INTO memo (id) VALUES ", ""));
+        String insert = IntStream.range(0, rows)
+                .mapToObj(i -> "(" + i + ")")
+                .collect(Collectors.joining(", ", "INSERT INTO memo (id) VALUES ", ""));
         run(writer, insert);
         run(writer, "UPDATE memo SET n = 1 WHERE id = 0");
         run(client(Product.SERVER), ADD_SIZE);
@@ -287,15 +309,18 @@ final class SchemaRecordTest extends DoctoredDatabase {
             assertThat(column.getString("REMARKS")).isEqualTo("a number");
         }
         run(first, "COMMENT ON COLUMN memo.n IS NULL");
-        assertThat(rows(first.getMetaData().getColumns(null, null, "memo", "n")).get(0)).doesNotContain("a number");
-        assertThat(state(() -> run(first, "COMMENT ON COLUMN memo.other IS 'x'"))).isEqualTo("42703");
+        assertThat(rows(first.getMetaData().getColumns(null, null, "memo", "n")).get(0))
+                .doesNotContain("a number");
+        assertThat(state(() -> run(first, "COMMENT ON COLUMN memo.other IS 'x'")))
+                .isEqualTo("42703");
     }
 
     @Test
     void anOlderServerRefusesWhatItsUpgradeWouldLose() throws SQLException {
         Connection connection = client(Product.OLDER_SERVER);
         run(connection, CREATE);
-        assertThatThrownBy(() -> run(connection, "COMMENT ON TABLE memo IS 'x'")).hasMessageContaining("upgrade the server");
+        assertThatThrownBy(() -> run(connection, "COMMENT ON TABLE memo IS 'x'"))
+                .hasMessageContaining("upgrade the server");
         run(connection, "ALTER TABLE memo ADD COLUMN x DATE, RENAME TO note");
         run(connection, "ALTER TABLE note DROP COLUMN n, RENAME TO memo");
         assertThat(columns(client(Product.SERVER))).containsExactly("id", "x");
@@ -305,23 +330,32 @@ final class SchemaRecordTest extends DoctoredDatabase {
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "WITHOUT_TAGS")
     void aChangeThroughTheTagsCounts(Product product) throws SQLException {
         run(client(product), CREATE);
-        List<ColumnDefinition> wider = new ArrayList<>(endpoint.store().describeTable("memo").definition().columns());
+        List<ColumnDefinition> wider = new ArrayList<>(
+                endpoint.store().describeTable("memo").definition().columns());
         wider.add(new ColumnDefinition("older", AttributeType.N, "INTEGER (NULL)"));
         tag(ColumnTags.with(wider, Map.of()));
         run(client(product), "ALTER TABLE memo ADD COLUMN newer INTEGER");
-        assertThat(columns(client(product))).containsExactly("id", "n", "older", "newer").isEqualTo(columnsInTags());
+        assertThat(columns(client(product)))
+                .containsExactly("id", "n", "older", "newer")
+                .isEqualTo(columnsInTags());
     }
 
     /** Release 0.2.0 removes the surplus tags first, and rewrites the others after that. */
     @Test
     void aServerTakesTheDropColumnOfAnOlderDriver() throws SQLException {
         Random random = new Random(1);
-        run(client(Product.SERVER), IntStream.range(0, 30).mapToObj(i -> "c" + Long.toHexString(random.nextLong()) + " DATE")
-                .collect(Collectors.joining(", ", "CREATE TABLE memo (id INTEGER PRIMARY KEY, ", ")")));
-        List<ColumnDefinition> all = endpoint.store().describeTable("memo").definition().columns();
+        run(
+                client(Product.SERVER),
+                IntStream.range(0, 30)
+                        .mapToObj(i -> "c" + Long.toHexString(random.nextLong()) + " DATE")
+                        .collect(Collectors.joining(", ", "CREATE TABLE memo (id INTEGER PRIMARY KEY, ", ")")));
+        List<ColumnDefinition> all =
+                endpoint.store().describeTable("memo").definition().columns();
         for (int count = all.size() - 1; count > 0; count--) {
             Map<String, String> wanted = ColumnTags.with(all.subList(0, count), Map.of());
-            assertThat(send("UntagResource", ARN + ",\"TagKeys\":[\"" + ColumnTags.PREFIX + wanted.size() + "\"]").status()).isEqualTo(200);
+            assertThat(send("UntagResource", ARN + ",\"TagKeys\":[\"" + ColumnTags.PREFIX + wanted.size() + "\"]")
+                            .status())
+                    .isEqualTo(200);
             tag(wanted);
             assertThat(columnsInTags()).hasSize(count);
         }
@@ -334,7 +368,8 @@ final class SchemaRecordTest extends DoctoredDatabase {
         assertThat(columns(client(Product.SERVER))).containsExactly("n", "id");
 
         run(client(Product.AMAZON), ADD_SIZE);
-        Connection connection = amazon(request -> request.is("ListTagsOfResource") ? Answer.json("{\"Tags\":[]}") : endpoint.forward(request));
+        Connection connection = amazon(
+                request -> request.is("ListTagsOfResource") ? Answer.json("{\"Tags\":[]}") : endpoint.forward(request));
         assertThat(columns(connection)).containsExactly("n", "id", "size");
     }
 
@@ -348,10 +383,14 @@ final class SchemaRecordTest extends DoctoredDatabase {
             Connection connection = client(Product.AMAZON);
             AtomicInteger left = new AtomicInteger(allowed);
             String column = "c" + allowed;
-            endpoint.doctor(request -> (left.getAndDecrement() > 0 ? endpoint.forward(request) : Answer.error(400, "ExpiredTokenException")).asAmazon());
+            endpoint.doctor(request -> (left.getAndDecrement() > 0
+                            ? endpoint.forward(request)
+                            : Answer.error(400, "ExpiredTokenException"))
+                    .asAmazon());
             isDone = catchThrowable(() -> run(connection, "ALTER TABLE memo ADD COLUMN " + column + " DATE")) == null;
             List<String> now = columns(client(Product.AMAZON));
-            List<String> after = Stream.concat(before.stream(), Stream.of(column)).toList();
+            List<String> after =
+                    Stream.concat(before.stream(), Stream.of(column)).toList();
             assertThat(now).isIn(isDone ? List.of(after) : List.of(before, after));
             before = now;
         }
@@ -365,7 +404,9 @@ final class SchemaRecordTest extends DoctoredDatabase {
         run(first, "UPDATE partita_schemas SET \"schema\" = 'nonsense' WHERE name = 'memo'");
 
         Connection second = client(Product.AMAZON);
-        assertThat(warning(second, "INSERT INTO memo (id) VALUES (1)")).startsWith("01P20").contains("DELETE FROM partita_schemas");
+        assertThat(warning(second, "INSERT INTO memo (id) VALUES (1)"))
+                .startsWith("01P20")
+                .contains("DELETE FROM partita_schemas");
         assertThat(warning(second, "SELECT n FROM memo WHERE id = 1")).startsWith("01P20");
         assertThat(warning(second, "SELECT id FROM other WHERE id = 1")).isEmpty();
         assertThat(rows(second.getMetaData().getColumns(null, null, "%", "id"))).anyMatch(row -> row.contains("other"));
@@ -376,7 +417,9 @@ final class SchemaRecordTest extends DoctoredDatabase {
 
     @Test
     void damagedTagsGiveAWarningAndCanBeDeclaredAgain() throws SQLException {
-        endpoint.store().createTable(TableDefinition.of("memo", new KeySchema(new KeySchema.KeyAttribute("id", AttributeType.N), null)));
+        endpoint.store()
+                .createTable(TableDefinition.of(
+                        "memo", new KeySchema(new KeySchema.KeyAttribute("id", AttributeType.N), null)));
         client(Product.OLDER_SERVER);
         endpoint.doctor(request -> request.operation().endsWith("Schema")
                 ? Answer.error(400, "UnknownOperationException")
@@ -393,7 +436,9 @@ final class SchemaRecordTest extends DoctoredDatabase {
     void aForbiddenRecordGivesAWarningAndIsNotOverwritten() throws SQLException {
         run(client(Product.AMAZON), CREATE);
         Connection narrow = amazon(denying(request -> request.body().contains(TableSchema.SYSTEM_TABLE)));
-        assertThat(warning(narrow, "SELECT n FROM memo WHERE id = 1")).startsWith("01P20").contains("GetItem of partita_schemas");
+        assertThat(warning(narrow, "SELECT n FROM memo WHERE id = 1"))
+                .startsWith("01P20")
+                .contains("GetItem of partita_schemas");
         assertThat(state(() -> run(narrow, ADD_SIZE))).isEqualTo("28000");
         run(narrow, "DROP TABLE memo");
 
@@ -409,7 +454,9 @@ final class SchemaRecordTest extends DoctoredDatabase {
         run(client(Product.SERVER), CREATE);
         endpoint.doctor(denying(request -> request.is("DescribeSchema")));
         Connection narrow = connect("//");
-        assertThat(warning(narrow, "INSERT INTO memo (id) VALUES (1)")).startsWith("01P20").contains("ListTagsOfResource");
+        assertThat(warning(narrow, "INSERT INTO memo (id) VALUES (1)"))
+                .startsWith("01P20")
+                .contains("ListTagsOfResource");
         assertThat(state(() -> run(narrow, ADD_SIZE))).isEqualTo("28000");
         run(narrow, "DROP TABLE memo");
     }
@@ -423,20 +470,24 @@ final class SchemaRecordTest extends DoctoredDatabase {
             if (request.is("DescribeTable") && request.body().contains("memo") && looks.getAndDecrement() > 0) {
                 return Answer.json(answer.body().replace("ACTIVE", "CREATING"));
             }
-            return looks.get() >= 0 && request.body().contains("memo") && !request.is("CreateTable") ? Answer.error(400, "ResourceNotFoundException") : answer;
+            return looks.get() >= 0 && request.body().contains("memo") && !request.is("CreateTable")
+                    ? Answer.error(400, "ResourceNotFoundException")
+                    : answer;
         });
         run(second, "CREATE TABLE IF NOT EXISTS memo (id INTEGER PRIMARY KEY, n INTEGER DEFAULT 4)");
         assertThat(run(second, "INSERT INTO memo (id) VALUES (1) RETURNING n")).containsExactly("4");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "",
-        "\"version\":{\"N\":\"1\"},\"schema\":{\"S\":\"x\"}",
-        "\"version\":{\"N\":\"1e99\"},\"schema\":{\"M\":{\"columns\":{\"L\":[]},\"options\":{\"M\":{}}}}",
-        "\"version\":{\"N\":\"1\"},\"schema\":{\"M\":{\"columns\":{\"L\":[{\"M\":{}}]},\"options\":{\"M\":{}}}}",
-        "\"version\":{\"N\":\"1\"},\"schema\":{\"M\":{\"columns\":{\"L\":[]},\"options\":{\"M\":{\"owner\":{\"S\":\"x\"}}}}}",
-        "\"name\":{\"S\":\"a b\"}"})
+    @ValueSource(
+            strings = {
+                "",
+                "\"version\":{\"N\":\"1\"},\"schema\":{\"S\":\"x\"}",
+                "\"version\":{\"N\":\"1e99\"},\"schema\":{\"M\":{\"columns\":{\"L\":[]},\"options\":{\"M\":{}}}}",
+                "\"version\":{\"N\":\"1\"},\"schema\":{\"M\":{\"columns\":{\"L\":[{\"M\":{}}]},\"options\":{\"M\":{}}}}",
+                "\"version\":{\"N\":\"1\"},\"schema\":{\"M\":{\"columns\":{\"L\":[]},\"options\":{\"M\":{\"owner\":{\"S\":\"x\"}}}}}",
+                "\"name\":{\"S\":\"a b\"}"
+            })
     void aServerRefusesAMalformedChange(String item) throws SQLException {
         run(client(Product.SERVER), CREATE);
         Answer answer = send("AlterSchema", "\"TableName\":\"memo\",\"Item\":{" + item + "}");
@@ -446,7 +497,9 @@ final class SchemaRecordTest extends DoctoredDatabase {
     @Test
     void aServerRefusesAMalformedVersionOfAWrite() throws SQLException {
         run(client(Product.SERVER), CREATE);
-        Answer answer = send("PutItem", "\"TableName\":\"memo\",\"Item\":{\"id\":{\"N\":\"1\"}},\"ExpressionAttributeNames\":{\"#partita.schemaVersion\":\"x\"}");
+        Answer answer = send(
+                "PutItem",
+                "\"TableName\":\"memo\",\"Item\":{\"id\":{\"N\":\"1\"}},\"ExpressionAttributeNames\":{\"#partita.schemaVersion\":\"x\"}");
         assertThat(answer.body()).contains("ValidationException", "must be a version");
     }
 }

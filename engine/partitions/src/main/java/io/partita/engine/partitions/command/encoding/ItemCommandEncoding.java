@@ -81,7 +81,8 @@ public final class ItemCommandEncoding {
         ByteWriter writer = Envelope.begin(kind, capacity);
         writer.writeByte(flags
                 | (command.condition() == null ? 0 : HAS_CONDITION)
-                | (command.returnItemOnFailure() ? RETURNS_ITEM : 0) | (command.schemaVersion() == 0 ? 0 : HAS_SCHEMA_VERSION));
+                | (command.returnItemOnFailure() ? RETURNS_ITEM : 0)
+                | (command.schemaVersion() == 0 ? 0 : HAS_SCHEMA_VERSION));
         writer.writeBytes(command.storageKey());
         if (command.schemaVersion() != 0) {
             writer.writeSigned(command.schemaVersion());
@@ -102,14 +103,20 @@ public final class ItemCommandEncoding {
         }
         return switch (kind) {
             case PUT ->
-                new PutItem(storageKey, ItemEncoding.decode(reader.readBytes()), condition(flags, reader), returnsItem, version);
+                new PutItem(
+                        storageKey,
+                        ItemEncoding.decode(reader.readBytes()),
+                        condition(flags, reader),
+                        returnsItem,
+                        version);
             case UPDATE ->
                 new UpdateItem(
                         storageKey,
                         primaryKey(flags, reader),
                         UpdateEncoding.read(reader),
                         condition(flags, reader),
-                        returnsItem, version);
+                        returnsItem,
+                        version);
             case DELETE -> new DeleteItem(storageKey, condition(flags, reader), returnsItem, version);
             case CHECK -> new CheckItem(storageKey, condition(flags, reader), returnsItem, version);
             default -> throw reader.corrupt("no write to an item is of the kind " + kind);

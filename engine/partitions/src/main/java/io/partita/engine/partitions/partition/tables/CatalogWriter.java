@@ -120,7 +120,12 @@ public final class CatalogWriter {
         }
         create.placement().sets().forEach(this::checkTakesPartitions);
         catalog.stage(catalog.staged()
-                .withTable(create.definition(), create.created(), create.partitions(), create.placement(), create.asRecord()));
+                .withTable(
+                        create.definition(),
+                        create.created(),
+                        create.partitions(),
+                        create.placement(),
+                        create.asRecord()));
     }
 
     private void dropTable(Table table) {
@@ -160,7 +165,7 @@ public final class CatalogWriter {
         }
     }
 
-private void renewTable(CatalogCommand.RenewTable renew) {
+    private void renewTable(CatalogCommand.RenewTable renew) {
         Table table = catalog.staged().table(renew.table());
         if (table != null) {
             catalog.stage(catalog.staged().withRenewed(table));
