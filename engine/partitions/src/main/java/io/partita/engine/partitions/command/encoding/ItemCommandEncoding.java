@@ -33,8 +33,8 @@ public final class ItemCommandEncoding {
     private static final int HAS_CONDITION = 1;
     private static final int RETURNS_ITEM = 2;
     private static final int HAS_SORT = 4;
-    private static final int HAS_SCHEMA_VERSION = 8;
-    private static final int ALL_FLAGS = HAS_CONDITION | RETURNS_ITEM | HAS_SORT | HAS_SCHEMA_VERSION;
+    private static final int IS_GUARDED = 8;
+    private static final int ALL_FLAGS = HAS_CONDITION | RETURNS_ITEM | HAS_SORT | IS_GUARDED;
 
     /** For what has no length of its own. */
     private static final int ROOM = 32;
@@ -82,7 +82,7 @@ public final class ItemCommandEncoding {
         writer.writeByte(flags
                 | (command.condition() == null ? 0 : HAS_CONDITION)
                 | (command.returnItemOnFailure() ? RETURNS_ITEM : 0)
-                | (command.schemaVersion() == 0 ? 0 : HAS_SCHEMA_VERSION));
+                | (command.schemaVersion() == 0 ? 0 : IS_GUARDED));
         writer.writeBytes(command.storageKey());
         if (command.schemaVersion() != 0) {
             writer.writeSigned(command.schemaVersion());
@@ -97,8 +97,8 @@ public final class ItemCommandEncoding {
         }
         byte[] storageKey = reader.readBytes();
         boolean returnsItem = (flags & RETURNS_ITEM) != 0;
-        long version = (flags & HAS_SCHEMA_VERSION) == 0 ? 0 : reader.readSignedLong();
-        if (version == 0 && (flags & HAS_SCHEMA_VERSION) != 0) {
+        long version = (flags & IS_GUARDED) == 0 ? 0 : reader.readSignedLong();
+        if (version == 0 && (flags & IS_GUARDED) != 0) {
             throw reader.corrupt("its schema version is 0");
         }
         return switch (kind) {
