@@ -9,7 +9,9 @@ import io.partita.planner.execute.Outcome;
 import io.partita.planner.execute.PlanExecutor;
 import io.partita.planner.execute.explain.PlanExplanation;
 import io.partita.planner.execute.namecheck.NameCheck;
+import io.partita.planner.execute.read.Contention;
 import io.partita.planner.execute.transaction.Transaction;
+import io.partita.planner.execute.write.OutdatedPlans;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
@@ -105,7 +107,8 @@ public final class PreparedQuery {
 
     /**
      * Executes the statement. If the store does not know its table or index any more and nothing has happened yet, it
-     * is compiled and executed once again.
+     * is compiled and executed once again. If the store refuses it because the schema of its table has changed, it is compiled
+     * and executed again until the lock time-out.
      *
      * @param parameters a value for each parameter, null for SQL NULL
      * @throws QueryException if it is refused or fails
@@ -136,15 +139,40 @@ public final class PreparedQuery {
         requireAll(statement, parameters);
         statement.warnings().forEach(execution::warn);
         long requests = execution.tally().requests();
-        try {
-            return execute(statement, parameters, execution, executor);
-        } catch (QueryException failure) {
-            if (!isOutdated(failure) || execution.tally().requests() > requests) {
-                throw failure;
+        Contention contention = null;
+        for (boolean isFirst = true; ; isFirst = false) {
+            try {
+                return execute(statement, parameters, execution, executor);
+            } catch (QueryException failure) {
+                if (OutdatedPlans.isRefusal(failure)) {
+                    contention = beforeNextPlan(contention, failure, execution);
+                } else if (isFirst && isOutdated(failure) && execution.tally().requests() == requests) {
+                    engine.catalog().invalidateAll();
+                } else {
+                    throw failure;
+                }
             }
-            engine.catalog().invalidateAll();
-            return execute(current(), parameters, execution, executor);
+            statement = current();
         }
+    }
+
+    /**
+     * Forgets the table whose schema has changed. From the second time on, it pauses for the clients that change it.
+     *
+     * @param contention the result of the call before, or null
+     * @throws QueryException TRANSACTION_CONFLICT after the lock time-out
+     */
+    private Contention beforeNextPlan(@Nullable Contention contention, QueryException refusal, Execution execution) {
+        if (contention != null && !contention.pause()) {
+            throw OutdatedPlans.conflict(
+                    "other clients altered the table before each attempt of the statement, which has changed nothing; try again, or raise lockTimeout",
+                    refusal);
+        }
+        Plan plan = compiled.plan() instanceof Plan.Explaining explaining ? explaining.plan() : compiled.plan();
+        if (plan instanceof Plan.Writing writing) {
+            engine.catalog().invalidate(writing.write().table().name());
+        }
+        return contention == null ? new Contention(engine.pause(), execution) : contention;
     }
 
     private Outcome execute(
@@ -180,7 +208,38 @@ public final class PreparedQuery {
      * @return the count of each, or why it failed
      */
     public List<BatchResult> executeEach(List<List<@Nullable AttributeValue>> parameters, Execution execution) {
-        return executeEach(parameters, execution, engine.executor());
+        List<BatchResult> results = new ArrayList<>(executeEach(parameters, execution, engine.executor()));
+        Contention contention = null;
+        for (List<Integer> open = refused(results); !open.isEmpty(); open = refused(results)) {
+            List<BatchResult> again;
+            try {
+                contention = beforeNextPlan(
+                        contention, ((BatchResult.Failed) results.get(open.get(0))).failure(), execution);
+                again = executeEach(open.stream().map(parameters::get).toList(), execution, engine.executor());
+            } catch (QueryException failure) {
+                again = Collections.nCopies(open.size(), new BatchResult.Failed(failure));
+            }
+            for (int i = 0; i < open.size(); i++) {
+                results.set(open.get(i), again.get(i));
+            }
+        }
+        return results;
+    }
+
+    /**
+     * The positions of the executions that the store has refused for their schema version. Later ones that have found no
+     * rows are among them, because the refused ones might have given them some.
+     */
+    private static List<Integer> refused(List<BatchResult> results) {
+        List<Integer> positions = new ArrayList<>();
+        for (int i = 0; i < results.size(); i++) {
+            BatchResult result = results.get(i);
+            if ((result instanceof BatchResult.Failed failed && OutdatedPlans.isRefusal(failed.failure()))
+                    || (!positions.isEmpty() && result instanceof BatchResult.Done done && done.items() == 0)) {
+                positions.add(i);
+            }
+        }
+        return positions;
     }
 
     /** The same in a transaction, which keeps what the others have written when one fails. */
@@ -242,8 +301,10 @@ public final class PreparedQuery {
 
     /** Whether the store does not know what the catalog knew: somebody else has changed a definition. */
     private static boolean isOutdated(QueryException failure) {
-        return failure.getCause() instanceof StoreException
-                && (failure.code() == QueryErrorCode.UNKNOWN_TABLE || failure.code() == QueryErrorCode.UNKNOWN_INDEX);
+        return failure.getCause() instanceof StoreException refusal
+                && (failure.code() == QueryErrorCode.UNKNOWN_TABLE
+                        || failure.code() == QueryErrorCode.UNKNOWN_INDEX
+                        || "The provided key element does not match the schema".equals(refusal.getMessage()));
     }
 
     private Arguments arguments(

@@ -4,8 +4,6 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
-import io.partita.engine.api.table.ColumnDefinition;
-import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.execute.read.BatchBackoff;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.View;
@@ -14,10 +12,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 
 /** Executes definitions, and lets the catalog know. */
@@ -77,11 +72,11 @@ final class DefinitionExecutor {
         try {
             store.updateTable(update);
         } catch (StoreException failure) {
-            if (failure.code() == ErrorCode.RESOURCE_IN_USE && update instanceof TableUpdate.Redefine redefine) {
+            if (failure.code() == ErrorCode.RESOURCE_IN_USE
+                    && update instanceof TableUpdate.Alter alter
+                    && !alter.name().equals(alter.table())) {
                 throw QueryException.of(
-                        QueryErrorCode.DUPLICATE_TABLE,
-                        "there is a table \"" + redefine.name() + "\" already",
-                        failure);
+                        QueryErrorCode.DUPLICATE_TABLE, "there is a table \"" + alter.name() + "\" already", failure);
             }
             throw QueryException.of(failure);
         } finally {
@@ -101,33 +96,11 @@ final class DefinitionExecutor {
         }
     }
 
-    /** Of the definition as it is now, so that changes that were made since the statement was planned stay. */
-    /** The store takes whole definitions, so a change between the read and the write would be lost. */
+    /** If another client has changed the schema since the plan was made, this fails, and the statement is planned again. */
     private void redefine(Plan.RedefiningTable plan) {
-        catalog.alterAlone(() -> readAndRedefine(plan));
-    }
-
-    private void readAndRedefine(Plan.RedefiningTable plan) {
-        TableDefinition now;
+        String name = plan.name() == null ? plan.table() : plan.name();
         try {
-            now = store.describeTable(plan.table()).definition();
-        } catch (StoreException failure) {
-            catalog.invalidate(plan.table());
-            throw QueryException.of(failure);
-        }
-        List<ColumnDefinition> columns = new ArrayList<>(now.columns());
-        columns.removeIf(column -> plan.dropped().contains(column.name()));
-        for (ColumnDefinition added : plan.added()) {
-            columns.replaceAll(column -> column.name().equals(added.name()) ? added : column);
-            if (!columns.contains(added)) {
-                columns.add(added);
-            }
-        }
-        Map<String, String> tags = new HashMap<>(now.tags());
-        tags.putAll(plan.tags());
-        String name = plan.name() == null ? now.name() : plan.name();
-        try {
-            update(new TableUpdate.Redefine(now.name(), name, columns, tags));
+            update(new TableUpdate.Alter(plan.table(), name, plan.schema(), null, plan.version()));
         } finally {
             catalog.invalidate(name);
         }

@@ -7,7 +7,9 @@ import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.engine.api.table.SchemaEncoding;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableSchema;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -30,6 +32,9 @@ public final class TableValidation {
 
     /** The most attributes that the indexes of a table include by name, all together. */
     public static final int MAX_INCLUDED_ATTRIBUTES = 100;
+
+    /** The most bytes of a schema record. With its key, it fits into an item. */
+    public static final int MAX_SCHEMA_BYTES = 380 * 1024;
 
     private static final int MIN_INDEX_NAME_LENGTH = 3;
     private static final int MAX_NAME_LENGTH = 255;
@@ -55,6 +60,24 @@ public final class TableValidation {
         }
         checkCounts(table);
         checkTypes(table);
+        check(table.schema());
+    }
+
+    /**
+     * Checks the size and the options of a schema record.
+     *
+     * @throws StoreException VALIDATION
+     */
+    public static void check(TableSchema schema) {
+        long bytes = ItemSize.of(SchemaEncoding.encode(schema));
+        if (bytes > MAX_SCHEMA_BYTES) {
+            throw StoreException.validation(
+                    "The schema record of the table is too large: it has " + bytes + " bytes, and the limit is "
+                            + MAX_SCHEMA_BYTES + "; declare fewer columns, or shorten defaults and comments");
+        } else if (!schema.options().keySet().stream().allMatch(TableSchema::isOption)) {
+            throw StoreException.validation(
+                    "The name of an option of a schema begins with \"partita.\" or \"partita:\"");
+        }
     }
 
     /**

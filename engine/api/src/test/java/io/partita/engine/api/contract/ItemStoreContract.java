@@ -29,6 +29,7 @@ public abstract class ItemStoreContract
                 TransactionContract,
                 SnapshotContract,
                 TableContract,
+                SchemaContract,
                 LimitContract {
     private final List<String> names = new ArrayList<>();
     private int nextName;

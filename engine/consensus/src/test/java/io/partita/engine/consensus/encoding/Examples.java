@@ -18,6 +18,7 @@ import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.api.table.TableSettings.Throughput;
 import io.partita.engine.partitions.catalog.Catalog;
@@ -121,6 +122,9 @@ final class Examples {
                 new DeleteItem(KEY, new Condition.Exists(Path.of("pk")), true),
                 new CatalogCommand.CreateTable(definition(), CREATED, 16, Placement.EMBEDDED),
                 new CatalogCommand.CreateTable(definition(), CREATED, 16, new Placement(List.of(3, 1, 2_000))),
+                new CatalogCommand.CreateTable(recorded(), CREATED, 16, Placement.EMBEDDED, true),
+                new CatalogCommand.AlterTable("table", 1_000, recorded()),
+                new PutItem(KEY, Samples.item("pk", "a"), null, false, Long.MAX_VALUE),
                 new CatalogCommand.DropTable("table"),
                 new CatalogCommand.TruncateTable("table"),
                 new CatalogCommand.RedefineTable("table", TableDefinition.of("other", Samples.PK)),
@@ -303,6 +307,13 @@ final class Examples {
     private static Table table() {
         Catalog catalog = Catalog.EMPTY.withTable(definition(), CREATED, 2, new Placement(List.of(3, 1)));
         return Objects.requireNonNull(catalog.table("table"));
+    }
+
+    private static TableDefinition recorded() {
+        List<ColumnDefinition> columns = List.of(
+                new ColumnDefinition("n", AttributeType.N, "BIGINT (NOT NULL) GENERATED ALWAYS AS IDENTITY numbers"),
+                new ColumnDefinition("v", AttributeType.S, "VARCHAR(20) (NULL) DEFAULT 'a'").withComment("a value"));
+        return definition().withSchema(new TableSchema(columns, Map.of("partita.kind", "sql"), "a table"));
     }
 
     private static TableDefinition definition() {

@@ -11,7 +11,9 @@ import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.engine.api.table.SchemaEncoding;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableSchema;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,20 +21,33 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tables and indexes as they were declared, as documents, and back. What lies in stores and logs can be added to, and
  * its names never change. Equal definitions make equal documents.
  */
 public final class DefinitionEncoding {
+    /** The member that holds the schema record. A document without it has columns and options as release 0.2.0 stores them. */
+    static final String SCHEMA = "schema";
+
     private static final String INDEXES = "indexes";
 
     private DefinitionEncoding() {}
 
-    /** A table with its indexes. */
+    /** A table with its indexes, in the form of release 0.2.0, which has no comments. */
     public static Item encode(TableDefinition definition) {
+        return encode(definition, null);
+    }
+
+    /** A table with its indexes and its schema record. */
+    public static Item encodeWithRecord(TableDefinition definition) {
+        return encode(definition, Table.SchemaRecord.of(definition));
+    }
+
+    private static Item encode(TableDefinition definition, Table.@Nullable SchemaRecord record) {
         Map<String, AttributeValue> document = new LinkedHashMap<>();
-        write(definition, document);
+        write(definition, record, document);
         document.put(INDEXES, list(definition.indexes(), index -> AttributeValue.of(entries(index))));
         return Item.of(document);
     }
@@ -49,7 +64,7 @@ public final class DefinitionEncoding {
     public static TableDefinition decodeTable(Item item) {
         return decode(
                 item,
-                document -> readTable(document)
+                document -> withRecord(readTable(document), document)
                         .withIndexes(document.documents(INDEXES).stream()
                                 .map(DefinitionEncoding::readIndex)
                                 .toList()));
@@ -73,22 +88,37 @@ public final class DefinitionEncoding {
     }
 
     /** Adds a table without its indexes to a document. */
-    static void write(TableDefinition definition, Map<String, AttributeValue> document) {
+    static void write(
+            TableDefinition definition, Table.@Nullable SchemaRecord record, Map<String, AttributeValue> document) {
         document.put("name", AttributeValue.of(definition.name()));
         document.put("key", encode(definition.key()));
-        document.put("columns", list(definition.columns(), DefinitionEncoding::encode));
-        document.put("tags", encode(definition.tags()));
+        if (record == null) {
+            document.put("columns", list(definition.columns(), DefinitionEncoding::encode));
+            document.put("tags", encode(definition.tags()));
+        } else {
+            document.put(SCHEMA, record.document());
+            document.put("tags", encode(TableSchema.otherTags(definition.tags())));
+        }
         document.put("settings", SettingsEncoding.encode(definition.settings()));
     }
 
-    /** The table of a document, without its indexes. */
+    /** @throws StoreException CORRUPTION if the document has a schema record that cannot be read */
+    static TableDefinition withRecord(TableDefinition table, StoredMap document) {
+        return document.has(SCHEMA)
+                ? table.withSchema(SchemaEncoding.decode(document.entries().get(SCHEMA)))
+                : table;
+    }
+
+    /** The table of a document, without its indexes and without what its schema record holds. */
     static TableDefinition readTable(StoredMap document) {
         return new TableDefinition(
                 document.text("name"),
                 decodeKey(document),
-                document.documents("columns").stream()
-                        .map(DefinitionEncoding::decodeColumn)
-                        .toList(),
+                document.has(SCHEMA)
+                        ? List.of()
+                        : document.documents("columns").stream()
+                                .map(DefinitionEncoding::decodeColumn)
+                                .toList(),
                 List.of(),
                 decodeTags(document.document("tags")),
                 SettingsEncoding.decode(document));

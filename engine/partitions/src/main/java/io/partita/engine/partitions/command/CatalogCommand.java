@@ -13,9 +13,23 @@ public sealed interface CatalogCommand extends Command {
      * Makes a table; its indexes, which are empty as it is, can be used at once.
      *
      * @param partitions how many the table gets, and each of its global indexes
+     * @param asRecord whether the schema is stored as a record, which needs feature level 3
      */
-    record CreateTable(TableDefinition definition, Instant created, int partitions, Placement placement)
-            implements CatalogCommand {}
+    record CreateTable(
+            TableDefinition definition, Instant created, int partitions, Placement placement, boolean asRecord)
+            implements CatalogCommand {
+
+        public CreateTable {
+            if (!asRecord) {
+                requireNoComments(definition);
+            }
+        }
+
+        /** The command of release 0.2.0. */
+        public CreateTable(TableDefinition definition, Instant created, int partitions, Placement placement) {
+            this(definition, created, partitions, placement, false);
+        }
+    }
 
     /** Drops a table with its indexes and items. */
     record DropTable(String table) implements CatalogCommand {}
@@ -23,8 +37,20 @@ public sealed interface CatalogCommand extends Command {
     /** Removes the items of a table and the entries of its indexes. */
     record TruncateTable(String table) implements CatalogCommand {}
 
-    /** Gives a table another definition with the same key and indexes. */
-    record RedefineTable(String table, TableDefinition definition) implements CatalogCommand {}
+    /** Gives a table another definition with the same key and indexes, whatever it has now. For feature levels below 3. */
+    record RedefineTable(String table, TableDefinition definition) implements CatalogCommand {
+        public RedefineTable {
+            requireNoComments(definition);
+        }
+    }
+
+    /**
+     * Gives a table another definition with the same key and indexes, and stores its schema as a record. Refused if the
+     * table has changed since the caller read it. It needs feature level 3.
+     *
+     * @param version of the table as the caller read it
+     */
+    record AlterTable(String table, long version, TableDefinition definition) implements CatalogCommand {}
 
     /**
      * Makes a global index, of as many partitions as its table has, that takes in every change from here on and cannot be
@@ -119,4 +145,10 @@ public sealed interface CatalogCommand extends Command {
      * command.
      */
     record ReportCopies() implements CatalogCommand {}
+
+    private static void requireNoComments(TableDefinition definition) {
+        if (definition.schema().hasComments()) {
+            throw new IllegalArgumentException("only a schema record holds comments");
+        }
+    }
 }

@@ -99,7 +99,7 @@ final class WireTransactions {
                 .tableName(check.table())
                 .key(KeyNames.judged(shape.key(), check.key()))
                 .conditionExpression(condition)
-                .expressionAttributeNames(expressions.names())
+                .expressionAttributeNames(WireExpressions.names(expressions, check))
                 .expressionAttributeValues(expressions.values())
                 .returnValuesOnConditionCheckFailure(WireExpressions.onFailure(check))
                 .build();

@@ -3,7 +3,6 @@ package io.partita.engine.remote.table;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
-import io.partita.engine.api.table.ColumnTags;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.IndexDefinition.Scope;
 import io.partita.engine.api.table.IndexProjection;
@@ -35,13 +34,10 @@ import software.amazon.awssdk.services.dynamodb.model.TableClass;
 final class Descriptions {
     private Descriptions() {}
 
-    /**
-     * @param tags of the table, its declared columns among them
-     * @throws StoreException INTERNAL if the endpoint describes what cannot be
-     */
+    /** @throws StoreException INTERNAL if the endpoint describes what cannot be */
     static TableDescription of(
-            software.amazon.awssdk.services.dynamodb.model.TableDescription wire, Map<String, String> tags) {
-        TableDefinition definition = definition(wire, tags);
+            software.amazon.awssdk.services.dynamodb.model.TableDescription wire, TableDeclarations declarations) {
+        TableDefinition definition = definition(wire).with(declarations.schema(), declarations.otherTags());
         Map<String, IndexDescription> indexes = new HashMap<>();
         for (LocalSecondaryIndexDescription index : wire.localSecondaryIndexes()) {
             indexes.put(
@@ -60,12 +56,12 @@ final class Descriptions {
                 version(wire, definition),
                 wire.creationDateTime() == null ? Instant.EPOCH : wire.creationDateTime(),
                 size(wire.itemCount(), wire.tableSizeBytes()),
-                indexes);
+                indexes,
+                declarations.status());
     }
 
     /** @throws StoreException INTERNAL if the endpoint describes what cannot be */
-    static TableDefinition definition(
-            software.amazon.awssdk.services.dynamodb.model.TableDescription wire, Map<String, String> tags) {
+    static TableDefinition definition(software.amazon.awssdk.services.dynamodb.model.TableDescription wire) {
         Map<String, AttributeType> types = new HashMap<>();
         for (AttributeDefinition attribute : wire.attributeDefinitions()) {
             types.put(attribute.attributeName(), AttributeType.valueOf(attribute.attributeTypeAsString()));
@@ -80,12 +76,7 @@ final class Descriptions {
                     index.indexName(), Scope.GLOBAL, key(index.keySchema(), types), projection(index.projection())));
         }
         return new TableDefinition(
-                wire.tableName(),
-                key(wire.keySchema(), types),
-                ColumnTags.in(tags),
-                indexes,
-                ColumnTags.without(tags),
-                settings(wire));
+                wire.tableName(), key(wire.keySchema(), types), List.of(), indexes, Map.of(), settings(wire));
     }
 
     private static TableSettings settings(software.amazon.awssdk.services.dynamodb.model.TableDescription wire) {
