@@ -14,6 +14,8 @@ import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Data directories that releases have written: each opens, has everything, and can be written to. */
 @Timeout(180)
@@ -40,11 +42,11 @@ class DataDirectoryTest {
     }
 
     /** Its process was killed before the index had taken in a single write and a transaction of two items. */
-    @Test
-    void withChangeRecordsOfBothVersions() throws Exception {
-        Released.unpack("transactions.tgz", directory);
-        try (Connection connection =
-                        DriverManager.getConnection("jdbc:partita:file:" + directory.resolve("transactions"));
+    @ParameterizedTest
+    @ValueSource(strings = {"transactions", "times"})
+    void withChangeRecordsOfEveryVersion(String name) throws Exception {
+        Released.unpack(name + ".tgz", directory);
+        try (Connection connection = DriverManager.getConnection("jdbc:partita:file:" + directory.resolve(name));
                 Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery("SELECT SUM(n) FROM \"things\".\"by_g\" WHERE g = 'g'")) {
             assertThat(rows.next()).isTrue();

@@ -8,6 +8,7 @@ import io.partita.engine.server.error.CancellationReason;
 import io.partita.engine.server.error.ErrorType;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
+import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.session.Execution.Warning;
 import java.io.IOException;
@@ -46,7 +47,8 @@ class ErrorsPageTest {
                 Warning.SHORT_NAME,
                 Warning.IMPLIED_KEY,
                 Warning.COMMITTED_FIRST,
-                Warning.NOTHING_TO_END));
+                Warning.NOTHING_TO_END,
+                SqlTable.UNREADABLE_SCHEMA));
 
         assertThat(rows("## SQLSTATEs")).isEqualTo(codes);
     }

@@ -118,6 +118,11 @@ final class RemoteReplica implements ReplicaSet {
     }
 
     @Override
+    public void endTransactions(int table) {
+        ask(new ReplicaSetRequest.EndTransactions(replicaSetId, table), content -> content);
+    }
+
+    @Override
     public boolean catchUpIndexes(int table, List<HashRange> ranges) {
         return ask(
                 new ReplicaSetRequest.CatchUpIndexes(replicaSetId, table, ranges),

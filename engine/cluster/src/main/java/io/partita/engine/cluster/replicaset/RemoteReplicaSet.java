@@ -133,6 +133,14 @@ public final class RemoteReplicaSet implements ReplicaSet {
     }
 
     @Override
+    public void endTransactions(int table) {
+        boolean unused = read(true, asked -> {
+            members.leading(asked).endTransactions(table);
+            return true;
+        });
+    }
+
+    @Override
     public boolean catchUpIndexes(int table, List<HashRange> ranges) {
         return read(true, asked -> members.leading(asked).catchUpIndexes(table, ranges));
     }

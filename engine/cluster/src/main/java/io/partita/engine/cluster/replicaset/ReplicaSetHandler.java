@@ -141,6 +141,10 @@ public final class ReplicaSetHandler implements MessageHandler {
         } else if (request instanceof CatchUpIndexes indexes) {
             requireLeading(indexes);
             return new byte[] {(byte) (set.catchUpIndexes(indexes.table(), indexes.ranges()) ? 1 : 0)};
+        } else if (request instanceof ReplicaSetRequest.EndTransactions ending) {
+            requireLeading(ending);
+            set.endTransactions(ending.table());
+            return new byte[0];
         } else if (request instanceof Sizes sizes) {
             return SizeList.encode(set.sizes(sizes.table()));
         } else if (request instanceof Load load) {

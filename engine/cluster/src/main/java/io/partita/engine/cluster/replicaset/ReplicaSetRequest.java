@@ -33,6 +33,9 @@ sealed interface ReplicaSetRequest {
     /** Asks the leader whether global indexes have all changes of these ranges, after a short wait for them. */
     record CatchUpIndexes(int replicaSetId, int table, List<HashRange> ranges) implements ReplicaSetRequest {}
 
+    /** To end the transactions that have locked items of a table; of the leader. */
+    record EndTransactions(int replicaSetId, int table) implements ReplicaSetRequest {}
+
     /** To do a step of a view. */
     record StepView(int replicaSetId, ViewStep step) implements ReplicaSetRequest {}
 

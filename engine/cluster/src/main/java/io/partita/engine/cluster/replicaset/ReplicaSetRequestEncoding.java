@@ -27,7 +27,7 @@ import java.util.List;
  * propose         number of commands; of each its length and bytes
  * rest            ticket
  * items, page, count   1 byte: whether consistent; length and bytes of the keys or of what to read
- * indexes, sizes  id of the table
+ * indexes, sizes, end of transactions   id of the table
  * catch up        id of the table; number of hash ranges, and the first and last hash of each
  * step of a view  as {@link ViewStepEncoding} has it
  * in a view       its id; length and bytes of the whole request
@@ -51,6 +51,7 @@ final class ReplicaSetRequestEncoding {
     private static final int CATCH_UP_INDEXES = FIRST_KIND + 9;
     private static final int STEP_VIEW = FIRST_KIND + 10;
     private static final int IN_VIEW = FIRST_KIND + 11;
+    private static final int END_TRANSACTIONS = FIRST_KIND + 12;
     private static final int LAST_KIND = FIRST_KIND + 15;
 
     private static final int ROOM = 32;
@@ -93,6 +94,8 @@ final class ReplicaSetRequestEncoding {
             writer.writeSigned(view.view());
             writer.writeBytes(encode(view.read()));
             return writer.toByteArray();
+        } else if (request instanceof ReplicaSetRequest.EndTransactions ending) {
+            return number(END_TRANSACTIONS, request, ending.table());
         } else if (request instanceof Sizes sizes) {
             return number(SIZES, request, sizes.table());
         } else if (request instanceof Load load) {
@@ -173,6 +176,7 @@ final class ReplicaSetRequestEncoding {
                         replicaSetId, reader.readVariableInt(), reader.readList(ReplicaSetRequestEncoding::readRange));
             case STEP_VIEW -> new ReplicaSetRequest.StepView(replicaSetId, ViewStepEncoding.read(reader));
             case IN_VIEW -> new ReplicaSetRequest.InView(reader.readSignedLong(), readOfView(reader));
+            case END_TRANSACTIONS -> new ReplicaSetRequest.EndTransactions(replicaSetId, reader.readVariableInt());
             case SIZES -> new Sizes(replicaSetId, reader.readVariableInt());
             case LOAD -> new Load(replicaSetId, reader.readVariableInt());
             case LEADER -> new Leader(replicaSetId);

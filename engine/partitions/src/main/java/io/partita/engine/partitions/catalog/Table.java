@@ -96,11 +96,6 @@ public final class Table {
         return known;
     }
 
-    /** Whether the schema is stored as a record. Only commands of feature level 3 make one, so all replicas have that level. */
-    public boolean hasSchemaRecord() {
-        return record != null;
-    }
-
     /** Why the definition lacks the schema, or null if it does not. */
     public @Nullable String schemaFault() {
         return record == null ? null : record.fault();

@@ -90,7 +90,7 @@ public final class EmbeddedStore implements CatalogChanges {
         replica.onChanges(maintenance::wake);
         this.participants = new Participants(id -> unhindered, id -> false);
         ShareRecovery recovery = new ShareRecovery(participants, System::nanoTime);
-        replica.shares().all().forEach(share -> recovery.end(SET, share));
+        replica.shares().all().forEach(share -> participants.end(SET, share));
         this.tending = new BackgroundLoop(background, () -> tend(recovery), failure -> TENDING);
         this.views = new HeldViews(System::nanoTime, () -> tending.wakeAfter(TENDING));
         maintenance.resume();

@@ -33,7 +33,7 @@ public record TokenHomes(int epoch, List<Integer> current, List<Integer> earlier
 
     /** All nodes must choose alike, so this never changes. */
     private static int choose(List<Integer> homes, String token) {
-        return homes.get(Math.floorMod(token.hashCode() * 0x9E3779B97F4A7C15L >> Integer.SIZE, homes.size()));
+        return homes.get(Math.floorMod((token.hashCode() * 0x9E3779B97F4A7C15L) >> Integer.SIZE, homes.size()));
     }
 
     /** Whether a replica set has to stay for its tokens. */

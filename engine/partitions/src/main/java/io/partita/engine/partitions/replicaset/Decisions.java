@@ -28,6 +28,11 @@ public interface Decisions {
         public void finish(int replicaSetId, Share share, long commitTime) {
             throw new IllegalStateException("no transaction has locked items");
         }
+
+        @Override
+        public void end(int replicaSetId, Share share) {
+            throw new IllegalStateException("no transaction has locked items");
+        }
     };
 
     /** Whether a transaction of the ledger was committed before this was called. */
@@ -46,4 +51,7 @@ public interface Decisions {
 
     /** Writes the items of a committed share, and waits for it. */
     void finish(int replicaSetId, Share share, long commitTime);
+
+    /** Finishes a share if its transaction is committed, and otherwise cancels the transaction. */
+    void end(int replicaSetId, Share share);
 }

@@ -344,6 +344,15 @@ public final class LocalReplicaSet implements ReplicaSet {
     }
 
     @Override
+    public void endTransactions(int id) {
+        group.readBarrier();
+        Table table = replica.get().catalog().table(id);
+        if (table != null) {
+            locked.endAll(KeyRanges.of(List.of(table.items().all())));
+        }
+    }
+
+    @Override
     public boolean catchUpIndexes(int id, List<HashRange> ranges) {
         group.readBarrier();
         Table table = replica.get().catalog().table(id);

@@ -11,6 +11,7 @@ import io.partita.engine.partitions.partition.views.View;
 import io.partita.engine.partitions.replication.ReplicationGroup;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -83,6 +84,15 @@ final class LockedReads {
     /** Finishes those that commit at or before a time which this set has closed. The others commit after it, or never. */
     void finishUpTo(KeyRanges ranges, long time) {
         finish(ranges, time, time);
+    }
+
+    /** Finishes the committed ones, and cancels the others. */
+    void endAll(KeyRanges ranges) {
+        Replica now = replica.get();
+        now.prepared().matching(ranges::contains).keySet().stream()
+                .map(now.shares()::get)
+                .filter(Objects::nonNull)
+                .forEach(share -> decisions.end(now.replicaSetId(), share));
     }
 
     private void finish(KeyRanges ranges, long closed, long latest) {

@@ -61,6 +61,9 @@ public interface ReplicaSet extends SetReads {
      */
     boolean catchUpIndexes(int table, List<HashRange> ranges);
 
+    /** Ends the transactions that have locked items of a table here. Those that are not committed yet are cancelled. */
+    void endTransactions(int table);
+
     /**
      * Does a step of a view. {@link Pending#get} may be called at once, and has to be, except for a renewal or release.
      *

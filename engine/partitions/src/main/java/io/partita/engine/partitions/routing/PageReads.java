@@ -88,7 +88,7 @@ final class PageReads {
                 snapshot, sets -> scanOnce(request.withOptions(request.options().in(snapshot)), sets));
         Snapshot snapshot = request.options().snapshot();
         return Snapshot.OF_REQUEST.equals(snapshot)
-                ? briefly(request.table(), request.index(), reading::apply)
+                ? briefly(request.table(), request.index(), reading)
                 : reading.apply(snapshot);
     }
 

@@ -53,7 +53,7 @@ record PreparedWrite(Table table, WriteRequest request, ItemCommand command) {
         }
         Condition condition = tables.understood(options.condition());
         // The replica compares the version again, in the order of its log. Older replicas cannot read it.
-        long version = table.hasSchemaRecord() ? options.schemaVersion() : 0;
+        long version = tables.hasCommitTimes() ? options.schemaVersion() : 0;
         if (request instanceof WriteRequest.Put put) {
             checkReturnValues(options);
             ItemValidation.checkPut(table.definition(), put.item());

@@ -96,6 +96,10 @@ public final class TableControl {
                     : named.with(alter.schema(), alter.otherTags());
             TableValidation.check(definition);
             replace(table, definition);
+            if (hasRecords()) {
+                // They were checked against the old schema, so whoever fills a new column has to see their items.
+                table.sets().forEach(id -> sets.set(id).endTransactions(table.id()));
+            }
             return true;
         });
         if (!isDone) {

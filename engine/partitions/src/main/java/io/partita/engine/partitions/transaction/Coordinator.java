@@ -141,7 +141,7 @@ public final class Coordinator {
                         home -> ledger.open(earlier, home.step(new TransactionCommand.CheckToken(request))));
         return known instanceof Result.Repeated
                 ? known
-                : settling(new TokenHome(request, homes.of(request.token()), homes.epoch()), attempt::apply);
+                : settling(new TokenHome(request, homes.of(request.token()), homes.epoch()), attempt);
     }
 
     /** Makes an attempt, and another one after it has ended the claim of an earlier request. */

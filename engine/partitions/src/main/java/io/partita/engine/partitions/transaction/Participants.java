@@ -17,6 +17,7 @@ import io.partita.engine.partitions.replicaset.ReplicaSets;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /**
  * Asks the replica sets of a transaction about their shares, and has them finish. A transaction is committed exactly if all its shares have been
@@ -107,6 +108,28 @@ public final class Participants implements Decisions {
                 List.of(),
                 List.of());
         finishRest(replicaSetId, finish, propose(replicaSetId, List.of(finish)).get(0));
+    }
+
+    @Override
+    public void end(int replicaSetId, Share share) {
+        List<Integer> all = share.plan().participants();
+        long commitTime = switch (share.state()) {
+            case COMMITTED -> share.time();
+            case CANCELLED -> 0;
+            default ->
+                commitTime(
+                        Stream.concat(Stream.of(replicaSetId), all.stream())
+                                .distinct()
+                                .toList(),
+                        new AskShare(share.id(), 0, true),
+                        0);
+        };
+        finish(replicaSetId, share, commitTime);
+        if (commitTime > 0 && all.size() > 1) {
+            all.stream().filter(other -> other != replicaSetId).forEach(other -> finish(other, share, commitTime));
+            FinishShare forgetting = new FinishShare(share.id(), commitTime, 1, List.of(), List.of(share.id()));
+            propose(replicaSetId, List.of(forgetting)).get(0).get();
+        }
     }
 
     /** Waits for the first command that finishes a share, and repeats it until no item is left. Returns the first vote. */

@@ -261,7 +261,7 @@ final class ShareCommit {
             try {
                 votes.add(wait.get());
             } catch (StoreException left) {
-                continue;
+                // The share stays until recovery finds it.
             }
         }
         return votes;

@@ -1,8 +1,6 @@
 package io.partita.engine.partitions.transaction;
 
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.partitions.command.TransactionCommand.AskShare;
-import io.partita.engine.partitions.command.TransactionCommand.FinishShare;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.partition.items.Share;
 import java.util.HashSet;
@@ -10,7 +8,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Finishes and forgets the shares that their coordinators have left. Several nodes may do the same step at once. For one thread. */
 public final class ShareRecovery {
@@ -42,7 +39,7 @@ public final class ShareRecovery {
                 if (ages.of(share.id()).toSeconds() >= share.plan().patienceSeconds()
                         && !silent.contains(share.plan().participants())) {
                     try {
-                        end(replica.replicaSetId(), share);
+                        participants.end(replica.replicaSetId(), share);
                     } catch (StoreException unreachable) {
                         silent.add(share.plan().participants());
                         failure = unreachable;
@@ -52,30 +49,6 @@ public final class ShareRecovery {
         }
         if (failure != null) {
             throw failure;
-        }
-    }
-
-    /** Commits or cancels a share now. */
-    public void end(int replicaSetId, Share share) {
-        List<Integer> all = share.plan().participants();
-        long commitTime = switch (share.state()) {
-            case COMMITTED -> share.time();
-            case CANCELLED -> 0;
-            default ->
-                participants.commitTime(
-                        Stream.concat(Stream.of(replicaSetId), all.stream())
-                                .distinct()
-                                .toList(),
-                        new AskShare(share.id(), 0, true),
-                        0);
-        };
-        participants.finish(replicaSetId, share, commitTime);
-        if (commitTime > 0 && all.size() > 1) {
-            all.stream()
-                    .filter(other -> other != replicaSetId)
-                    .forEach(other -> participants.finish(other, share, commitTime));
-            FinishShare forgetting = new FinishShare(share.id(), commitTime, 1, List.of(), List.of(share.id()));
-            participants.propose(replicaSetId, List.of(forgetting)).get(0).get();
         }
     }
 }

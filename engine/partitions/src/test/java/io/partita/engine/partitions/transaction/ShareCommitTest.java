@@ -199,6 +199,15 @@ final class ShareCommitTest {
         assertDone(step <= 1 ? 1 : 0, new Snapshot("1.1.2"));
     }
 
+    @ParameterizedTest
+    @MethodSource("steps")
+    void aChangeOfTheSchemaEndsWhatIsPrepared(int step) {
+        dieBefore(step);
+        cluster.table.sets().forEach(id -> cluster.sets.get(id).endTransactions(cluster.table.id()));
+        assertThat(cluster.replicas).allMatch(replica -> replica.prepared().count() == 0);
+        assertDone(step >= FIRST_FINISH ? 1 : 0, null);
+    }
+
     @Test
     void aSnapshotEndsWithItsLeaseOrItsAge() {
         Snapshot abandoned = open();
