@@ -58,6 +58,12 @@
 
   <profiles>
     <profile>
+      <id>short-cluster</id>
+      <properties>
+        <excluded.cluster>extended</excluded.cluster>
+      </properties>
+    </profile>
+    <profile>
       <id>cluster</id>
       <properties>
         <excluded.cluster>none</excluded.cluster>

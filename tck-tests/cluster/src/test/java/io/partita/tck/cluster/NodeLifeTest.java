@@ -48,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** How nodes come to a cluster and go from it, and what it does about that by itself. */
 @Tag("cluster")
+@Tag("extended")
 class NodeLifeTest {
     private static final int ITEMS = 200;
     private static final NodeOptions SCRUBBED =

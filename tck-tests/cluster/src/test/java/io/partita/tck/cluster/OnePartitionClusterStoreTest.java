@@ -1,6 +1,9 @@
 package io.partita.tck.cluster;
 
+import org.junit.jupiter.api.Tag;
+
 /** The contract, on a cluster of three nodes, with tables in one piece. */
+@Tag("cluster")
 final class OnePartitionClusterStoreTest extends ClusterStoreTest {
     @Override
     int partitions() {

@@ -6,8 +6,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Random;
-import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param effect changes the map, and returns the answer
  */
-record RowStatement(String sql, boolean writes, Function<SortedMap<Integer, Integer>, List<Integer>> effect) {
+record RowStatement(String sql, boolean writes, Function<NavigableMap<Integer, Integer>, List<Integer>> effect) {
 
     static final String TABLE = "CREATE TABLE t (part INT, id INT, tag INT, v INT, PRIMARY KEY (part, id))";
     static final String INDEX = "CREATE INDEX by_tag ON t (tag)";
@@ -55,7 +55,7 @@ record RowStatement(String sql, boolean writes, Function<SortedMap<Integer, Inte
                 rows -> List.of(rows.putIfAbsent(id, value) == null ? 1 : 0));
     }
 
-    private static List<Integer> keys(SortedMap<Integer, Integer> rows, IntPredicate isWanted) {
+    private static List<Integer> keys(NavigableMap<Integer, Integer> rows, IntPredicate isWanted) {
         return rows.keySet().stream().filter(isWanted::test).toList();
     }
 

@@ -9,9 +9,9 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Random;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -21,13 +21,13 @@ final class Schedule {
     private final List<Session> sessions = new ArrayList<>();
     private final List<String> log = new ArrayList<>();
     private final Connection observer;
-    private final SortedMap<Integer, Integer> initial = new TreeMap<>();
+    private final NavigableMap<Integer, Integer> initial = new TreeMap<>();
 
     /** The committed rows, as the observer has read them after the last commit. */
-    private SortedMap<Integer, Integer> committed;
+    private NavigableMap<Integer, Integer> committed;
 
     /** A statement with its answer, and the committed rows at that time. */
-    private record Step(RowStatement statement, List<Integer> answer, SortedMap<Integer, Integer> committed) {}
+    private record Step(RowStatement statement, List<Integer> answer, NavigableMap<Integer, Integer> committed) {}
 
     private static final class Session {
         private final Connection connection;
@@ -36,9 +36,9 @@ final class Schedule {
         private boolean isCommitted;
 
         /** The committed rows just before and after its commit. */
-        private SortedMap<Integer, Integer> before = new TreeMap<>();
+        private NavigableMap<Integer, Integer> before = new TreeMap<>();
 
-        private SortedMap<Integer, Integer> after = new TreeMap<>();
+        private NavigableMap<Integer, Integer> after = new TreeMap<>();
 
         Session(Connection connection, int statements) {
             this.connection = connection;
@@ -90,8 +90,8 @@ final class Schedule {
         return false;
     }
 
-    private SortedMap<Integer, Integer> read() throws SQLException {
-        SortedMap<Integer, Integer> rows = new TreeMap<>();
+    private NavigableMap<Integer, Integer> read() throws SQLException {
+        NavigableMap<Integer, Integer> rows = new TreeMap<>();
         try (Statement statement = observer.createStatement();
                 ResultSet all = statement.executeQuery("SELECT id, v FROM t")) {
             while (all.next()) {
@@ -110,12 +110,12 @@ final class Schedule {
         return hasOrder(sessions.stream().filter(session -> session.isCommitted).toList(), initial);
     }
 
-    private boolean hasOrder(List<Session> left, SortedMap<Integer, Integer> rows) {
+    private boolean hasOrder(List<Session> left, NavigableMap<Integer, Integer> rows) {
         if (left.isEmpty()) {
             return rows.equals(committed);
         }
         return left.stream().anyMatch(first -> {
-            SortedMap<Integer, Integer> next = new TreeMap<>(rows);
+            NavigableMap<Integer, Integer> next = new TreeMap<>(rows);
             return first.steps.stream()
                             .allMatch(step ->
                                     step.statement().effect().apply(next).equals(step.answer()))
@@ -135,7 +135,7 @@ final class Schedule {
                         .allMatch(step -> isAnswerOf(step, step.committed())));
     }
 
-    private static boolean isAnswerOf(Step step, SortedMap<Integer, Integer> rows) {
+    private static boolean isAnswerOf(Step step, NavigableMap<Integer, Integer> rows) {
         return step.statement().effect().apply(new TreeMap<>(rows)).equals(step.answer());
     }
 
@@ -147,11 +147,11 @@ final class Schedule {
         return sessions.stream()
                 .filter(session -> session.isCommitted)
                 .allMatch(session -> IntStream.range(0, 4).allMatch(id -> {
-                    Set<SortedMap<Integer, Integer>> possible =
+                    Set<NavigableMap<Integer, Integer>> possible =
                             new HashSet<>(Set.of(session.before.subMap(id, id + 1)));
                     for (Step step : session.steps) {
-                        for (SortedMap<Integer, Integer> rows : List.copyOf(possible)) {
-                            SortedMap<Integer, Integer> next = new TreeMap<>(rows);
+                        for (NavigableMap<Integer, Integer> rows : List.copyOf(possible)) {
+                            NavigableMap<Integer, Integer> next = new TreeMap<>(rows);
                             List<Integer> unused = step.statement().effect().apply(next);
                             possible.add(next.subMap(id, id + 1));
                         }
