@@ -1,5 +1,6 @@
 package io.partita.faults.processes;
 
+import io.partita.faults.history.SchemaHistory;
 import io.partita.faults.history.ListHistory;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -26,7 +27,8 @@ final class TransactionLoad implements AutoCloseable {
     private final ProcessCluster cluster;
     private final ListHistory history = new ListHistory();
     private final List<CompletableFuture<Void>> ends = new ArrayList<>();
-    private final AtomicInteger padded = new AtomicInteger();
+    private final SchemaHistory schemaHistory = new SchemaHistory();
+private final AtomicInteger padded = new AtomicInteger();
     private final boolean hasSnapshots;
     private volatile boolean stopped;
 
@@ -36,7 +38,8 @@ final class TransactionLoad implements AutoCloseable {
         try (Connection connection = DriverManager.getConnection(cluster.urlFrom(0));
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE TABLE lists (id STRING PARTITION KEY, kind STRING, INDEX by_kind (kind))");
-            statement.execute("CREATE TABLE filler (id STRING PARTITION KEY)");
+            statement.execute(JdbcSchemaClient.TABLE);
+statement.execute("CREATE TABLE filler (id STRING PARTITION KEY)");
             statement.execute("CREATE TABLE accounts (id STRING PARTITION KEY, n NUMBER)");
             for (int i = 0; i < JdbcTransactionClient.ITEMS; i++) {
                 statement.execute("INSERT INTO lists VALUE {'id': '" + i + "', 'kind': 'list', 'l': []}");
@@ -51,8 +54,8 @@ final class TransactionLoad implements AutoCloseable {
     private void run(int node, long seed) {
         try (Connection connection = DriverManager.getConnection(cluster.urlFrom(node))) {
             JdbcTransactionClient client = new JdbcTransactionClient(connection, history, seed, hasSnapshots);
-            while (!stopped) {
-                client.step();
+            JdbcSchemaClient schemas = new JdbcSchemaClient(connection, schemaHistory, seed);
+while (!stopped) { client.step(); if (hasSnapshots) { schemas.step(); }
                 pad(connection);
                 LockSupport.parkNanos(PAUSE_NANOS);
             }
@@ -106,6 +109,8 @@ final class TransactionLoad implements AutoCloseable {
                 last = reader.readAll();
             }
             history.check(last);
+connection.setAutoCommit(true);
+System.out.printf("  %d added columns are in every row%n", new JdbcSchemaClient(connection, schemaHistory, 0).check());
         }
         System.out.printf("  %,d answered transactions are strictly serializable%n", history.answered());
     }

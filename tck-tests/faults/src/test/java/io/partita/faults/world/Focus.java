@@ -11,6 +11,8 @@ enum Focus {
 
     /** Transactions while partitions move, on nodes whose clocks are far apart. */
     TIMES,
-    /** A node that can be spared, and an operator who removes it. */
+    /** Clients that add columns. */
+SCHEMAS,
+/** A node that can be spared, and an operator who removes it. */
     REMOVAL
 }

@@ -1,5 +1,6 @@
 package io.partita.faults.world;
 
+import io.partita.faults.defect.BlindAlter;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.partita.faults.defect.BlindRecovery;
@@ -50,7 +51,8 @@ final class PlantedDefectsTest {
                 planted(new UnawaitedIndex(), 11, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new HalfLargeCommit(), 2, Focus.TRANSACTIONS, "Half of a transaction|acknowledged is lost"),
                 planted(new LostGuards(), 43, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
-                planted(new ForgottenTokens(), 44, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
+                planted(new BlindAlter(), 1, Focus.SCHEMAS, "lacks an acknowledged column"),
+planted(new ForgottenTokens(), 44, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new EarlyConditions(), 69, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new HalfRead(), 5, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new DoubleCommit(), 1, Focus.TRANSACTIONS, NOT_SERIALIZABLE),

@@ -1,5 +1,6 @@
 package io.partita.faults.world;
 
+import io.partita.faults.history.SchemaHistory;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -32,7 +33,8 @@ public final class World {
     private final Histories histories = new Histories();
     private final ListHistory listHistory = new ListHistory();
     private final CommitTimes commitTimes = new CommitTimes();
-    private final Random random;
+    private final SchemaHistory schemaHistory = new SchemaHistory();
+private final Random random;
     private final Focus focus;
 
     /**
@@ -57,7 +59,7 @@ public final class World {
      * @throws AssertionError if something was not as it must be; says how to have it again
      */
     public static Summary live(long seed, Defect defect) {
-        return live(seed, defect, Focus.NONE);
+        return live(seed, defect, seed % 3 == 0 ? Focus.SCHEMAS : Focus.NONE);
     }
 
     static Summary live(long seed, Defect defect, Focus focus) {
@@ -103,7 +105,10 @@ public final class World {
         histories.check();
         commitTimes.check();
         listHistory.check(new TransactionClient(cluster, listHistory, commitTimes).last());
-        untilDone(Agreement::checkIndexes);
+        if (focus == Focus.SCHEMAS) {
+untilDone(store -> SchemaHistory.check("The table", SchemaClient.columns(store.describeTable(Schema.TABLE)), schemaHistory.acknowledged()));
+}
+untilDone(Agreement::checkIndexes);
         untilDone(Agreement::checkLateIndex);
         // Housekeeping goes on, so everybody may have to apply something again.
         agreement.await();
@@ -134,8 +139,10 @@ public final class World {
                 ended.complete(true);
             });
         }
-        if (random.nextBoolean()) {
-            scheduler.start(group, "index maker", () -> new IndexMaker(cluster).use(1 + random.nextInt(4)));
+        for (int i = focus == Focus.SCHEMAS ? 3 : 0; i > 0; i--) {
+scheduler.start(group, "schema " + i, () -> new SchemaClient(cluster, schemaHistory).use(30));
+}
+if (random.nextBoolean()) { scheduler.start(group, "index maker", () -> new IndexMaker(cluster).use(1 + random.nextInt(4)));
         }
         if (focus == Focus.PARTITIONS || focus == Focus.TIMES || random.nextBoolean()) {
             scheduler.start(group, "map maker", () -> new MapMaker(cluster).use(1 + random.nextInt(20)));

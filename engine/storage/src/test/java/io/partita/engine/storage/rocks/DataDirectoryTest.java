@@ -27,7 +27,7 @@ class DataDirectoryTest {
     void makesADirectoryThatSaysWhatItIs() throws IOException {
         Path directory = parent.resolve("new/one");
         OrderedStores.at(directory).close();
-        assertThat(directory.resolve("FORMAT")).hasContent("partita store\nversion 1\n");
+        assertThat(directory.resolve("FORMAT")).hasContent("partita store\nversion 2\n");
         assertThat(names(directory)).containsExactlyInAnyOrder("FORMAT", "LOCK", "data");
     }
 
@@ -66,12 +66,20 @@ class DataDirectoryTest {
     void refusesAVersionThatItDoesNotKnow() throws IOException {
         Path directory = parent.resolve("later");
         OrderedStores.at(directory).close();
-        Files.writeString(directory.resolve("FORMAT"), "partita store\nversion 2\n");
-        assertRefused(directory, ErrorCode.FOREIGN_DATA, "this program reads only 'version 1'");
+        Files.writeString(directory.resolve("FORMAT"), "partita store\nversion 3\n");
+        assertRefused(directory, ErrorCode.FOREIGN_DATA, "this program reads only 'version 2'");
     }
 
     @Test
-    void finishesWhatACrashLeftUnfinished() throws IOException {
+void raisesTheVersionOfAnOlderDirectoryWhichOlderReleasesThenRefuse() throws IOException {
+Path directory = parent.resolve("older");
+OrderedStores.at(directory).close();
+Files.writeString(directory.resolve("FORMAT"), "partita store\nversion 1\n");
+OrderedStores.at(directory).close();
+assertThat(directory.resolve("FORMAT")).hasContent("partita store\nversion 2\n");
+}
+
+@Test void finishesWhatACrashLeftUnfinished() throws IOException {
         Path directory = Files.createDirectory(parent.resolve("begun"));
         Files.writeString(directory.resolve("LOCK"), "123");
         Files.writeString(directory.resolve("FORMAT.new"), "partita st");

@@ -148,15 +148,15 @@ final class Schedule {
                 .filter(session -> session.isCommitted)
                 .allMatch(session -> IntStream.range(0, 4).allMatch(id -> {
                     Set<NavigableMap<Integer, Integer>> possible =
-                            new HashSet<>(Set.of(session.before.subMap(id, id + 1)));
+                            new HashSet<>(Set.of(session.before.subMap(id, true, id, true)));
                     for (Step step : session.steps) {
                         for (NavigableMap<Integer, Integer> rows : List.copyOf(possible)) {
                             NavigableMap<Integer, Integer> next = new TreeMap<>(rows);
                             List<Integer> unused = step.statement().effect().apply(next);
-                            possible.add(next.subMap(id, id + 1));
+                            possible.add(next.subMap(id, true, id, true));
                         }
                     }
-                    return possible.contains(session.after.subMap(id, id + 1));
+                    return possible.contains(session.after.subMap(id, true, id, true));
                 }));
     }
 
