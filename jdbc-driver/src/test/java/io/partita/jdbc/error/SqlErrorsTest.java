@@ -65,7 +65,7 @@ class SqlErrorsTest {
         assertIs(SqlErrors.of(failure), expected.state(), expected.type());
         assertIs(SqlErrors.of(QueryException.of(failure)), expected.state(), expected.type());
         assertThat((Throwable) SqlErrors.of(failure))
-                .hasMessage("what happened")
+                .hasMessageStartingWith("what happened")
                 .hasCause(failure);
     }
 

@@ -65,7 +65,11 @@ final class OptionGroups implements IHelpSectionRenderer {
 
     /** Shows the options of the commands in groups. Commands that have their own groups keep these. */
     static void install(CommandLine partita) {
-        BY_COMMAND.forEach((name, groups) -> install(partita.getSubcommands().get(name), new OptionGroups(groups)));
+        partita.getSubcommands().forEach((name, command) -> {
+            if (BY_COMMAND.containsKey(name)) {
+                install(command, new OptionGroups(BY_COMMAND.get(name)));
+            }
+        });
     }
 
     private static void install(CommandLine command, OptionGroups groups) {

@@ -57,18 +57,20 @@ public final class PartitaCommand implements Runnable {
     private static int run(String... arguments) {
         StandardOutput standard = StandardOutput.inUtf8();
         try {
-            return commandLine()
+            String[] typed = TypedArguments.of(arguments);
+            return commandLine(typed)
                     .setOut(standard.output())
                     .setErr(standard.errors())
-                    .execute(TypedArguments.of(arguments));
+                    .execute(typed);
         } catch (UnreadableFileException e) {
             standard.errors().println("partita: " + e.getMessage());
             return ExitCode.USAGE;
         }
     }
 
-    static CommandLine commandLine() {
-        CommandLine command = new CommandLine(new PartitaCommand())
+    /** The command, with all that these arguments can reach. */
+    static CommandLine commandLine(String... arguments) {
+        CommandLine command = withSubcommands(arguments)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler(new UsageFailures())
                 .setExecutionExceptionHandler(new FailureHandler());
@@ -76,6 +78,21 @@ public final class PartitaCommand implements Runnable {
         OptionGroups.install(command);
         CommandExamples.install(command);
         return command;
+    }
+
+    /** Reading the annotations of all subcommands takes a tenth of a second, so a call of one reads only its own. */
+    private static CommandLine withSubcommands(String[] arguments) {
+        Command partita = PartitaCommand.class.getAnnotation(Command.class);
+        for (Class<?> subcommand : partita.subcommands()) {
+            if (arguments.length > 0
+                    && subcommand != HelpCommand.class
+                    && subcommand.getAnnotation(Command.class).name().equals(arguments[0])) {
+                return new CommandLine(CommandSpec.wrapWithoutInspection(new PartitaCommand())
+                                .name(partita.name()))
+                        .addSubcommand(subcommand);
+            }
+        }
+        return new CommandLine(new PartitaCommand());
     }
 
     @Override

@@ -15,10 +15,11 @@ record CommandRun(int code, String output, String errors) {
         PrintStream before = System.err;
         System.setErr(new PrintStream(errors, true, StandardCharsets.UTF_8));
         try {
-            int code = PartitaCommand.commandLine()
+            String[] words = Stream.of(arguments).map(String::valueOf).toArray(String[]::new);
+            int code = PartitaCommand.commandLine(words)
                     .setOut(new PrintWriter(output))
                     .setErr(new PrintWriter(errors, true, StandardCharsets.UTF_8))
-                    .execute(Stream.of(arguments).map(String::valueOf).toArray(String[]::new));
+                    .execute(words);
             return new CommandRun(code, output.toString(), errors.toString(StandardCharsets.UTF_8));
         } finally {
             System.setErr(before);

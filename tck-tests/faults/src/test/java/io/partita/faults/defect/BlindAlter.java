@@ -1,11 +1,11 @@
 package io.partita.faults.defect;
 
-import io.partita.engine.partitions.replication.ReplicationGroup;
-import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.api.Pending;
 import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.Result;
+import io.partita.engine.partitions.partition.Replica;
+import io.partita.engine.partitions.replication.ReplicationGroup;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -31,6 +31,8 @@ public final class SchemaHistory {
      * @param acknowledged as {@link #acknowledged} has answered before the request
      */
     public static void check(String what, Collection<String> columns, Set<String> acknowledged) {
-        assertThat(acknowledged).as("%s lacks an acknowledged column: it has %s", what, columns).allMatch(columns::contains);
+        assertThat(acknowledged)
+                .as("%s lacks an acknowledged column: it has %s", what, columns)
+                .allMatch(columns::contains);
     }
 }

@@ -37,7 +37,8 @@ final class JdbcSchemaClient {
                 statement.execute("ALTER TABLE shapes ADD COLUMN " + column + " INT NOT NULL DEFAULT 1");
                 history.added(column);
             } else if (choice < 6) {
-                statement.execute("INSERT INTO shapes (id) VALUES (" + random.nextLong() + "), (" + random.nextLong() + ")");
+                statement.execute(
+                        "INSERT INTO shapes (id) VALUES (" + random.nextLong() + "), (" + random.nextLong() + ")");
             }
         } catch (SQLException e) {
             if (!(e instanceof SQLTransientException) && !e.getSQLState().startsWith("08")) {
@@ -50,8 +51,8 @@ final class JdbcSchemaClient {
     int check() throws SQLException {
         Set<String> acknowledged = history.acknowledged();
         try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery("SELECT /*+ CONSISTENT SCAN(allow) */ id" + (acknowledged.isEmpty() ? "" : ", ")
-                        + String.join(", ", acknowledged) + " FROM shapes")) {
+                ResultSet rows = statement.executeQuery("SELECT /*+ CONSISTENT SCAN(allow) */ id"
+                        + (acknowledged.isEmpty() ? "" : ", ") + String.join(", ", acknowledged) + " FROM shapes")) {
             while (rows.next()) {
                 List<String> filled = new ArrayList<>();
                 for (String column : acknowledged) {

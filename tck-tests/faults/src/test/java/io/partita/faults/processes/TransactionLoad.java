@@ -1,7 +1,7 @@
 package io.partita.faults.processes;
 
-import io.partita.faults.history.SchemaHistory;
 import io.partita.faults.history.ListHistory;
+import io.partita.faults.history.SchemaHistory;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -28,7 +28,7 @@ final class TransactionLoad implements AutoCloseable {
     private final ListHistory history = new ListHistory();
     private final List<CompletableFuture<Void>> ends = new ArrayList<>();
     private final SchemaHistory schemaHistory = new SchemaHistory();
-private final AtomicInteger padded = new AtomicInteger();
+    private final AtomicInteger padded = new AtomicInteger();
     private final boolean hasSnapshots;
     private volatile boolean stopped;
 
@@ -39,7 +39,7 @@ private final AtomicInteger padded = new AtomicInteger();
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE TABLE lists (id STRING PARTITION KEY, kind STRING, INDEX by_kind (kind))");
             statement.execute(JdbcSchemaClient.TABLE);
-statement.execute("CREATE TABLE filler (id STRING PARTITION KEY)");
+            statement.execute("CREATE TABLE filler (id STRING PARTITION KEY)");
             statement.execute("CREATE TABLE accounts (id STRING PARTITION KEY, n NUMBER)");
             for (int i = 0; i < JdbcTransactionClient.ITEMS; i++) {
                 statement.execute("INSERT INTO lists VALUE {'id': '" + i + "', 'kind': 'list', 'l': []}");
@@ -55,7 +55,11 @@ statement.execute("CREATE TABLE filler (id STRING PARTITION KEY)");
         try (Connection connection = DriverManager.getConnection(cluster.urlFrom(node))) {
             JdbcTransactionClient client = new JdbcTransactionClient(connection, history, seed, hasSnapshots);
             JdbcSchemaClient schemas = new JdbcSchemaClient(connection, schemaHistory, seed);
-while (!stopped) { client.step(); if (hasSnapshots) { schemas.step(); }
+            while (!stopped) {
+                client.step();
+                if (hasSnapshots) {
+                    schemas.step();
+                }
                 pad(connection);
                 LockSupport.parkNanos(PAUSE_NANOS);
             }
@@ -109,8 +113,10 @@ while (!stopped) { client.step(); if (hasSnapshots) { schemas.step(); }
                 last = reader.readAll();
             }
             history.check(last);
-connection.setAutoCommit(true);
-System.out.printf("  %d added columns are in every row%n", new JdbcSchemaClient(connection, schemaHistory, 0).check());
+            connection.setAutoCommit(true);
+            System.out.printf(
+                    "  %d added columns are in every row%n",
+                    new JdbcSchemaClient(connection, schemaHistory, 0).check());
         }
         System.out.printf("  %,d answered transactions are strictly serializable%n", history.answered());
     }

@@ -12,7 +12,7 @@ enum Focus {
     /** Transactions while partitions move, on nodes whose clocks are far apart. */
     TIMES,
     /** Clients that add columns. */
-SCHEMAS,
-/** A node that can be spared, and an operator who removes it. */
+    SCHEMAS,
+    /** A node that can be spared, and an operator who removes it. */
     REMOVAL
 }

@@ -1,8 +1,8 @@
 package io.partita.faults.world;
 
-import io.partita.faults.defect.BlindAlter;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.partita.faults.defect.BlindAlter;
 import io.partita.faults.defect.BlindRecovery;
 import io.partita.faults.defect.Defect;
 import io.partita.faults.defect.DoubleCommit;
@@ -46,13 +46,13 @@ final class PlantedDefectsTest {
                 planted(new ForgottenRequests(), 2, Focus.NONE, "Replicas of set|" + WRONG_INDEX),
                 planted(new Reordering(), 2, Focus.NONE, WRONG_INDEX),
                 planted(new BlindRecovery(), 90, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
-                planted(new EarlyClosing(), 1, Focus.TIMES, NOT_SERIALIZABLE),
+                planted(new EarlyClosing(), 3, Focus.TIMES, NOT_SERIALIZABLE),
                 planted(new TimelessMove(), 112, Focus.TIMES, "commit time goes back"),
                 planted(new UnawaitedIndex(), 11, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new HalfLargeCommit(), 2, Focus.TRANSACTIONS, "Half of a transaction|acknowledged is lost"),
                 planted(new LostGuards(), 43, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new BlindAlter(), 1, Focus.SCHEMAS, "lacks an acknowledged column"),
-planted(new ForgottenTokens(), 44, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
+                planted(new ForgottenTokens(), 44, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new EarlyConditions(), 69, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new HalfRead(), 5, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new DoubleCommit(), 1, Focus.TRANSACTIONS, NOT_SERIALIZABLE),

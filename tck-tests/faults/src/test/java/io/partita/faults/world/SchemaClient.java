@@ -64,7 +64,11 @@ final class SchemaClient {
         List<ColumnDefinition> columns = new ArrayList<>(read.definition().columns());
         columns.add(new ColumnDefinition(column, AttributeType.N, "INT"));
         TableUpdate alter = new TableUpdate.Alter(
-                Schema.TABLE, Schema.TABLE, new TableSchema(columns, Map.of(), null), null, read.schemaStatus().version());
+                Schema.TABLE,
+                Schema.TABLE,
+                new TableSchema(columns, Map.of(), null),
+                null,
+                read.schemaStatus().version());
         ask(store -> store.updateTable(alter));
         history.added(column);
         scheduler.note("added " + column);
@@ -72,14 +76,18 @@ final class SchemaClient {
 
     /** It deletes items that nobody has written, so that the other histories stay as they are. */
     private void write(TableDescription read) {
-        WriteOptions options = WriteOptions.DEFAULT.withSchemaVersion(read.schemaStatus().version());
+        WriteOptions options =
+                WriteOptions.DEFAULT.withSchemaVersion(read.schemaStatus().version());
         List<WriteRequest> writes = random.ints(0, 100)
                 .distinct()
                 .limit(1 + random.nextInt(2))
-                .<WriteRequest>mapToObj(key -> new WriteRequest.Delete(Schema.TABLE, Schema.key(new ItemKey("absent " + key, 0)), options))
+                .<WriteRequest>mapToObj(key ->
+                        new WriteRequest.Delete(Schema.TABLE, Schema.key(new ItemKey("absent " + key, 0)), options))
                 .toList();
         Set<String> before = history.acknowledged();
-        ask(store -> writes.size() == 1 ? store.write(writes.get(0)) : store.transactWrite(new TransactWriteRequest(writes, null)));
+        ask(store -> writes.size() == 1
+                ? store.write(writes.get(0))
+                : store.transactWrite(new TransactWriteRequest(writes, null)));
         SchemaHistory.check("The schema of an accepted write", columns(read), before);
     }
 

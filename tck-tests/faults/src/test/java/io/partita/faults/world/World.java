@@ -1,11 +1,11 @@
 package io.partita.faults.world;
 
-import io.partita.faults.history.SchemaHistory;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.faults.defect.Defect;
 import io.partita.faults.history.ListHistory;
+import io.partita.faults.history.SchemaHistory;
 import io.partita.faults.schedule.Group;
 import io.partita.faults.schedule.Scheduler;
 import io.partita.faults.schedule.Trace;
@@ -34,7 +34,7 @@ public final class World {
     private final ListHistory listHistory = new ListHistory();
     private final CommitTimes commitTimes = new CommitTimes();
     private final SchemaHistory schemaHistory = new SchemaHistory();
-private final Random random;
+    private final Random random;
     private final Focus focus;
 
     /**
@@ -106,9 +106,12 @@ private final Random random;
         commitTimes.check();
         listHistory.check(new TransactionClient(cluster, listHistory, commitTimes).last());
         if (focus == Focus.SCHEMAS) {
-untilDone(store -> SchemaHistory.check("The table", SchemaClient.columns(store.describeTable(Schema.TABLE)), schemaHistory.acknowledged()));
-}
-untilDone(Agreement::checkIndexes);
+            untilDone(store -> SchemaHistory.check(
+                    "The table",
+                    SchemaClient.columns(store.describeTable(Schema.TABLE)),
+                    schemaHistory.acknowledged()));
+        }
+        untilDone(Agreement::checkIndexes);
         untilDone(Agreement::checkLateIndex);
         // Housekeeping goes on, so everybody may have to apply something again.
         agreement.await();
@@ -140,9 +143,10 @@ untilDone(Agreement::checkIndexes);
             });
         }
         for (int i = focus == Focus.SCHEMAS ? 3 : 0; i > 0; i--) {
-scheduler.start(group, "schema " + i, () -> new SchemaClient(cluster, schemaHistory).use(30));
-}
-if (random.nextBoolean()) { scheduler.start(group, "index maker", () -> new IndexMaker(cluster).use(1 + random.nextInt(4)));
+            scheduler.start(group, "schema " + i, () -> new SchemaClient(cluster, schemaHistory).use(30));
+        }
+        if (random.nextBoolean()) {
+            scheduler.start(group, "index maker", () -> new IndexMaker(cluster).use(1 + random.nextInt(4)));
         }
         if (focus == Focus.PARTITIONS || focus == Focus.TIMES || random.nextBoolean()) {
             scheduler.start(group, "map maker", () -> new MapMaker(cluster).use(1 + random.nextInt(20)));

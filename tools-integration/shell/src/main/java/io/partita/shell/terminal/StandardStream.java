@@ -13,6 +13,9 @@ public enum StandardStream {
 
     private static final int USUAL_COLUMNS = 80;
 
+    private static final List<TerminalProvider> PROVIDERS =
+            List.copyOf(TerminalBuilder.builder().getProviders(null, new IllegalStateException()));
+
     private final SystemStream stream;
 
     StandardStream(SystemStream stream) {
@@ -21,8 +24,7 @@ public enum StandardStream {
 
     /** Whether a person sits there, and not a file or another program. */
     public boolean isTerminal() {
-        List<TerminalProvider> providers = providers();
-        return !providers.isEmpty() && providers.get(0).isSystemStream(stream);
+        return !PROVIDERS.isEmpty() && PROVIDERS.get(0).isSystemStream(stream);
     }
 
     /** How many columns the terminal has; 0 if it is none. */
@@ -30,11 +32,7 @@ public enum StandardStream {
         if (!isTerminal()) {
             return 0;
         }
-        int columns = providers().get(0).systemStreamWidth(stream);
+        int columns = PROVIDERS.get(0).systemStreamWidth(stream);
         return columns > 0 ? columns : USUAL_COLUMNS;
-    }
-
-    private static List<TerminalProvider> providers() {
-        return TerminalBuilder.builder().getProviders(null, new IllegalStateException());
     }
 }

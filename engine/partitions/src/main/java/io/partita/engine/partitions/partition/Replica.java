@@ -46,7 +46,7 @@ import io.partita.engine.partitions.partition.staging.StagedWrites;
 import io.partita.engine.partitions.partition.tables.CatalogWriter;
 import io.partita.engine.partitions.partition.tables.DataRemoval;
 import io.partita.engine.partitions.partition.transactions.TransactionWriter;
-import io.partita.engine.partitions.partition.views.View;
+import io.partita.engine.partitions.partition.views.ReplicaView;
 import io.partita.engine.partitions.partition.views.ViewSource;
 import io.partita.engine.partitions.replication.StateMachine;
 import io.partita.engine.storage.OrderedStore;
@@ -257,7 +257,7 @@ public final class Replica implements StateMachine {
     }
 
     /** Opens a view of what is committed. The caller closes it. */
-    public View openView(KeyRanges ranges) {
+    public ReplicaView openView(KeyRanges ranges) {
         return views.open(ranges);
     }
 

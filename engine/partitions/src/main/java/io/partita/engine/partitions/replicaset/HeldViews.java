@@ -3,7 +3,7 @@ package io.partita.engine.partitions.replicaset;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.partitions.catalog.Catalog;
-import io.partita.engine.partitions.partition.views.View;
+import io.partita.engine.partitions.partition.views.ReplicaView;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -26,13 +26,13 @@ public final class HeldViews implements AutoCloseable {
     /** A view, and the catalog by which its ranges were here before it was opened. */
     static final class Held {
 
-        final View view;
+        final ReplicaView view;
         final Catalog catalog;
         private final long end;
         private final long lease;
         private volatile long usedAt;
 
-        private Held(View view, Catalog catalog, ViewStep.Open open, long now) {
+        private Held(ReplicaView view, Catalog catalog, ViewStep.Open open, long now) {
             this.view = view;
             this.catalog = catalog;
             this.end = now + open.maxAge().toNanos();
@@ -62,7 +62,7 @@ public final class HeldViews implements AutoCloseable {
                         + " newer ones are open");
     }
 
-    void add(ViewStep.Open open, View view, Catalog catalog) {
+    void add(ViewStep.Open open, ReplicaView view, Catalog catalog) {
         if (views.size() >= MOST) {
             evict();
         }

@@ -12,7 +12,7 @@ import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.partition.pages.PartitionReader;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
 import io.partita.engine.partitions.partition.staging.ServedRanges;
-import io.partita.engine.partitions.partition.views.View;
+import io.partita.engine.partitions.partition.views.ReplicaView;
 import io.partita.engine.partitions.replication.ReplicationGroup;
 import java.util.Arrays;
 import java.util.List;
@@ -79,7 +79,7 @@ final class LocalViews {
         Replica now = replica.get();
         Catalog catalog = now.catalog();
         open.ranges().list().forEach(range -> served(catalog, range));
-        View view = now.openView(open.ranges());
+        ReplicaView view = now.openView(open.ranges());
         views.add(open, view, catalog);
         return view.openedAt();
     }

@@ -7,7 +7,7 @@ import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.partition.items.PreparedItem;
 import io.partita.engine.partitions.partition.items.Share;
 import io.partita.engine.partitions.partition.pages.PartitionReader;
-import io.partita.engine.partitions.partition.views.View;
+import io.partita.engine.partitions.partition.views.ReplicaView;
 import io.partita.engine.partitions.replication.ReplicationGroup;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +68,7 @@ final class LockedReads {
         }
         KeyRanges all = ranges.get();
         finishCommitted(all);
-        try (View view = now.openView(all)) {
+        try (ReplicaView view = now.openView(all)) {
             view.setTime(view.openedAt());
             finishUpTo(all, view.openedAt());
             view.seal();

@@ -49,8 +49,8 @@ public final class DoctoredEndpoint implements AutoCloseable {
     private volatile Function<Request, Answer> doctor = this::forward;
     private volatile Supplier<Answer> heartbeats = () -> Answer.json("");
 
-    /** A request, with the value of its X-Amz-Target. */
-    public record Request(String target, String body) {
+    /** A request, with the values of its X-Amz-Target and X-Partita-Snapshot. The latter may be empty. */
+    public record Request(String target, String snapshot, String body) {
         public String operation() {
             return target.substring(target.indexOf('.') + 1);
         }
@@ -131,7 +131,10 @@ public final class DoctoredEndpoint implements AutoCloseable {
             do {
                 Message message = read(link);
                 String target = header(message.head(), "X-Amz-Target", "");
-                answer = target.isEmpty() ? heartbeats.get() : doctor.apply(new Request(target, message.body()));
+                answer = target.isEmpty()
+                        ? heartbeats.get()
+                        : doctor.apply(
+                                new Request(target, header(message.head(), "X-Partita-Snapshot", ""), message.body()));
                 answer.writeTo(link.out());
             } while (!answer.breaksOff());
         } catch (IOException | UncheckedIOException closed) {
@@ -150,7 +153,11 @@ public final class DoctoredEndpoint implements AutoCloseable {
             link.out()
                     .write(
                             ("POST / HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Type: application/x-amz-json-1.0\r\nX-Amz-Target: "
-                                            + request.target() + "\r\nContent-Length: "
+                                            + request.target()
+                                            + (request.snapshot().isEmpty()
+                                                    ? ""
+                                                    : "\r\nX-Partita-Snapshot: " + request.snapshot())
+                                            + "\r\nContent-Length: "
                                             + request.body().getBytes(UTF_8).length + "\r\n\r\n" + request.body())
                                     .getBytes(UTF_8));
             Message answer = read(link);

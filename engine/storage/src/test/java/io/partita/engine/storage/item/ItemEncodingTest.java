@@ -211,7 +211,7 @@ class ItemEncodingTest {
 
     @Test
     void anotherVersionIsNotRead() {
-        assertThatThrownBy(() -> ItemEncoding.decode(new byte[] {2, 0, 0, 0}))
-                .hasMessage("A stored item is damaged: its version is 2, and this program reads only version 1");
+        assertThatThrownBy(() -> ItemEncoding.decode(new byte[] {3, 0, 0, 0}))
+                .hasMessage("A stored item is damaged: its version is 3, and this program reads only versions 1 and 2");
     }
 }

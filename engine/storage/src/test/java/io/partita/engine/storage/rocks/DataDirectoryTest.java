@@ -71,15 +71,16 @@ class DataDirectoryTest {
     }
 
     @Test
-void raisesTheVersionOfAnOlderDirectoryWhichOlderReleasesThenRefuse() throws IOException {
-Path directory = parent.resolve("older");
-OrderedStores.at(directory).close();
-Files.writeString(directory.resolve("FORMAT"), "partita store\nversion 1\n");
-OrderedStores.at(directory).close();
-assertThat(directory.resolve("FORMAT")).hasContent("partita store\nversion 2\n");
-}
+    void raisesTheVersionOfAnOlderDirectoryWhichOlderReleasesThenRefuse() throws IOException {
+        Path directory = parent.resolve("older");
+        OrderedStores.at(directory).close();
+        Files.writeString(directory.resolve("FORMAT"), "partita store\nversion 1\n");
+        OrderedStores.at(directory).close();
+        assertThat(directory.resolve("FORMAT")).hasContent("partita store\nversion 2\n");
+    }
 
-@Test void finishesWhatACrashLeftUnfinished() throws IOException {
+    @Test
+    void finishesWhatACrashLeftUnfinished() throws IOException {
         Path directory = Files.createDirectory(parent.resolve("begun"));
         Files.writeString(directory.resolve("LOCK"), "123");
         Files.writeString(directory.resolve("FORMAT.new"), "partita st");

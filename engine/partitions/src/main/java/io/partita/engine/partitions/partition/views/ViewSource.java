@@ -20,7 +20,7 @@ public final class ViewSource {
 
     private final OrderedStore store;
     private final StagedTime time;
-    private final Set<View.Recorder> recorders = ConcurrentHashMap.newKeySet();
+    private final Set<ReplicaView.Recorder> recorders = ConcurrentHashMap.newKeySet();
 
     /** The index of the batch that may be in the store but is not published in memory, or 0. */
     private volatile long unpublished;
@@ -31,8 +31,8 @@ public final class ViewSource {
     }
 
     /** A view of what is committed. When this returns, the locks and the time in memory are at least as new. */
-    public View open(KeyRanges ranges) {
-        View.Recorder recorder = new View.Recorder(ranges);
+    public ReplicaView open(KeyRanges ranges) {
+        ReplicaView.Recorder recorder = new ReplicaView.Recorder(ranges);
         recorders.add(recorder);
         OrderedStore.State state = null;
         try {
@@ -42,7 +42,7 @@ public final class ViewSource {
             while (index != 0 && index == unpublished) {
                 LockSupport.parkNanos(1);
             }
-            return new View(state, recorder, index, time.committed(), () -> recorders.remove(recorder));
+            return new ReplicaView(state, recorder, index, time.committed(), () -> recorders.remove(recorder));
         } catch (RuntimeException failure) {
             recorders.remove(recorder);
             if (state != null) {

@@ -1,5 +1,7 @@
 /**
  * The rows of a replica as they are at one commit time, while the replica goes on.
+ *
+ * <p>Start at {@link io.partita.engine.partitions.partition.views.ReplicaView}.
  */
 @NullMarked
 package io.partita.engine.partitions.partition.views;

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A view is opened, learns its time, and is sealed when all such changes have arrived. Only then is it read. Safe for any number of threads.
  */
-public final class View implements AutoCloseable {
+public final class ReplicaView implements AutoCloseable {
 
     /** How many bytes of changes a view keeps before it knows which of them it needs. */
     private static final long MOST_UNSORTED_BYTES = 16L << 20;
@@ -74,7 +74,7 @@ public final class View implements AutoCloseable {
      * @param frozenIndex of the last command that the state has
      * @param openedAt not below the time of any change in the state
      */
-    View(OrderedStore.State state, Recorder recorder, long frozenIndex, long openedAt, Runnable onSealed) {
+    ReplicaView(OrderedStore.State state, Recorder recorder, long frozenIndex, long openedAt, Runnable onSealed) {
         this.ranges = recorder.ranges;
         this.state = state;
         this.recorder = recorder;
