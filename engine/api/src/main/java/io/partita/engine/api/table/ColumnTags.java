@@ -87,8 +87,8 @@ public final class ColumnTags {
         for (int number = 0; tags.containsKey(PREFIX + number); number++) {
             text.append(tags.get(PREFIX + number));
         }
-        // A driver of release 0.2.0 may leave a surplus tag. The packed columns end before it, if its length is one of
-        // Base64.
+        // A driver of release 0.2.0 may leave a surplus tag. The packed columns end before it,
+        // but Base64 refuses some lengths.
         text.setLength(text.length() - (text.length() > 1 && text.length() % 4 == 1 ? 1 : 0));
         if (text.isEmpty()) {
             return List.of();

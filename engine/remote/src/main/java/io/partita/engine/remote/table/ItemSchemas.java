@@ -65,8 +65,7 @@ final class ItemSchemas {
             } else if (!ServiceErrors.isDeniedByPolicy(failure)) {
                 throw failure;
             }
-            // Policies deny the system table whether it exists or not, so only the tags can show that there is a
-            // record.
+            // Policies deny the system table whether it exists or not, so only tags can show a record.
             boolean mayExist = shown == null || !hasTags(table) || SchemaTags.revision(shown) > 0;
             return fromTags(
                     table,

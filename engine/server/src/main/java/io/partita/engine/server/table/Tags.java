@@ -97,9 +97,8 @@ final class Tags {
             throw ServiceException.validation("The columns of table " + table.name()
                     + " do not fit into tags; alter it with a driver of release 0.3.0 or later");
         }
-        // A driver of release 0.2.0 removes surplus tags before it rewrites the others. Tools remove all tags that they
-        // do
-        // not manage. Neither means to remove declarations, and no driver removes that of a key.
+        // A driver of release 0.2.0 removes surplus tags before it rewrites the others. Tools remove all tags
+        // that they do not manage. Neither means to remove declarations, and no driver removes that of a key.
         boolean isRemoval = old.entrySet().containsAll(wanted.entrySet());
         boolean declaresKey =
                 schema.columns().stream().anyMatch(column -> table.key().contains(column.name()));
