@@ -51,6 +51,10 @@ public final class DoctoredEndpoint implements AutoCloseable {
 
     /** A request, with the values of its X-Amz-Target and X-Partita-Snapshot. The latter may be empty. */
     public record Request(String target, String snapshot, String body) {
+        public Request(String target, String body) {
+            this(target, "", body);
+        }
+
         public String operation() {
             return target.substring(target.indexOf('.') + 1);
         }
