@@ -96,7 +96,7 @@ final class JdbcTransactionClient {
         }
         String source = random.nextInt(4) == 0
                 ? "/*+ CONSISTENT SCAN(allow) */ id, l FROM lists WHERE kind || '' = 'list'"
-                : "/*+ CONSISTENT */ id, l FROM \"lists\".\"by_kind\" WHERE kind = 'list'";
+                : "id, l FROM \"lists\".\"by_kind\" WHERE kind = 'list'";
         Map<String, List<Integer>> reads = new HashMap<>();
         Map<String, Integer> appends = newElements(appendCount);
         long called = history.call();
