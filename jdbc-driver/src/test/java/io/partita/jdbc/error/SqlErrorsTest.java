@@ -65,7 +65,10 @@ class SqlErrorsTest {
         assertIs(SqlErrors.of(failure), expected.state(), expected.type());
         assertIs(SqlErrors.of(QueryException.of(failure)), expected.state(), expected.type());
         assertThat((Throwable) SqlErrors.of(failure))
-                .hasMessageStartingWith("what happened")
+                .hasMessage(
+                        code == ErrorCode.SNAPSHOT_GONE
+                                ? "what happened. Run the statement or its transaction again; if it takes longer than snapshotAge, raise that"
+                                : "what happened")
                 .hasCause(failure);
     }
 

@@ -1,12 +1,12 @@
 package io.partita.engine.consensus;
 
+import io.partita.engine.api.digest.Digests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ record SnapshotManifest(String groupId, long index, Map<String, FileContent> fil
     record FileContent(long bytes, String digest) {
 
         static FileContent of(Path file) throws IOException {
-            MessageDigest digest = sha256();
+            MessageDigest digest = Digests.sha256();
             long bytes = 0;
             byte[] buffer = new byte[BUFFER_BYTES];
             try (InputStream stream = Files.newInputStream(file)) {
@@ -78,14 +78,6 @@ record SnapshotManifest(String groupId, long index, Map<String, FileContent> fil
     }
 
     private static String digestOf(String text) {
-        return HexFormat.of().formatHex(sha256().digest(text.getBytes(StandardCharsets.ISO_8859_1)));
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        return HexFormat.of().formatHex(Digests.sha256().digest(text.getBytes(StandardCharsets.ISO_8859_1)));
     }
 }

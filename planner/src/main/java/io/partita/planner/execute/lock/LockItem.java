@@ -1,5 +1,6 @@
 package io.partita.planner.execute.lock;
 
+import io.partita.engine.api.digest.Digests;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.expression.Projection;
@@ -16,8 +17,6 @@ import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.model.catalog.SystemTables;
 import io.partita.planner.model.type.ValueJson;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -69,12 +68,8 @@ record LockItem(String id, @Nullable String version, boolean isExclusive, Map<St
     /** The id of the lock of a row. Keys can be too long for it, and other users should not see them. */
     static String id(String table, PrimaryKey key) {
         String text = ValueJson.of(key.partition()) + (key.sort() == null ? "" : "," + ValueJson.of(key.sort()));
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-            return table + "/" + Base64.getUrlEncoder().withoutPadding().encodeToString(digest);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        byte[] digest = Digests.sha256().digest(text.getBytes(StandardCharsets.UTF_8));
+        return table + "/" + Base64.getUrlEncoder().withoutPadding().encodeToString(digest);
     }
 
     /** A lock that has no item. */

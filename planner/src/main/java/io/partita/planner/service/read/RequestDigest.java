@@ -1,25 +1,19 @@
 package io.partita.planner.service.read;
 
+import io.partita.engine.api.digest.Digests;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.statement.StatementRequest;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** SHA-256 of what a page token is bound to: the text of the statement and the values of its parameters. */
 final class RequestDigest {
-    private final MessageDigest digest;
+    private final MessageDigest digest = Digests.sha256();
 
-    private RequestDigest() {
-        try {
-            digest = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java has SHA-256", impossible);
-        }
-    }
+    private RequestDigest() {}
 
     static byte[] of(byte[] bytes) {
         RequestDigest digest = new RequestDigest();

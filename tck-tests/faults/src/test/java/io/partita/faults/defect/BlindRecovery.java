@@ -7,7 +7,6 @@ import io.partita.engine.partitions.command.ShareState;
 import io.partita.engine.partitions.command.TransactionCommand.AskShare;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.replication.ReplicationGroup;
-import java.util.List;
 import java.util.function.Supplier;
 
 /** Recovery cancels a transaction without looking at the shares of its participants. */
@@ -15,16 +14,12 @@ public final class BlindRecovery implements Defect {
 
     @Override
     public ReplicationGroup group(ReplicationGroup sound, Supplier<Replica> replica) {
-        return new WrappedGroup(sound) {
+        return new OneByOneGroup(sound) {
             @Override
-            public List<Pending<Result>> propose(List<Command> commands) {
-                return commands.stream().map(this::proposeOne).toList();
-            }
-
-            private Pending<Result> proposeOne(Command command) {
+            Pending<Result> proposeOne(Command command) {
                 return command instanceof AskShare ask && ask.bars()
                         ? Pending.of(new Result.Vote(ShareState.ABSENT, 0, true))
-                        : super.propose(List.of(command)).get(0);
+                        : pass(command);
             }
         };
     }

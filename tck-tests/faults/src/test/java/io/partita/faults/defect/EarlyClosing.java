@@ -8,7 +8,6 @@ import io.partita.engine.partitions.command.TransactionCommand.AskShare;
 import io.partita.engine.partitions.command.TransactionCommand.CloseTime;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.replication.ReplicationGroup;
-import java.util.List;
 import java.util.function.Supplier;
 
 /** A replica set takes a time for closed without an entry in its log, and although prepared transactions can still commit before it. */
@@ -16,19 +15,15 @@ public final class EarlyClosing implements Defect {
 
     @Override
     public ReplicationGroup group(ReplicationGroup sound, Supplier<Replica> replica) {
-        return new WrappedGroup(sound) {
+        return new OneByOneGroup(sound) {
             @Override
-            public List<Pending<Result>> propose(List<Command> commands) {
-                return commands.stream().map(this::proposeOne).toList();
-            }
-
-            private Pending<Result> proposeOne(Command command) {
+            Pending<Result> proposeOne(Command command) {
                 if (command instanceof CloseTime) {
                     return Pending.of(Result.Done.DONE);
                 }
                 return command instanceof AskShare ask && !ask.bars()
                         ? Pending.of(new Result.Vote(ShareState.ABSENT, 0, true))
-                        : super.propose(List.of(command)).get(0);
+                        : pass(command);
             }
         };
     }

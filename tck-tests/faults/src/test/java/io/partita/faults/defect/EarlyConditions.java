@@ -19,15 +19,11 @@ public final class EarlyConditions implements Defect {
 
     @Override
     public ReplicationGroup group(ReplicationGroup sound, Supplier<Replica> replica) {
-        return new WrappedGroup(sound) {
+        return new OneByOneGroup(sound) {
             @Override
-            public List<Pending<Result>> propose(List<Command> commands) {
-                return commands.stream().map(this::proposeOne).toList();
-            }
-
-            private Pending<Result> proposeOne(Command command) {
+            Pending<Result> proposeOne(Command command) {
                 if (!(command instanceof PrepareShare prepare)) {
-                    return super.propose(List.of(command)).get(0);
+                    return pass(command);
                 } else if (!prepare.writes().stream().allMatch(write -> holds(write, replica.get()))) {
                     return Pending.failed(StoreException.conflict());
                 }
@@ -36,9 +32,7 @@ public final class EarlyConditions implements Defect {
                 List<ItemCommand> writes = prepare.writes().stream()
                         .map(EarlyConditions::withoutCondition)
                         .toList();
-                return super.propose(
-                                List.of(new PrepareShare(prepare.id(), prepare.plan(), writes, prepare.guards(), null)))
-                        .get(0);
+                return pass(new PrepareShare(prepare.id(), prepare.plan(), writes, prepare.guards(), null));
             }
         };
     }

@@ -7,7 +7,6 @@ import io.partita.engine.partitions.command.TransactionCommand.ReadItems;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.replication.ReplicationGroup;
 import java.util.Collections;
-import java.util.List;
 import java.util.function.Supplier;
 
 /** A read of several items passes over locks, and takes what each set has at its own moment. */
@@ -15,16 +14,10 @@ public final class HalfRead implements Defect {
 
     @Override
     public ReplicationGroup group(ReplicationGroup sound, Supplier<Replica> replica) {
-        return new WrappedGroup(sound) {
+        return new OneByOneGroup(sound) {
             @Override
-            public List<Pending<Result>> propose(List<Command> commands) {
-                return commands.stream().map(this::proposeOne).toList();
-            }
-
-            private Pending<Result> proposeOne(Command command) {
-                return command instanceof ReadItems read
-                        ? Pending.deferred(() -> readNow(read))
-                        : super.propose(List.of(command)).get(0);
+            Pending<Result> proposeOne(Command command) {
+                return command instanceof ReadItems read ? Pending.deferred(() -> readNow(read)) : pass(command);
             }
 
             private Result readNow(ReadItems read) {

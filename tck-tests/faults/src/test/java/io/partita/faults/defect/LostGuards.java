@@ -7,7 +7,6 @@ import io.partita.engine.partitions.command.TransactionCommand.PrepareShare;
 import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.replication.ReplicationGroup;
-import java.util.List;
 import java.util.function.Supplier;
 
 /** The ranges that a transaction has read are not guarded while it commits. */
@@ -15,13 +14,9 @@ public final class LostGuards implements Defect {
 
     @Override
     public ReplicationGroup group(ReplicationGroup sound, Supplier<Replica> replica) {
-        return new WrappedGroup(sound) {
+        return new OneByOneGroup(sound) {
             @Override
-            public List<Pending<Result>> propose(List<Command> commands) {
-                return commands.stream().map(this::proposeOne).toList();
-            }
-
-            private Pending<Result> proposeOne(Command command) {
+            Pending<Result> proposeOne(Command command) {
                 Command unguarded = within(
                         command,
                         step -> step instanceof PrepareShare piece
@@ -29,7 +24,7 @@ public final class LostGuards implements Defect {
                                 ? new PrepareShare(
                                         piece.id(), piece.plan(), piece.writes(), KeyRanges.NONE, piece.request())
                                 : step);
-                return super.propose(List.of(unguarded)).get(0);
+                return pass(unguarded);
             }
         };
     }

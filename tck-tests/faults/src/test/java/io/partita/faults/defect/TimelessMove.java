@@ -6,7 +6,6 @@ import io.partita.engine.partitions.command.MoveCommand;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.replication.ReplicationGroup;
-import java.util.List;
 import java.util.function.Supplier;
 
 /** A partition leaves the time of its old replica set behind, so the stamps of its items can go back. */
@@ -14,18 +13,14 @@ public final class TimelessMove implements Defect {
 
     @Override
     public ReplicationGroup group(ReplicationGroup sound, Supplier<Replica> replica) {
-        return new WrappedGroup(sound) {
+        return new OneByOneGroup(sound) {
             @Override
-            public List<Pending<Result>> propose(List<Command> commands) {
-                return commands.stream().map(this::proposeOne).toList();
-            }
-
-            private Pending<Result> proposeOne(Command command) {
+            Pending<Result> proposeOne(Command command) {
                 Command sent = command instanceof MoveCommand.CompleteMove move
                         ? new MoveCommand.CompleteMove(
                                 move.arrival(), move.attempt(), move.sequence(), move.progress(), 0)
                         : command;
-                return super.propose(List.of(sent)).get(0);
+                return pass(sent);
             }
         };
     }

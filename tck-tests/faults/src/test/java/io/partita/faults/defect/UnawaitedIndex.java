@@ -6,7 +6,6 @@ import io.partita.engine.partitions.command.IndexCommand;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.replication.ReplicationGroup;
-import java.util.List;
 import java.util.function.Supplier;
 
 /** A read of an index does not wait for its changes, because they count as taken in when they are only sent. */
@@ -14,14 +13,10 @@ public final class UnawaitedIndex implements Defect {
 
     @Override
     public ReplicationGroup group(ReplicationGroup sound, Supplier<Replica> replica) {
-        return new WrappedGroup(sound) {
+        return new OneByOneGroup(sound) {
             @Override
-            public List<Pending<Result>> propose(List<Command> commands) {
-                return commands.stream().map(this::proposeOne).toList();
-            }
-
-            private Pending<Result> proposeOne(Command command) {
-                Pending<Result> proposal = super.propose(List.of(command)).get(0);
+            Pending<Result> proposeOne(Command command) {
+                Pending<Result> proposal = pass(command);
                 return command instanceof IndexCommand.ApplyChanges ? Pending.of(Result.Done.DONE) : proposal;
             }
         };

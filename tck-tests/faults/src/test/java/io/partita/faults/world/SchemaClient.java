@@ -74,7 +74,7 @@ final class SchemaClient {
         scheduler.note("added " + column);
     }
 
-    /** It deletes items that nobody has written, so that the other histories stay as they are. */
+    /** It deletes absent items, so that the other histories stay as they are. */
     private void write(TableDescription read) {
         WriteOptions options =
                 WriteOptions.DEFAULT.withSchemaVersion(read.schemaStatus().version());

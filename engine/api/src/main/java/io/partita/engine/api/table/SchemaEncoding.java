@@ -1,5 +1,6 @@
 package io.partita.engine.api.table;
 
+import io.partita.engine.api.digest.Digests;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
@@ -12,7 +13,6 @@ import io.partita.engine.api.table.ColumnDefinition.Nullability;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -149,7 +149,7 @@ public final class SchemaEncoding {
      * @param identity differs between tables that have had the same name
      */
     public static long version(String table, String identity, TableSchema schema) {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Digests.sha256();
         add(digest, 'S', table);
         add(digest, 'S', identity);
         add(digest, encode(schema));
@@ -175,13 +175,5 @@ public final class SchemaEncoding {
 
     private static void add(MessageDigest digest, char kind, String text) {
         digest.update((kind + Integer.toString(text.length()) + ':' + text).getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
     }
 }

@@ -26,7 +26,6 @@ import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.command.MetadataCommand;
 import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.ClusterState;
-import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.metadata.NodeRegistration.Role;
 import io.partita.engine.partitions.metadata.PlacementPolicy;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
@@ -120,7 +119,7 @@ public final class NodeProcess implements AutoCloseable {
                 new MetadataChanges(metadata, view, scheduler), view, view::formed, new Adoption(sets));
         MoveRate rate = new MoveRate(options.network().moveBytesPerSecond(), nanoTime);
         BoundedClock bounded = new BoundedClock(environment.clock());
-        LongSupplier stamps = () -> view.featureLevel() < FeatureLevel.COMMIT_TIMES ? 0 : bounded.micros();
+        LongSupplier stamps = () -> view.hasCommitTimes() ? bounded.micros() : 0;
         ReplicaKeeper keeper = new ReplicaKeeper(
                 identity,
                 directory,

@@ -57,8 +57,8 @@ final class RemoteViews {
         if (holder != null) {
             return members.replica(holder).step(step);
         }
-        for (HostAndPort member : members.nearestFirst()) {
-            if (step instanceof ViewStep.Release || step instanceof ViewStep.Renew) {
+        if (step instanceof ViewStep.Release || step instanceof ViewStep.Renew) {
+            for (HostAndPort member : members.nearestFirst()) {
                 Pending<Long> unused = members.replica(member).step(step);
             }
         }

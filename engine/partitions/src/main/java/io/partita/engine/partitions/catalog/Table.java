@@ -101,6 +101,11 @@ public final class Table {
         return record == null ? null : record.fault();
     }
 
+    @Nullable
+    SchemaRecord schemaRecord() {
+        return record;
+    }
+
     /** The creation time and the schema record, at another version. */
     Revision revision(long newVersion) {
         return new Revision(created, newVersion, record);

@@ -28,8 +28,7 @@ public final class TableEncoding {
         document.put("id", AttributeValue.of(table.id()));
         document.put("version", AttributeValue.of(table.version()));
         document.put("created", AttributeValue.of(table.created().toString()));
-        DefinitionEncoding.write(
-                table.definition(), table.revision(table.version()).record(), document);
+        DefinitionEncoding.write(table.definition(), table.schemaRecord(), document);
         document.put("partitions", encode(table.partitions()));
         document.put("indexes", DefinitionEncoding.list(table.indexes(), TableEncoding::encode));
         return Item.of(document);

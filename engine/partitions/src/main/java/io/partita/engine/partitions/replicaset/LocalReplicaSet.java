@@ -48,7 +48,7 @@ public final class LocalReplicaSet implements ReplicaSet {
     private final LocalViews views;
 
     /**
-     * The set of a group; nobody measures what is asked for, and its views do not expire.
+     * The set of a group, without a meter of demand and without expiry of views.
      *
      * @param replica the replica in this process as it is now; after a snapshot has been installed it is another one
      */

@@ -52,4 +52,9 @@ public interface CatalogSource {
     default int featureLevel() {
         return FeatureLevel.CURRENT;
     }
+
+    /** Whether commands may use what {@link FeatureLevel#COMMIT_TIMES} adds. */
+    default boolean hasCommitTimes() {
+        return featureLevel() >= FeatureLevel.COMMIT_TIMES;
+    }
 }

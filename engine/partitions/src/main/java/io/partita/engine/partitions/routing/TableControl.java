@@ -96,8 +96,8 @@ public final class TableControl {
                     : named.with(alter.schema(), alter.otherTags());
             TableValidation.check(definition);
             replace(table, definition);
-            if (hasRecords()) {
-                // They were checked against the old schema, so whoever fills a new column has to see their items.
+            if (catalog.hasCommitTimes()) {
+                // Prepared transactions have passed the old schema, so the backfill of a new column has to see them.
                 table.sets().forEach(id -> sets.set(id).endTransactions(table.id()));
             }
             return true;
@@ -128,15 +128,11 @@ public final class TableControl {
 
     /** @throws StoreException NOT_SUPPORTED if only a record can hold the definition, and a node knows no records */
     private boolean storesAsRecord(TableDefinition definition) {
-        if (!hasRecords() && definition.schema().hasComments()) {
+        if (!catalog.hasCommitTimes() && definition.schema().hasComments()) {
             throw new StoreException(
                     ErrorCode.NOT_SUPPORTED, "Comments need feature level 3; upgrade all nodes of the cluster");
         }
-        return hasRecords();
-    }
-
-    private boolean hasRecords() {
-        return catalog.featureLevel() >= FeatureLevel.COMMIT_TIMES;
+        return catalog.hasCommitTimes();
     }
 
     private void addIndex(TableUpdate.AddIndex add) {
@@ -202,7 +198,8 @@ public final class TableControl {
                 table.created(),
                 sizes.getOrDefault(table.id(), Size.ZERO),
                 indexes,
-                new TableDescription.SchemaStatus(table.schemaVersion(), hasRecords(), table.schemaFault()));
+                new TableDescription.SchemaStatus(
+                        table.schemaVersion(), catalog.hasCommitTimes(), table.schemaFault()));
     }
 
     /** The catalog is in memory, and would answer for ever. */

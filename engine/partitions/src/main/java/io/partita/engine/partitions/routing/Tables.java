@@ -64,7 +64,7 @@ final class Tables {
     }
 
     boolean hasCommitTimes() {
-        return source.featureLevel() >= FeatureLevel.COMMIT_TIMES;
+        return source.hasCommitTimes();
     }
 
     /** Whether {@link #following} tries again after a failure. */

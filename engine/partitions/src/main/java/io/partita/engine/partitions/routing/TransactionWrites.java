@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.routing;
 
+import io.partita.engine.api.digest.Digests;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
@@ -26,7 +27,6 @@ import io.partita.engine.partitions.transaction.Coordinator.Part;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -210,19 +210,11 @@ final class TransactionWrites {
         if (token == null) {
             return null;
         }
-        MessageDigest digest = sha256();
+        MessageDigest digest = Digests.sha256();
         digest.update(token.variant().getBytes(StandardCharsets.UTF_8));
         for (Part part : parts) {
             digest.update(ItemCommandEncoding.write(part.write()).toByteArray());
         }
         return coordinator.repeatable(token.text(), digest.digest());
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
     }
 }

@@ -111,11 +111,6 @@ public final class Coordinator {
      */
     public record Part(int replicaSetId, ItemCommand write) {}
 
-    /** Writes the items of a transaction that has read no ranges. */
-    public Result write(List<Part> parts, @Nullable RepeatableRequest request) {
-        return write(parts, request, ReadGuards.NONE);
-    }
-
     /**
      * Writes all items or none.
      *

@@ -43,8 +43,10 @@ record SetWrites(List<Integer> positions, List<ItemCommand> writes) {
         int begin = 0;
         long bytes = 0;
         for (int end = 1; end <= writes.size(); end++) {
-            bytes += ItemCommandEncoding.write(writes.get(end - 1)).length();
-            if (end == writes.size() || end - begin == Participants.PIECE_ITEMS || bytes >= Participants.PIECE_BYTES) {
+            boolean isLast = end == writes.size() || end - begin == Participants.PIECE_ITEMS;
+            // Measuring a write means encoding it, which the last one of a piece does not need.
+            bytes += isLast ? 0 : ItemCommandEncoding.write(writes.get(end - 1)).length();
+            if (isLast || bytes >= Participants.PIECE_BYTES) {
                 pieces.add(new SetWrites(positions.subList(begin, end), writes.subList(begin, end)));
                 begin = end;
                 bytes = 0;

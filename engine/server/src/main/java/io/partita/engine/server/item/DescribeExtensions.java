@@ -5,6 +5,7 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.server.call.Answer;
 import io.partita.engine.server.call.Call;
 import io.partita.engine.server.call.Operation;
+import io.partita.engine.server.call.TagsAnswer;
 import io.partita.engine.server.wire.Structure;
 import java.io.IOException;
 import java.util.Map;

@@ -5,7 +5,7 @@ enum StoreKind {
     /** On a log of its own. Version 2 keeps older releases from reading items that have commit times. */
     LOGGED("version 2", "version 1"),
 
-    /** On a log that somebody else keeps. The feature level of the cluster says what its rows may hold. */
+    /** On the log of a replica set. The feature level of the cluster says what its rows may hold. */
     UNLOGGED("version 1 without log", "version 1 without log");
 
     private final String version;

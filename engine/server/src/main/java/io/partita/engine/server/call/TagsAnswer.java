@@ -1,13 +1,12 @@
-package io.partita.engine.server.item;
+package io.partita.engine.server.call;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.partita.engine.server.call.Answer;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Named texts in the shape of an answer to ListTagsOfResource, so that an SDK reads them. */
-record TagsAnswer(Map<String, String> values) implements Answer {
+/** The answer to ListTagsOfResource. Partita's own operations answer named texts in this shape, so that an SDK reads them. */
+public record TagsAnswer(Map<String, String> values) implements Answer {
 
     @Override
     public void write(JsonGenerator json) throws IOException {
