@@ -49,7 +49,7 @@ class RollingRestartTest {
                     () -> assertThatThrownBy(() -> commitTwoItems(cluster))
                             .hasMessageContaining("has no transactions"));
             commitTwoItems(cluster);
-            checkTransactions(cluster);
+            checkTransactions(cluster, true);
         }
     }
 
@@ -62,8 +62,11 @@ class RollingRestartTest {
             install(cluster, System.getProperty("released.jar"));
             restartAll(
                     cluster,
-                    () -> assertThatCode(() -> checkTransactions(cluster)).doesNotThrowAnyException());
+                    () -> assertThatCode(() -> checkTransactions(cluster, false))
+                            .doesNotThrowAnyException());
             commitTwoItems(cluster);
+            TransactionLoad.dropTables(cluster);
+            checkTransactions(cluster, true);
         }
     }
 
@@ -73,8 +76,8 @@ class RollingRestartTest {
         }
     }
 
-    private static void checkTransactions(ProcessCluster cluster) throws Exception {
-        try (TransactionLoad transactions = new TransactionLoad(cluster, 1, false)) {
+    private static void checkTransactions(ProcessCluster cluster, boolean hasSnapshots) throws Exception {
+        try (TransactionLoad transactions = new TransactionLoad(cluster, 1, hasSnapshots)) {
             transactions.awaitAnswers(WRITES);
             transactions.check();
         }

@@ -51,6 +51,16 @@ final class TransactionLoad implements AutoCloseable {
                         () -> run(node, seed + node), task -> new Thread(task, "transactions").start())));
     }
 
+    /** Makes room for another load. */
+    static void dropTables(ProcessCluster cluster) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(cluster.urlFrom(0));
+                Statement statement = connection.createStatement()) {
+            for (String table : List.of("lists", "shapes", "filler", "accounts")) {
+                statement.execute("DROP TABLE " + table);
+            }
+        }
+    }
+
     private void run(int node, long seed) {
         try (Connection connection = DriverManager.getConnection(cluster.urlFrom(node))) {
             JdbcTransactionClient client = new JdbcTransactionClient(connection, history, seed, hasSnapshots);

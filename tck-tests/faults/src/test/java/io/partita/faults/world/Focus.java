@@ -13,6 +13,8 @@ enum Focus {
     TIMES,
     /** Clients that add columns. */
     SCHEMAS,
+    /** Clients that lock rows. */
+    LOCKS,
     /** A node that can be spared, and an operator who removes it. */
     REMOVAL
 }

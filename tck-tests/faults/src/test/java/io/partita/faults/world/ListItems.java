@@ -40,21 +40,31 @@ final class ListItems {
         return new GetRequest(Schema.TABLE, key(list), Projection.ALL, true);
     }
 
-    static WriteRequest appending(String list, int element, WriteOptions options) {
+    static Update.Action append(int element) {
         Update.Value before = new Update.IfNotExists(ELEMENTS, new Update.Constant(AttributeValue.of(List.of())));
         Update.Value added = new Update.Constant(AttributeValue.of(List.of(AttributeValue.of(element))));
-        Update update = new Update(List.of(
-                new Update.SetTo(ELEMENTS, new Update.ListAppend(before, added)),
-                new Update.SetTo(Path.of("g"), new Update.Constant(GROUP))));
+        return new Update.SetTo(ELEMENTS, new Update.ListAppend(before, added));
+    }
+
+    static WriteRequest appending(String list, int element, WriteOptions options) {
+        Update update =
+                new Update(List.of(append(element), new Update.SetTo(Path.of("g"), new Update.Constant(GROUP))));
         return new WriteRequest.UpdateItem(Schema.TABLE, key(list), update, options);
     }
 
     /** The elements of an item or index entry that was read. Its commit time is noted. */
     List<Integer> elements(@Nullable Item item) {
+        List<Integer> elements = numbers(item);
+        if (item != null && !elements.isEmpty()) {
+            times.note(Schema.keyOf(item).partition(), elements.size(), item);
+        }
+        return elements;
+    }
+
+    static List<Integer> numbers(@Nullable Item item) {
         if (item == null || !(item.get("l") instanceof ListValue list)) {
             return List.of();
         }
-        times.note(Schema.keyOf(item).partition(), list.elements().size(), item);
         return list.elements().stream()
                 .map(element -> ((NumberValue) element).value().intValueExact())
                 .toList();

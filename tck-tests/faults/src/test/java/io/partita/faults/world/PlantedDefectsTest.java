@@ -23,6 +23,7 @@ import io.partita.faults.defect.SecondFounding;
 import io.partita.faults.defect.StaleStrongRead;
 import io.partita.faults.defect.TimelessMove;
 import io.partita.faults.defect.UnawaitedIndex;
+import io.partita.faults.defect.UncheckedLocks;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.DynamicTest;
@@ -51,6 +52,7 @@ final class PlantedDefectsTest {
                 planted(new UnawaitedIndex(), 11, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new HalfLargeCommit(), 2, Focus.TRANSACTIONS, "Half of a transaction|acknowledged is lost"),
                 planted(new LostGuards(), 43, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
+                planted(new UncheckedLocks(), 1, Focus.LOCKS, NOT_SERIALIZABLE),
                 planted(new BlindAlter(), 1, Focus.SCHEMAS, "lacks an acknowledged column"),
                 planted(new ForgottenTokens(), 44, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new EarlyConditions(), 69, Focus.TRANSACTIONS, NOT_SERIALIZABLE),

@@ -27,11 +27,13 @@ public final class World {
     private static final int PARTITION_KEYS = 3;
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final int ATTEMPTS = 300;
+    private static final List<Focus> TURNS = List.of(Focus.SCHEMAS, Focus.NONE, Focus.LOCKS, Focus.NONE);
 
     private final Scheduler scheduler;
     private final WorldCluster cluster;
     private final Histories histories = new Histories();
     private final ListHistory listHistory = new ListHistory();
+    private final ListHistory lockHistory = new ListHistory();
     private final CommitTimes commitTimes = new CommitTimes();
     private final SchemaHistory schemaHistory = new SchemaHistory();
     private final Random random;
@@ -59,7 +61,7 @@ public final class World {
      * @throws AssertionError if something was not as it must be; says how to have it again
      */
     public static Summary live(long seed, Defect defect) {
-        return live(seed, defect, seed % 3 == 0 ? Focus.SCHEMAS : Focus.NONE);
+        return live(seed, defect, TURNS.get(Math.floorMod(seed, TURNS.size())));
     }
 
     static Summary live(long seed, Defect defect, Focus focus) {
@@ -93,6 +95,9 @@ public final class World {
         untilDone(store -> {
             var unused = store.createTable(Schema.definition());
         });
+        if (focus == Focus.LOCKS) {
+            untilDone(store -> store.createTable(LockingClient.TABLE));
+        }
         Faults faults = new Faults(cluster);
         scheduler.start(new Group("faults"), "faults", faults::happen);
         use();
@@ -110,6 +115,8 @@ public final class World {
                     "The table",
                     SchemaClient.columns(store.describeTable(Schema.TABLE)),
                     schemaHistory.acknowledged()));
+        } else if (focus == Focus.LOCKS) {
+            untilDone(store -> lockHistory.check(LockingClient.last(store)));
         }
         untilDone(Agreement::checkIndexes);
         untilDone(Agreement::checkLateIndex);
@@ -124,24 +131,21 @@ public final class World {
         Group group = new Group("clients");
         List<CompletableFuture<Boolean>> done = new ArrayList<>();
         for (int i = 0; i < clients; i++) {
-            CompletableFuture<Boolean> ended = new CompletableFuture<>();
-            done.add(ended);
             int operations = 10 + random.nextInt(30);
             RandomClient client = new RandomClient(cluster, histories, PARTITION_KEYS);
-            scheduler.start(group, "client " + i, () -> {
-                client.use(operations);
-                ended.complete(true);
-            });
+            done.add(start(group, "client " + i, () -> client.use(operations)));
         }
         for (int i = focus == Focus.TRANSACTIONS || focus == Focus.TIMES ? 5 : random.nextInt(5); i > 1; i--) {
-            CompletableFuture<Boolean> ended = new CompletableFuture<>();
-            done.add(ended);
             int transactions = 10 + random.nextInt(30);
-            scheduler.start(group, "transactions " + i, () -> {
-                new TransactionClient(cluster, listHistory, commitTimes).use(transactions);
-                ended.complete(true);
-            });
+            done.add(start(
+                    group,
+                    "transactions " + i,
+                    () -> new TransactionClient(cluster, listHistory, commitTimes).use(transactions)));
         }
+        for (int i = focus == Focus.LOCKS ? 4 : 0; i > 0; i--) {
+            done.add(start(group, "locks " + i, () -> new LockingClient(cluster, lockHistory).use(10)));
+        }
+
         for (int i = focus == Focus.SCHEMAS ? 3 : 0; i > 0; i--) {
             scheduler.start(group, "schema " + i, () -> new SchemaClient(cluster, schemaHistory).use(30));
         }
@@ -159,6 +163,15 @@ public final class World {
             throw new AssertionError("The clients do not come to an end: " + cluster);
         }
         scheduler.end(group);
+    }
+
+    private CompletableFuture<Boolean> start(Group group, String name, Runnable client) {
+        CompletableFuture<Boolean> ended = new CompletableFuture<>();
+        scheduler.start(group, name, () -> {
+            client.run();
+            ended.complete(true);
+        });
+        return ended;
     }
 
     private static void awaitFilled(ItemStore store) {

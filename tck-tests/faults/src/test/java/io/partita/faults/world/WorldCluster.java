@@ -70,7 +70,7 @@ final class WorldCluster {
 
     private static int spareSites(Random random, Focus focus) {
         return switch (focus) {
-            case NONE, SCHEMAS -> random.nextInt(3);
+            case NONE, SCHEMAS, LOCKS -> random.nextInt(3);
             case REMOVAL -> 1;
             case TRANSACTIONS, PARTITIONS, TIMES -> 0;
         };

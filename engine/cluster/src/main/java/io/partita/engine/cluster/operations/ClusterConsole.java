@@ -37,15 +37,19 @@ import java.util.function.LongSupplier;
 public final class ClusterConsole implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final Duration SEARCH = Duration.ofSeconds(10);
+    private static final Duration ELECTION = Duration.ofSeconds(3);
+    private static final Duration PAUSE = Duration.ofMillis(100);
 
     private final List<HostAndPort> contacts;
     private final SocketMessenger messenger;
     private final ClusterClient client;
     private final ReplicaSet metadata;
+    private final LongSupplier nanoTime;
     private ClusterKnowledge known = ClusterKnowledge.NOTHING;
 
     private ClusterConsole(List<HostAndPort> contacts, MessagingOptions options, LongSupplier nanoTime) {
         this.contacts = List.copyOf(contacts);
+        this.nanoTime = nanoTime;
         this.messenger = SocketMessenger.start(options, nanoTime);
         this.client = new ClusterClient(messenger, "", PATIENCE);
         // Somebody who takes no requests has no address; this one is nobody's.
@@ -99,6 +103,23 @@ public final class ClusterConsole implements AutoCloseable {
      * @throws StoreException UNAVAILABLE if nobody can say
      */
     public ClusterKnowledge look() {
+        long begun = nanoTime.getAsLong();
+        while (true) {
+            try {
+                return lookOnce();
+            } catch (StoreException failure) {
+                // A cluster that is known may be changing its leader, for instance after a drain.
+                boolean mayPass = failure.code() == ErrorCode.UNAVAILABLE
+                        && !known.state().nodes().isEmpty();
+                if (!mayPass || nanoTime.getAsLong() - begun > ELECTION.toNanos()) {
+                    throw failure;
+                }
+            }
+            Waiting.THREAD.pause(PAUSE);
+        }
+    }
+
+    private ClusterKnowledge lookOnce() {
         StoreException failure = new StoreException(ErrorCode.UNAVAILABLE, "Name at least one node of the cluster");
         Set<HostAndPort> asked = new LinkedHashSet<>(contacts);
         for (HostAndPort contact : contacts) {

@@ -59,7 +59,7 @@ record SnapshotReads(ReplicaSets sets, SnapshotId id, int expected) implements S
         }
         for (int replicaSetId : candidates) {
             try {
-                return reading.apply(sets.set(replicaSetId).view(id.view()));
+                return reading.apply(view(replicaSetId));
             } catch (StoreException failure) {
                 if (failure.code() != ErrorCode.MOVED) {
                     throw failure;
@@ -67,5 +67,14 @@ record SnapshotReads(ReplicaSets sets, SnapshotId id, int expected) implements S
             }
         }
         throw CatalogRefusals.moved();
+    }
+
+    /** A set that this node does not know is new or made up. The caller reads the catalog again, as after a move. */
+    private SetReads view(int replicaSetId) {
+        try {
+            return sets.set(replicaSetId).view(id.view());
+        } catch (StoreException unknownSet) {
+            throw CatalogRefusals.moved();
+        }
     }
 }

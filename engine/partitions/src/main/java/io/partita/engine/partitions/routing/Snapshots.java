@@ -227,7 +227,8 @@ final class Snapshots {
                 } else if (isRefreshed) {
                     throw new StoreException(
                             ErrorCode.SNAPSHOT_GONE,
-                            "The table or index is not in the snapshot: it was created or truncated after it");
+                            "The table or index is not in the snapshot: it was created or truncated after it, or the id is not"
+                                    + " one that OpenSnapshot has returned");
                 }
                 Catalog unused = tables.refreshed();
             }

@@ -17,7 +17,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster of three nodes in this process, each behind a server. Its tables are dropped where a file ends. */
-final class ClusterHome implements Home {
+public final class ClusterHome implements Home {
     private static final int NODES = 3;
 
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
@@ -27,7 +27,7 @@ final class ClusterHome implements Home {
     private @Nullable String url;
 
     /** A cluster that keeps its data in a directory, and is started by whoever opens it first. */
-    ClusterHome(Path directory, int partitionsPerTable) {
+    public ClusterHome(Path directory, int partitionsPerTable) {
         this.directory = directory;
         this.partitionsPerTable = partitionsPerTable;
     }
@@ -70,7 +70,7 @@ final class ClusterHome implements Home {
     }
 
     /** Stops the nodes. */
-    void stop() throws Exception {
+    public void stop() throws Exception {
         while (!opened.isEmpty()) {
             opened.pop().close();
         }

@@ -3,7 +3,7 @@ package io.partita.tck.sql.golden;
 import java.util.Map;
 
 /** Where a golden file is run: a database of its own. */
-interface Home {
+public interface Home {
     /** Makes the database and says its URL. */
     String open();
 

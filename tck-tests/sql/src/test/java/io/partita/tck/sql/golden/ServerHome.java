@@ -13,7 +13,7 @@ import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /** A Partita server in this process, over a store in memory. */
-final class ServerHome implements Home {
+public final class ServerHome implements Home {
 
     private @Nullable ItemStore store;
     private @Nullable PartitaServer server;

@@ -13,14 +13,15 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A statement on the table t, and what it does to a map from the keys of t to its values. The even keys are one group, and the odd ones another.
+ * A statement on the table cells, and what it does to a map from the keys of cells to its values. The even keys are one group, and the odd ones another.
  *
  * @param effect changes the map, and returns the answer
  */
 record RowStatement(String sql, boolean writes, Function<NavigableMap<Integer, Integer>, List<Integer>> effect) {
+    private static final String LOCKING = " FOR UPDATE NOWAIT";
 
-    static final String TABLE = "CREATE TABLE t (part INT, id INT, tag INT, v INT, PRIMARY KEY (part, id))";
-    static final String INDEX = "CREATE INDEX by_tag ON t (tag)";
+    static final String TABLE = "CREATE TABLE cells (part INT, id INT, tag INT, v INT, PRIMARY KEY (part, id))";
+    static final String INDEX = "CREATE INDEX by_tag ON cells (tag)";
 
     private static final int KEYS = 4;
 
@@ -30,26 +31,27 @@ record RowStatement(String sql, boolean writes, Function<NavigableMap<Integer, I
         String key = "part = " + id % 2 + " AND id = " + id;
         String group = (random.nextBoolean() ? "part = " : "tag = ") + id % 2;
         IntPredicate isOfGroup = other -> other % 2 == id % 2;
-        return switch (random.nextInt(9)) {
+        return switch (random.nextInt(10)) {
             case 0, 1 -> select(key, other -> other == id);
             case 2 -> select(group, isOfGroup);
             case 3 -> select("v > 0", other -> true);
             case 4 ->
                 new RowStatement(
-                        "SELECT COUNT(*) FROM t WHERE " + group,
+                        "SELECT COUNT(*) FROM cells WHERE " + group,
                         false,
                         rows -> List.of(keys(rows, isOfGroup).size()));
             case 5 -> insert(id, value);
             case 6 ->
-                change("UPDATE t SET v = v + " + value + " WHERE " + key, other -> other == id, old -> old + value);
-            case 7 -> change("UPDATE t SET v = " + value + " WHERE " + group, isOfGroup, old -> value);
-            default -> change("DELETE FROM t WHERE " + key, other -> other == id, old -> null);
+                change("UPDATE cells SET v = v + " + value + " WHERE " + key, other -> other == id, old -> old + value);
+            case 7 -> change("UPDATE cells SET v = " + value + " WHERE " + group, isOfGroup, old -> value);
+            case 8 -> locking(select(key, other -> other == id));
+            default -> change("DELETE FROM cells WHERE " + key, other -> other == id, old -> null);
         };
     }
 
     static RowStatement insert(int id, int value) {
         return new RowStatement(
-                "INSERT INTO t VALUES (" + id % 2 + ", " + id + ", " + id % 2 + ", " + value
+                "INSERT INTO cells VALUES (" + id % 2 + ", " + id + ", " + id % 2 + ", " + value
                         + ") ON CONFLICT DO NOTHING",
                 true,
                 rows -> List.of(rows.putIfAbsent(id, value) == null ? 1 : 0));
@@ -61,9 +63,17 @@ record RowStatement(String sql, boolean writes, Function<NavigableMap<Integer, I
 
     private static RowStatement select(String condition, IntPredicate isWanted) {
         return new RowStatement(
-                "SELECT v FROM t WHERE " + condition + " ORDER BY id",
+                "SELECT v FROM cells WHERE " + condition + " ORDER BY id",
                 false,
                 rows -> keys(rows, isWanted).stream().map(rows::get).toList());
+    }
+
+    private static RowStatement locking(RowStatement query) {
+        return new RowStatement(query.sql() + LOCKING, false, query.effect());
+    }
+
+    boolean locks() {
+        return sql.endsWith(LOCKING);
     }
 
     private static RowStatement change(String sql, IntPredicate isWanted, Function<Integer, @Nullable Integer> next) {

@@ -49,7 +49,7 @@ final class Schedule {
     /** Runs a schedule. The connections have no auto-commit, and the observer has it. */
     Schedule(Random random, List<Connection> connections, Connection observer) throws SQLException {
         this.observer = observer;
-        new RowStatement("DELETE FROM t", true, rows -> List.of()).run(observer);
+        new RowStatement("DELETE FROM cells", true, rows -> List.of()).run(observer);
         for (int id : random.ints(3, 0, 4).toArray()) {
             RowStatement insert = RowStatement.insert(id, 1 + id);
             assertThat(insert.run(observer)).isEqualTo(insert.effect().apply(initial));
@@ -82,7 +82,7 @@ final class Schedule {
             session.after = committed;
             log.add(name + "COMMIT -> " + committed);
         } catch (SQLException failure) {
-            assertThat(failure.getSQLState()).as(failure + " after " + this).isIn("40001", "23505");
+            assertThat(failure.getSQLState()).as(failure + " after " + this).isIn("40001", "23505", "55P03");
             log.add(name + failure.getSQLState());
             session.connection.rollback();
             assertThat(read()).as("the rows after " + this).isEqualTo(committed);
@@ -93,7 +93,7 @@ final class Schedule {
     private NavigableMap<Integer, Integer> read() throws SQLException {
         NavigableMap<Integer, Integer> rows = new TreeMap<>();
         try (Statement statement = observer.createStatement();
-                ResultSet all = statement.executeQuery("SELECT id, v FROM t")) {
+                ResultSet all = statement.executeQuery("SELECT id, v FROM cells")) {
             while (all.next()) {
                 rows.put(all.getInt(1), all.getInt(2));
             }
@@ -133,6 +133,17 @@ final class Schedule {
                                         .takeWhile(step -> !step.statement().writes())
                                         .count())
                         .allMatch(step -> isAnswerOf(step, step.committed())));
+    }
+
+    /** Whether each row that a committed transaction has locked before its first write was unchanged until that commit. */
+    boolean keepsLockedRows() {
+        return sessions.stream()
+                .filter(session -> session.isCommitted)
+                .allMatch(session -> session.steps.stream()
+                        .takeWhile(step -> !step.statement().writes())
+                        .filter(step ->
+                                step.statement().locks() && !step.answer().isEmpty())
+                        .allMatch(step -> isAnswerOf(step, session.before)));
     }
 
     private static boolean isAnswerOf(Step step, NavigableMap<Integer, Integer> rows) {

@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.tck.fixtures.Seeds;
+import io.partita.tck.sql.golden.ClusterHome;
+import io.partita.tck.sql.golden.Home;
+import io.partita.tck.sql.golden.ServerHome;
+import io.partita.tck.sql.postgresql.PostgreSqlServer;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -12,7 +17,9 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Two and three connections have no outcome that PostgreSQL's isolation level of the same name forbids.
@@ -20,36 +27,79 @@ import org.junit.jupiter.api.Test;
  * <p>Source: <a href="https://www.postgresql.org/docs/15/transaction-iso.html">Transaction Isolation</a>.
  */
 class SchedulesTest {
-
     private static final int SCHEDULES = Integer.getInteger("schedules", 400);
+    private static final Predicate<Schedule> READ_COMMITTED =
+            schedule -> schedule.readsWhatIsCommitted() && schedule.losesNoUpdate() && schedule.keepsLockedRows();
 
-    @Test
-    void serializableTransactionsHaveAnOrder() throws SQLException {
-        check(Connection.TRANSACTION_SERIALIZABLE, Schedule::isSerializable);
+    private interface Connector {
+        Connection connect() throws SQLException;
     }
 
     @Test
-    void readCommittedSeesNothingUncommittedAndLosesNoUpdate() throws SQLException {
-        check(
-                Connection.TRANSACTION_READ_COMMITTED,
-                schedule -> schedule.readsWhatIsCommitted() && schedule.losesNoUpdate());
+    void embedded() throws SQLException {
+        checkLevels(inMemory(), SCHEDULES);
+    }
+
+    @Test
+    void onAServer() throws SQLException {
+        Home server = new ServerHome();
+        try {
+            checkLevels(at(server.open()), SCHEDULES / 16);
+        } finally {
+            server.close();
+        }
+    }
+
+    @Test
+    @Tag("cluster")
+    void inACluster(@TempDir Path directory) throws Exception {
+        ClusterHome cluster = new ClusterHome(directory, 4);
+        try {
+            checkLevels(at(cluster.open()), SCHEDULES / 16);
+        } finally {
+            cluster.stop();
+        }
+    }
+
+    /** So the rules are those of PostgreSQL. A statement that would wait for a lock fails there instead. */
+    @Test
+    @Tag("postgresql")
+    void postgreSqlKeepsTheSameRules() throws Exception {
+        try (PostgreSqlServer server = PostgreSqlServer.start()) {
+            checkLevels(() -> server.connect("options=-c%20lock_timeout=5"), SCHEDULES);
+        }
     }
 
     /** So the schedules contain what the stronger level has to prevent. */
     @Test
     void readCommittedIsNotSerializable() {
-        assertThatThrownBy(() -> check(Connection.TRANSACTION_READ_COMMITTED, Schedule::isSerializable))
+        assertThatThrownBy(() ->
+                        check(inMemory(), SCHEDULES, Connection.TRANSACTION_READ_COMMITTED, Schedule::isSerializable))
                 .hasMessageContaining("the schedule on");
     }
 
-    private static void check(int isolation, Predicate<Schedule> isAllowed) throws SQLException {
+    private static Connector inMemory() {
+        return at("jdbc:partita:mem:schedules-" + UUID.randomUUID());
+    }
+
+    private static Connector at(String url) {
+        return () -> DriverManager.getConnection(url + "?consistentReads=true");
+    }
+
+    private static void checkLevels(Connector database, int schedules) throws SQLException {
+        check(database, schedules, Connection.TRANSACTION_SERIALIZABLE, Schedule::isSerializable);
+        check(database, schedules, Connection.TRANSACTION_READ_COMMITTED, READ_COMMITTED);
+    }
+
+    private static void check(Connector database, int schedules, int isolation, Predicate<Schedule> isAllowed)
+            throws SQLException {
         Random random = new Random(Seeds.fresh());
-        String url = "jdbc:partita:mem:schedules-" + UUID.randomUUID();
-        try (Connection observer = DriverManager.getConnection(url);
-                Connection first = DriverManager.getConnection(url);
-                Connection second = DriverManager.getConnection(url);
-                Connection third = DriverManager.getConnection(url);
+        try (Connection observer = database.connect();
+                Connection first = database.connect();
+                Connection second = database.connect();
+                Connection third = database.connect();
                 Statement statement = observer.createStatement()) {
+            statement.execute("DROP TABLE IF EXISTS cells");
             statement.execute(RowStatement.TABLE);
             statement.execute(RowStatement.INDEX);
             List<Connection> connections = List.of(first, second, third);
@@ -58,7 +108,7 @@ class SchedulesTest {
                 connection.setTransactionIsolation(isolation);
             }
             int commits = 0;
-            for (int i = 0; i < SCHEDULES; i++) {
+            for (int i = 0; i < schedules; i++) {
                 Schedule schedule = new Schedule(random, connections.subList(0, 2 + i % 2), observer);
                 assertThat(isAllowed.test(schedule))
                         .as("%s is allowed", schedule)
@@ -67,7 +117,7 @@ class SchedulesTest {
             }
             assertThat(commits)
                     .as("more than one transaction of a schedule commits")
-                    .isGreaterThan(SCHEDULES * 3 / 2);
+                    .isGreaterThan(schedules * 5 / 4);
         }
     }
 }
