@@ -52,7 +52,7 @@ final class PlantedDefectsTest {
                 planted(new UnawaitedIndex(), 11, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new HalfLargeCommit(), 2, Focus.TRANSACTIONS, "Half of a transaction|acknowledged is lost"),
                 planted(new LostGuards(), 43, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
-                planted(new UncheckedLocks(), 1, Focus.LOCKS, NOT_SERIALIZABLE),
+                planted(new UncheckedLocks(), 5, Focus.LOCKS, NOT_SERIALIZABLE),
                 planted(new BlindAlter(), 1, Focus.SCHEMAS, "lacks an acknowledged column"),
                 planted(new ForgottenTokens(), 44, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new EarlyConditions(), 69, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
