@@ -19,6 +19,7 @@
     <excluded.dynalite>dynalite</excluded.dynalite>
     <excluded.cluster>cluster</excluded.cluster>
     <excluded.postgresql>postgresql</excluded.postgresql>
+    <golden.turns>true</golden.turns>
   </properties>
 
   <dependencies>
@@ -83,6 +84,7 @@
           <systemPropertyVariables>
             <!-- Recorded plans must not change because a slow run learns the sizes of its tables half-way. -->
             <partita.refreshMillis>86400000</partita.refreshMillis>
+            <golden.turns>${golden.turns}</golden.turns>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -94,6 +96,7 @@
       <id>short-cluster</id>
       <properties>
         <excluded.cluster>none</excluded.cluster>
+        <golden.turns>false</golden.turns>
       </properties>
     </profile>
     <profile>
@@ -106,6 +109,7 @@
       <id>cluster</id>
       <properties>
         <excluded.cluster>none</excluded.cluster>
+        <golden.turns>false</golden.turns>
       </properties>
     </profile>
     <profile>

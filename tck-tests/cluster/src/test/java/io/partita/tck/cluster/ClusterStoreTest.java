@@ -1,11 +1,11 @@
 package io.partita.tck.cluster;
 
-import org.junit.jupiter.api.Tag;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.contract.ItemStoreContract;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract, on a cluster of three nodes, seen from one that does not lead, with tables in sixteen pieces. */

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.DynamicTest;
@@ -33,6 +34,9 @@ class GoldenTest {
 
     private static final boolean RECORD = Boolean.getBoolean("golden.record");
 
+    /** Whether a file runs either on disk or over HTTP, which saves a third of the time. CI runs each on both. */
+    private static final boolean TAKES_TURNS = Boolean.getBoolean("golden.turns");
+
     @TempDir
     private Path directory;
 
@@ -41,13 +45,18 @@ class GoldenTest {
         return containers(
                 file -> new GoldenFile(
                         file, Home.at("jdbc:partita:mem:golden-" + GoldenFile.name(file)), Differences.NONE),
+                chosen(),
                 RECORD);
     }
 
     @TestFactory
     List<DynamicContainer> onDisk() throws IOException {
-        return compared(file -> new GoldenFile(
-                file, Home.at("jdbc:partita:file:" + directory.resolve(GoldenFile.name(file))), Differences.NONE));
+        return compared(
+                turn(0),
+                file -> new GoldenFile(
+                        file,
+                        Home.at("jdbc:partita:file:" + directory.resolve(GoldenFile.name(file))),
+                        Differences.NONE));
     }
 
     /** All other tests have the zone of the machine. */
@@ -72,7 +81,7 @@ class GoldenTest {
     @TestFactory
     List<DynamicContainer> overHttp() throws IOException {
         Differences differences = Differences.in(Path.of("src/test/resources/differences-server.txt"));
-        return compared(file -> new GoldenFile(file, new ServerHome(), differences));
+        return compared(turn(1), file -> new GoldenFile(file, new ServerHome(), differences));
     }
 
     @TestFactory
@@ -114,7 +123,7 @@ class GoldenTest {
     @Tag("dynalite")
     List<DynamicContainer> overAnotherImplementation() throws IOException {
         Differences differences = Differences.in(Path.of("src/test/resources/differences-dynalite.txt"));
-        return compared(file -> new GoldenFile(file, new DynaliteHome(), differences));
+        return compared(chosen(), file -> new GoldenFile(file, new DynaliteHome(), differences));
     }
 
     /** A golden file with a database to run it on. */
@@ -122,14 +131,23 @@ class GoldenTest {
         GoldenFile open(Path file) throws IOException;
     }
 
-    private static List<DynamicContainer> compared(Opening opening) throws IOException {
-        return RECORD ? List.of() : containers(opening, false);
+    private static List<DynamicContainer> compared(List<Path> files, Opening opening) throws IOException {
+        return RECORD ? List.of() : containers(opening, files, false);
+    }
+
+    private static List<Path> turn(int parity) throws IOException {
+        List<Path> files = chosen();
+        return IntStream.range(0, files.size())
+                .filter(i -> !TAKES_TURNS || files.size() == 1 || i % 2 == parity)
+                .mapToObj(files::get)
+                .toList();
     }
 
     /** Files run side by side; the blocks of one follow one another. */
-    private static List<DynamicContainer> containers(Opening opening, boolean record) throws IOException {
+    private static List<DynamicContainer> containers(Opening opening, List<Path> files, boolean record)
+            throws IOException {
         List<DynamicContainer> containers = new ArrayList<>();
-        for (Path file : chosen()) {
+        for (Path file : files) {
             List<DynamicTest> tests = opening.open(file).tests(record);
             containers.add(DynamicContainer.dynamicContainer(container -> container
                     .displayName(GoldenFile.name(file))

@@ -28,8 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class SchedulesTest {
     private static final int SCHEDULES = Integer.getInteger("schedules", 400);
-    private static final Predicate<Schedule> READ_COMMITTED =
-            schedule -> schedule.readsWhatIsCommitted() && schedule.losesNoUpdate() && schedule.keepsLockedRows();
 
     private interface Connector {
         Connection connect() throws SQLException;
@@ -88,7 +86,11 @@ class SchedulesTest {
 
     private static void checkLevels(Connector database, int schedules) throws SQLException {
         check(database, schedules, Connection.TRANSACTION_SERIALIZABLE, Schedule::isSerializable);
-        check(database, schedules, Connection.TRANSACTION_READ_COMMITTED, READ_COMMITTED);
+        check(database, schedules, Connection.TRANSACTION_READ_COMMITTED, SchedulesTest::isReadCommitted);
+    }
+
+    private static boolean isReadCommitted(Schedule schedule) {
+        return schedule.readsWhatIsCommitted() && schedule.losesNoUpdate() && schedule.keepsLockedRows();
     }
 
     private static void check(Connector database, int schedules, int isolation, Predicate<Schedule> isAllowed)
