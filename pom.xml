@@ -93,6 +93,7 @@
     <spring-of-boot.version>6.2.19</spring-of-boot.version>
     <spring-data-jdbc.version>3.5.13</spring-data-jdbc.version>
     <hibernate.version>6.6.53.Final</hibernate.version>
+    <kinesis-adapter.version>2.0.1</kinesis-adapter.version>
     <flyway.version>11.7.2</flyway.version>
     <flyway-current.version>13.13.0</flyway-current.version>
     <liquibase.version>4.33.0</liquibase.version>
@@ -663,6 +664,12 @@
         <module>tools-integration/spark</module>
         <module>examples/frameworks</module>
         <module>examples/spark</module>
+      </modules>
+    </profile>
+    <profile>
+      <id>clients</id>
+      <modules>
+        <module>tck-tests/kinesis</module>
       </modules>
     </profile>
     <profile>

@@ -147,6 +147,14 @@ public class PartitaDataSource extends Unwrappable implements DataSource {
         return Boolean.parseBoolean(get(ConnectionProperty.CONSISTENT_READS));
     }
 
+    public void setHideExpired(boolean value) {
+        put(properties, ConnectionProperty.HIDE_EXPIRED, String.valueOf(value));
+    }
+
+    public boolean isHideExpired() {
+        return Boolean.parseBoolean(get(ConnectionProperty.HIDE_EXPIRED));
+    }
+
     public void setAtomicStatements(@Nullable String value) {
         put(properties, ConnectionProperty.ATOMIC_STATEMENTS, value);
     }

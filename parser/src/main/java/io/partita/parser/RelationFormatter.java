@@ -20,6 +20,7 @@ final class RelationFormatter {
             .on(TableReference.class, RelationFormatter::table)
             .on(Derived.class, RelationFormatter::derived)
             .on(Unnested.class, RelationFormatter::unnested)
+            .on(Relation.Changes.class, RelationFormatter::changes)
             .on(Join.class, RelationFormatter::join)
             .complete();
 
@@ -50,6 +51,17 @@ final class RelationFormatter {
         sql.name(table.table());
         table.index().ifPresent(index -> sql.add(".").anyName(index));
         table.alias().ifPresent(alias -> sql.add(" AS ").name(alias));
+    }
+
+    private void changes(Relation.Changes changes) {
+        sql.add("CHANGES(").name(changes.table()).add(")");
+        changes.since().ifPresent(since -> {
+            sql.add(" SINCE (");
+            formatters.expressions().expression(since);
+            sql.add(")");
+        });
+        sql.addIf(changes.follows(), " FOLLOW");
+        changes.alias().ifPresent(alias -> sql.add(" AS ").name(alias));
     }
 
     private void derived(Derived derived) {

@@ -173,8 +173,15 @@ final class RandomQueries {
         if (depth <= 0 || dice.chance(50)) {
             return table();
         }
-        return switch (dice.number(4)) {
+        return switch (dice.number(5)) {
             case 0 -> derived(depth - 1);
+            case 4 ->
+                new Relation.Changes(
+                        dice.name(),
+                        dice.maybe(60, expressions::count),
+                        dice.chance(50),
+                        dice.maybe(50, dice::name),
+                        NONE);
             case 1 -> new Unnested(expressions.path(), dice.maybe(70, dice::name), dice.maybe(30, dice::name), NONE);
             default -> join(depth - 1);
         };

@@ -36,6 +36,7 @@ final class StoreErrors {
                                 + ". Run the statement or its transaction again; if it takes longer than snapshotAge, raise that",
                         "72000",
                         outer);
+            case TRIMMED, ITERATOR_EXPIRED -> new SQLNonTransientException(message, "72000", outer);
             case TRANSACTION_CONFLICT, TRANSACTION_CANCELED, GUARDED ->
                 new SQLTransactionRollbackException(message, "40001", outer);
             case TRANSACTION_IN_PROGRESS -> new SQLTransientException(message, "55006", outer);

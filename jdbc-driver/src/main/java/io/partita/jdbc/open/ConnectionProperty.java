@@ -70,6 +70,11 @@ public enum ConnectionProperty {
             "false",
             "false|true",
             "Whether tables and local indexes are read strongly consistently, at twice the read units."),
+    HIDE_EXPIRED(
+            "hideExpired",
+            "false",
+            "false|true",
+            "Whether queries leave out rows whose time to live is over, although the store has not deleted them yet."),
     ATOMIC_STATEMENTS(
             "atomicStatements",
             "auto",

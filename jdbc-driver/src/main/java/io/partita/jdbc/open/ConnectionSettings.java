@@ -89,6 +89,7 @@ public final class ConnectionSettings {
                         TransactionOptions.AtomicStatements.valueOf(
                                 text(ConnectionProperty.ATOMIC_STATEMENTS).toUpperCase(Locale.ROOT)),
                         Duration.ofSeconds(number(ConnectionProperty.LOCK_TIMEOUT)),
-                        Duration.ofSeconds(number(ConnectionProperty.SNAPSHOT_AGE))));
+                        Duration.ofSeconds(number(ConnectionProperty.SNAPSHOT_AGE))),
+                is(ConnectionProperty.HIDE_EXPIRED));
     }
 }

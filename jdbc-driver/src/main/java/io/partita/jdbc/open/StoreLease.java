@@ -1,5 +1,6 @@
 package io.partita.jdbc.open;
 
+import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.planner.QueryEngine;
@@ -14,6 +15,10 @@ public final class StoreLease implements AutoCloseable {
     StoreLease(OpenStore store, Runnable release) {
         this.store = store;
         this.release = release;
+    }
+
+    public ItemStore items() {
+        return store.items();
     }
 
     public QueryEngine engine() {

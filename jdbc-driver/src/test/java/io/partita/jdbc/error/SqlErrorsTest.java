@@ -47,6 +47,8 @@ class SqlErrorsTest {
             expect(ErrorCode.MOVED, "08006", SQLNonTransientConnectionException.class),
             expect(ErrorCode.GUARDED, "40001", SQLTransactionRollbackException.class),
             expect(ErrorCode.SNAPSHOT_GONE, "72000", SQLTransientException.class),
+            expect(ErrorCode.TRIMMED, "72000", SQLNonTransientException.class),
+            expect(ErrorCode.ITERATOR_EXPIRED, "72000", SQLNonTransientException.class),
             expect(ErrorCode.UNKNOWN_OUTCOME, "08007", SQLNonTransientConnectionException.class),
             expect(ErrorCode.INTERNAL, "XX000", SQLNonTransientException.class)));
 

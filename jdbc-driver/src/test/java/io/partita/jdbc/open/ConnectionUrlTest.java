@@ -119,7 +119,8 @@ class ConnectionUrlTest {
                         true,
                         99,
                         SessionOptions.UnknownNames.AUTO,
-                        TransactionOptions.DEFAULT));
+                        TransactionOptions.DEFAULT,
+                        false));
         assertThat(settings.number(ConnectionProperty.FETCH_SIZE)).isEqualTo(7);
         assertThat(settings.number(ConnectionProperty.QUERY_TIMEOUT)).isEqualTo(3);
         assertThat(settings.is(ConnectionProperty.READ_ONLY)).isTrue();

@@ -11,14 +11,18 @@ options {
 
 // Given by ContextualWords, because the lexer cannot know: to '(' and VALUE where they begin a query and a SELECT VALUE,
 // to '{' where it begins JDBC's escape for LIMIT, and to INTERVAL before a text that names its units itself. LOCK_FOR is
-// the FOR of a locking clause, and SET_TRANSACTION the SET of SET TRANSACTION.
+// the FOR of a locking clause, and SET_TRANSACTION the SET of SET TRANSACTION. CHANGES, SINCE and FOLLOW are names
+// except in CHANGES(table) SINCE time FOLLOW.
 tokens {
     QUERY_OPEN,
     SELECT_VALUE,
     LIMIT_OPEN,
     INTERVAL_TEXT,
     LOCK_FOR,
-    SET_TRANSACTION
+    SET_TRANSACTION,
+    CHANGES,
+    SINCE,
+    FOLLOW
 }
 
 // ---- words that are never names, unless quoted ----

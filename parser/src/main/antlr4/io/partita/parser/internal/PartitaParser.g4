@@ -211,6 +211,7 @@ relationPrimary
     : QUERY_OPEN query RPAREN (alias=tableAlias columnNames?)?
     | LPAREN inner=relation RPAREN
     | LBRACE IDENTIFIER inner=relation RBRACE
+    | CHANGES LPAREN changed=identifier RPAREN (SINCE arithmetic)? FOLLOW? alias=tableAlias?
     | UNNEST LPAREN source=path RPAREN alias=tableAlias? (AT ordinal=identifier)?
     | source=path alias=tableAlias? (AT ordinal=identifier)?
     ;

@@ -21,6 +21,10 @@ final class ContextualWords {
             if (tokens.type(at + 2) == PartitaLexer.INTEGER || tokens.type(at + 2) == PartitaLexer.PARAMETER) {
                 tokens.setType(at, PartitaLexer.LIMIT_OPEN);
             }
+        } else if (type == PartitaLexer.IDENTIFIER
+                && tokens.type(at + 1) == PartitaLexer.LPAREN
+                && beginsChanges(tokens, at)) {
+            resolveChanges(tokens, at);
         } else if (Words.isWord(type)) {
             resolveWord(tokens, at, type);
         }
@@ -80,6 +84,58 @@ final class ContextualWords {
             }
             default -> {}
         }
+    }
+
+    /** {@code WITH a AS (..), changes (c) AS (..)} names a common table instead. */
+    private static boolean beginsChanges(TokenList tokens, int at) {
+        int start = at;
+        // Joins may stand in parentheses, and in JDBC's escape {oj ...}.
+        while (tokens.type(start - 1) == PartitaLexer.LPAREN
+                || tokens.type(start - 1) == PartitaLexer.LBRACE
+                || tokens.type(start - 2) == PartitaLexer.LBRACE) {
+            start--;
+        }
+        int before = tokens.type(start - 1);
+        return (before == PartitaLexer.FROM || before == PartitaLexer.JOIN || before == PartitaLexer.COMMA)
+                && tokens.type(at + 3) == PartitaLexer.RPAREN
+                && !(tokens.type(at + 4) == PartitaLexer.AS && tokens.type(at + 5) == PartitaLexer.LPAREN)
+                && isName(tokens, at, "CHANGES");
+    }
+
+    /** The time after SINCE is constant, so no name in it can be FOLLOW. It ends with its clause. */
+    private static void resolveChanges(TokenList tokens, int at) {
+        tokens.setType(at, PartitaLexer.CHANGES);
+        int next = at + 4;
+        if (isName(tokens, next, "SINCE")) {
+            tokens.setType(next++, PartitaLexer.SINCE);
+            for (int depth = 0; !isName(tokens, next, "FOLLOW") && !endsTime(tokens.type(next), depth); next++) {
+                depth += tokens.type(next) == PartitaLexer.LPAREN
+                        ? 1
+                        : tokens.type(next) == PartitaLexer.RPAREN ? -1 : 0;
+            }
+        }
+        if (isName(tokens, next, "FOLLOW")) {
+            tokens.setType(next, PartitaLexer.FOLLOW);
+        }
+    }
+
+    private static boolean endsTime(int type, int depth) {
+        return switch (type) {
+            case Token.EOF, PartitaLexer.SELECT, PartitaLexer.JOIN -> true;
+            case PartitaLexer.RPAREN,
+                    PartitaLexer.COMMA,
+                    PartitaLexer.AS,
+                    PartitaLexer.ON,
+                    PartitaLexer.WHERE,
+                    PartitaLexer.GROUP,
+                    PartitaLexer.ORDER -> depth == 0;
+            default -> false;
+        };
+    }
+
+    private static boolean isName(TokenList tokens, int at, String name) {
+        return tokens.type(at) == PartitaLexer.IDENTIFIER
+                && tokens.get(at).getText().equalsIgnoreCase(name);
     }
 
     /** Whether FOR begins a locking clause. In {@code SUBSTRING(a FOR share - 1)} a column follows it. */

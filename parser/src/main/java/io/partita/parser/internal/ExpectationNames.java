@@ -88,6 +88,9 @@ final class ExpectationNames {
             name(operator);
         }
         rest.remove(PartitaLexer.LIMIT_OPEN);
+        rest.remove(PartitaLexer.CHANGES);
+        rest.remove(PartitaLexer.SINCE);
+        rest.remove(PartitaLexer.FOLLOW);
         rest.remove(PartitaLexer.LOCK_FOR);
         rest.remove(PartitaLexer.SET_TRANSACTION);
         rest.remove(PartitaLexer.SEMICOLON);

@@ -1,5 +1,6 @@
 package io.partita.parser.internal;
 
+import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.NameStep;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Identifier;
@@ -81,6 +82,9 @@ final class RelationBuilder {
         if (context.start.getType() == PartitaParser.QUERY_OPEN) {
             return derived(context);
         }
+        if (context.changed != null) {
+            return changes(context);
+        }
         if (context.inner != null) {
             return nested(context);
         }
@@ -88,6 +92,14 @@ final class RelationBuilder {
         Optional<Identifier> alias = alias(context.alias);
         boolean unnest = context.start.getType() == PartitaParser.UNNEST || isNested(path);
         return unnest ? unnested(path, alias, context) : table(path, alias, context);
+    }
+
+    private Relation changes(PartitaParser.RelationPrimaryContext context) {
+        Identifier table = builders.names().name(context.changed);
+        Optional<Expression> since = Optional.ofNullable(context.arithmetic()).map(builders.expressions()::arithmetic);
+        Optional<Identifier> alias = alias(context.alias);
+        alias.ifPresent(builders.queries().scope()::add);
+        return new Relation.Changes(table, since, context.FOLLOW() != null, alias, source.position(context));
     }
 
     /** A path of two names is a table and its index, unless the first one is a name that is seen here. */

@@ -23,6 +23,15 @@ public sealed interface Relation extends Node {
             Expression.PathExpression path, Optional<Identifier> alias, Optional<Identifier> at, Position position)
             implements Relation {}
 
+    /** {@code CHANGES(table) SINCE time FOLLOW AS x}: the records of the table's stream. */
+    record Changes(
+            Identifier table,
+            Optional<Expression> since,
+            boolean follows,
+            Optional<Identifier> alias,
+            Position position)
+            implements Relation {}
+
     /** A join; {@code a, b} in FROM is a CROSS join. */
     record Join(JoinKind kind, Relation left, Relation right, Optional<JoinCondition> condition, Position position)
             implements Relation {}

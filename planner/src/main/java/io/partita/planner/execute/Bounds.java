@@ -39,7 +39,7 @@ record Bounds(long skipped, long kept, boolean limited) {
     Demand below(Demand demand) {
         long rows = Math.min(kept, demand.items());
         long items = rows > Long.MAX_VALUE - skipped ? Long.MAX_VALUE : rows + skipped;
-        return limited || demand.bounded() ? new Demand(items, true) : demand;
+        return limited || demand.bounded() ? new Demand(items, true, !limited && demand.waitsForEnd()) : demand;
     }
 
     static long value(@Nullable Scalar scalar, String clause, long otherwise, Arguments arguments) {

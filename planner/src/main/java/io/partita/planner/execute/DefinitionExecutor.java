@@ -11,6 +11,7 @@ import io.partita.planner.model.catalog.ViewTable;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.plan.TableSwitches;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.function.Function;
@@ -85,7 +86,8 @@ final class DefinitionExecutor {
     }
 
     private void truncate(String table) {
-        if (store.capabilities().tableChanges()) {
+        // A stream has to show each deletion.
+        if (store.capabilities().tableChanges() && !hasStream(table)) {
             update(new TableUpdate.Truncate(table));
             return;
         }
@@ -96,11 +98,29 @@ final class DefinitionExecutor {
         }
     }
 
+    private boolean hasStream(String table) {
+        catalog.invalidate(table);
+        return catalog.table(table).description().definition().settings().stream()
+                .isOn();
+    }
+
     /** If another client has changed the schema since the plan was made, this fails, and the statement is planned again. */
     private void redefine(Plan.RedefiningTable plan) {
         String name = plan.name() == null ? plan.table() : plan.name();
         try {
-            update(new TableUpdate.Alter(plan.table(), name, plan.schema(), null, plan.version()));
+            // Switches alone need no permission for the schema.
+            if (plan.switches().equals(TableSwitches.NONE)
+                    || plan.name() != null
+                    || !plan.schema()
+                            .equals(catalog.table(name)
+                                    .description()
+                                    .definition()
+                                    .schema())) {
+                update(new TableUpdate.Alter(plan.table(), name, plan.schema(), null, plan.version()));
+            }
+            plan.switches().updates(name, store).forEach(this::update);
+        } catch (StoreException failure) {
+            throw QueryException.of(failure);
         } finally {
             catalog.invalidate(name);
         }

@@ -1,6 +1,7 @@
 package io.partita.planner.execute;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.execute.changes.ChangeTuples;
 import io.partita.planner.execute.explain.StepRows;
 import io.partita.planner.execute.operator.grouping.Grouping;
 import io.partita.planner.execute.operator.joins.HashJoin;
@@ -74,6 +75,8 @@ final class ItemOpener {
             return new LimitedItems(open(limit.input(), bounds.below(demand)), bounds.skipped(), bounds.kept());
         } else if (node instanceof RowNode.Constants constants) {
             return ListedTuples.of(constants.rows(), context.arguments());
+        } else if (node instanceof RowNode.Changes changes) {
+            return ChangeTuples.open(changes.source(), context, demand);
         } else if (node instanceof RowNode.Count count) {
             long items = TableReader.count(count.access(), context, demand);
             return new ListedTuples(List.of(new Tuple(AttributeValue.of(items))));

@@ -119,7 +119,7 @@ final class LockedRows {
         while (true) {
             long spare = 2L * (locked.size() + skipped.size()) + (plan.skipsLocked() ? SPARE_ROWS : 0);
             long window = wanted > Long.MAX_VALUE - spare ? Long.MAX_VALUE : wanted + spare;
-            List<Row> rows = read(new Demand(window, demand.bounded()));
+            List<Row> rows = read(new Demand(window, demand.bounded(), true));
             List<Row> ready = rows.stream().filter(this::isLocked).limit(wanted).toList();
             // Rows that appear after a complete pass were written after the statement began.
             if (ready.size() == wanted || (hasSeenAll && rows.size() < window)) {

@@ -203,7 +203,7 @@ public final class PlanExecutor {
 
     private ReadContext context(Arguments arguments, Execution execution, boolean isOfWrite) {
         return new ReadContext(
-                store,
+                execution.options().hidesExpired() ? new UnexpiredItems(store, catalog, clock.instant()) : store,
                 workers,
                 arguments,
                 execution,

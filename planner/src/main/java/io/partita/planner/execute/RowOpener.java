@@ -50,7 +50,7 @@ final class RowOpener {
 
     /** All rows of a plan, however many the statement may return. */
     static RowCursor openAll(Plan.Reading plan, SqlCatalog catalog, ReadContext context) {
-        return open(plan, Demand.ALL, catalog, context);
+        return open(plan, Demand.ALL.ofAllItems(), catalog, context);
     }
 
     /** At least the demanded rows of a plan, however many the statement may return. */

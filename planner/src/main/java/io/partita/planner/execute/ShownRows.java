@@ -1,5 +1,7 @@
 package io.partita.planner.execute;
 
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
@@ -7,6 +9,7 @@ import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableDescription.IndexDescription;
 import io.partita.engine.api.table.TableSchema;
+import io.partita.engine.api.table.TimeToLive;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.Column.Origin;
 import io.partita.planner.model.catalog.DefinitionText;
@@ -155,8 +158,20 @@ final class ShownRows {
 
     private RowCursor definition(String name) {
         SqlTable table = catalog.table(name);
-        add(name, DefinitionText.of(table.description().definition()));
+        add(name, DefinitionText.of(table.description().definition(), timeToLive(table.name())));
         return new ListedRows(List.of(text("table_name"), text("statement")), rows);
+    }
+
+    /** A user who may not ask for it still sees the rest of the table. */
+    private TimeToLive timeToLive(String table) {
+        try {
+            return catalog.timeToLive(table);
+        } catch (QueryException failure) {
+            if (failure.getCause() instanceof StoreException refusal && refusal.code() == ErrorCode.ACCESS_DENIED) {
+                return TimeToLive.NONE;
+            }
+            throw failure;
+        }
     }
 
     private RowCursor views(@Nullable String pattern) {

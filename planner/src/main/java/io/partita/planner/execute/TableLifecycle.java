@@ -3,6 +3,7 @@ package io.partita.planner.execute;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.TableDefinition;
@@ -50,8 +51,31 @@ final class TableLifecycle {
                 throw QueryException.of(
                         QueryErrorCode.DUPLICATE_TABLE, "there is a table \"" + name + "\" already", failure);
             }
+            return;
         } finally {
             catalog.invalidate(name);
+        }
+        letExpire(name, plan.timeToLive().attribute());
+    }
+
+    /** The protocol takes a second request for it. If that fails, the table is dropped again, so that the statement can be repeated. */
+    private void letExpire(String table, @Nullable String attribute) {
+        try {
+            if (attribute != null) {
+                store.updateTable(new TableUpdate.SwitchTimeToLive(table, attribute, true));
+            }
+        } catch (StoreException failure) {
+            QueryException refusal = QueryException.of(failure);
+            try {
+                drop(new Plan.DroppingTable(table, true, Dependents.IGNORE), view -> List.of());
+            } catch (QueryException kept) {
+                throw QueryException.of(
+                        refusal.code(),
+                        "table \"" + table + "\" was created without its time to live: " + refusal.getMessage()
+                                + "; set it with ALTER TABLE",
+                        failure);
+            }
+            throw refusal;
         }
     }
 
@@ -69,7 +93,7 @@ final class TableLifecycle {
         columns.replaceAll(column -> column.byDefault() instanceof ColumnDefault.Identity identity
                 ? column.withDefault(new ColumnDefault.Identity(identity.always(), sequence))
                 : column);
-        return new TableDefinition(table.name(), table.key(), columns, table.indexes(), table.tags());
+        return new TableDefinition(table.name(), table.key(), columns, table.indexes(), table.tags(), table.settings());
     }
 
     /** The sequence that the table has now, or null. */

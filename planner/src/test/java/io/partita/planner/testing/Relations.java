@@ -120,7 +120,8 @@ public final class Relations {
                 false,
                 maxBytes,
                 SessionOptions.UnknownNames.AUTO,
-                TransactionOptions.DEFAULT);
+                TransactionOptions.DEFAULT,
+                false);
     }
 
     /** An execution that may hold so much. */

@@ -18,6 +18,7 @@ final class CommandGroups implements IHelpSectionRenderer {
     private static final List<Group> GROUPS = List.of(
             new Group("Query and change data:", List.of("sql")),
             new Group("Import and export files:", List.of("import", "export")),
+            new Group("React to changes:", List.of("trigger")),
             new Group("Run servers and clusters:", List.of("server", "node", "cluster")),
             new Group("Manage users and their rights:", List.of("user", "policy")));
 

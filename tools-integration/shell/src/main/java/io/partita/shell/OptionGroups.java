@@ -45,7 +45,7 @@ final class OptionGroups implements IHelpSectionRenderer {
                             "--scrub-every")),
             new Group("Lease reads:", List.of("--lease-reads", "--clock-drift")),
             new Group("Monitoring:", List.of("--management-port", "--request-log", "--json-log")),
-            new Group("Testing:", List.of("--table-delay")));
+            new Group("Testing:", List.of("--table-delay", "--ttl-delay")));
 
     private static final List<Group> CLUSTER =
             List.of(new Group("Connection:", List.of("--at", "--cluster")), CLUSTER_CERTIFICATES);

@@ -28,6 +28,7 @@ import picocli.CommandLine.Spec;
             SqlCommand.class,
             ImportCommand.class,
             ExportCommand.class,
+            TriggerCommand.class,
             ServerCommand.class,
             NodeCommand.class,
             ClusterCommand.class,

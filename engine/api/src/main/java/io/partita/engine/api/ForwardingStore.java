@@ -19,8 +19,10 @@ import io.partita.engine.api.request.TransactWriteResponse;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
+import io.partita.engine.api.stream.Streams;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.TimeToLive;
 import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -149,6 +151,16 @@ public abstract class ForwardingStore implements ItemStore {
     @Override
     public TableDescription updateTable(TableUpdate update) {
         return delegate.updateTable(update);
+    }
+
+    @Override
+    public TimeToLive timeToLive(String table) {
+        return delegate.timeToLive(table);
+    }
+
+    @Override
+    public Streams streams() {
+        return delegate.streams();
     }
 
     @Override

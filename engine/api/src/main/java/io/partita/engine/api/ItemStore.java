@@ -21,8 +21,10 @@ import io.partita.engine.api.request.TransactWriteResponse;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
+import io.partita.engine.api.stream.Streams;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.TimeToLive;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -203,6 +205,20 @@ public interface ItemStore extends AutoCloseable {
 
     /** Changes a table and waits until the change can be used. */
     TableDescription updateTable(TableUpdate update);
+
+    /**
+     * When the items of a table expire.
+     *
+     * @throws StoreException RESOURCE_NOT_FOUND
+     */
+    default TimeToLive timeToLive(String table) {
+        return TimeToLive.NONE;
+    }
+
+    /** The streams of all tables. */
+    default Streams streams() {
+        throw new StoreException(ErrorCode.NOT_SUPPORTED, capabilities().endpoint() + " has no streams");
+    }
 
     /** Drops a table with its indexes and items. */
     void deleteTable(String table);

@@ -21,8 +21,10 @@ import io.partita.engine.api.request.TransactWriteResponse;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
+import io.partita.engine.api.stream.Streams;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.TimeToLive;
 import io.partita.engine.remote.client.Nodes;
 import io.partita.engine.remote.item.BatchWrites;
 import io.partita.engine.remote.item.ConcurrentWrites;
@@ -35,6 +37,7 @@ import io.partita.engine.remote.item.RemoteSnapshots;
 import io.partita.engine.remote.item.RemoteTransactions;
 import io.partita.engine.remote.item.WritePages;
 import io.partita.engine.remote.probe.EndpointProbe;
+import io.partita.engine.remote.stream.RemoteStreams;
 import io.partita.engine.remote.table.Backoff;
 import io.partita.engine.remote.table.KnownKeys;
 import io.partita.engine.remote.table.RemoteTableControl;
@@ -64,6 +67,7 @@ final class RemoteStore implements ItemStore {
     private final RemoteTransactions transactions;
     private final RemoteSnapshots snapshots;
     private final RemoteTableControl tables;
+    private final Streams streams;
 
     /**
      * @param workers runs independent writes; it is shut down with this store
@@ -83,6 +87,7 @@ final class RemoteStore implements ItemStore {
                 nodes, knownKeys, probe, new ConcurrentWrites(writes, knownKeys, workers, WRITE_PARALLELISM));
         this.transactions = new RemoteTransactions(nodes, knownKeys, probe, pages);
         this.snapshots = new RemoteSnapshots(nodes, probe, nanoTime);
+        this.streams = new RemoteStreams(nodes, probe);
         this.tables = new RemoteTableControl(nodes, knownKeys, probe, backoff, nanoTime);
     }
 
@@ -179,6 +184,16 @@ final class RemoteStore implements ItemStore {
     @Override
     public TableDescription updateTable(TableUpdate update) {
         return tables.update(update);
+    }
+
+    @Override
+    public TimeToLive timeToLive(String table) {
+        return tables.timeToLive(table);
+    }
+
+    @Override
+    public Streams streams() {
+        return streams;
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.partita.engine.server.item.Uploads;
 import io.partita.engine.server.protocol.CrossOriginService;
 import io.partita.engine.server.protocol.Endpoint;
 import io.partita.engine.server.statement.StatementOperations;
+import io.partita.engine.server.stream.StreamOperations;
 import io.partita.engine.server.table.TableOperations;
 import io.partita.engine.server.table.TableStates;
 import java.io.IOException;
@@ -28,6 +29,8 @@ import java.util.concurrent.TimeUnit;
  */
 public final class PartitaServer implements AutoCloseable {
     private static final String VERSION = "DynamoDB_20120810";
+
+    private static final String STREAMS_VERSION = "DynamoDBStreams_20120810";
 
     /** What the protocol does not know, and our own client asks for. */
     private static final String OWN_VERSION = "Partita_20261101";
@@ -80,7 +83,13 @@ public final class PartitaServer implements AutoCloseable {
         operations.addAll(StatementOperations.of(store, states, resources));
         List<Operation> own = new ArrayList<>(TableOperations.own(store, states, resources, InstantSource.system()));
         own.addAll(ItemOperations.own(store, states, resources, uploads));
-        return Map.of(VERSION, operations, OWN_VERSION, own);
+        return Map.of(
+                VERSION,
+                operations,
+                STREAMS_VERSION,
+                StreamOperations.of(store, resources, InstantSource.system()),
+                OWN_VERSION,
+                own);
     }
 
     private static ScheduledExecutorService background() {

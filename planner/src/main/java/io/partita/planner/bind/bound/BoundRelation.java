@@ -6,6 +6,7 @@ import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.AggregateCall;
+import io.partita.planner.model.plan.ChangeSource;
 import io.partita.planner.model.plan.JoinKind;
 import io.partita.planner.model.plan.RowNode.SetKind;
 import io.partita.planner.model.plan.RowNode.SortTerm;
@@ -69,6 +70,14 @@ public sealed interface BoundRelation {
         @Override
         public int width() {
             return outputs.size();
+        }
+    }
+
+    /** The records of a stream. */
+    record Changes(ChangeSource source) implements BoundRelation {
+        @Override
+        public int width() {
+            return ChangeSource.COLUMNS.size();
         }
     }
 

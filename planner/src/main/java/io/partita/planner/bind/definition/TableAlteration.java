@@ -18,6 +18,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.plan.TableSwitches;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -39,6 +40,7 @@ final class TableAlteration {
     private final Map<String, Scalar> backfill = new HashMap<>();
     private final ColumnBinder binder;
     private final KeyConstraints constraints;
+    private TableSwitches switches = TableSwitches.NONE;
     private @Nullable String name;
     private @Nullable String comment;
 
@@ -77,7 +79,7 @@ final class TableAlteration {
         Map<String, String> options = TableSchema.optionsIn(table.tags());
         options.putAll(tags);
         return new Plan.RedefiningTable(
-                table.name(), name, new TableSchema(columns, options, comment), version, backfill);
+                table.name(), name, new TableSchema(columns, options, comment), version, backfill, switches);
     }
 
     private void add(Alteration alteration) {
@@ -97,6 +99,9 @@ final class TableAlteration {
             change(drop.column(), column -> optional(column, drop));
         } else if (alteration instanceof Statement.SetOptions set) {
             tags.putAll(TableOptions.tags(set.options()));
+            TableSchema sofar = new TableSchema(columns, TableSchema.optionsIn(table.tags()), comment);
+            switches =
+                    SwitchOptions.bind(set.options(), table.withSchema(sofar)).after(switches);
         } else if (alteration instanceof Statement.RenameTo rename) {
             name = rename.name().text();
             // A table of the protocol stays case-sensitive, so renaming it needs no permission for tags.

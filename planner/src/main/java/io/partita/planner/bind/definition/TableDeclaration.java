@@ -4,7 +4,10 @@ import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.engine.api.table.StreamSettings;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableSettings;
+import io.partita.engine.api.table.TimeToLive;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.Statement.ColumnDeclaration;
@@ -18,6 +21,7 @@ import io.partita.planner.model.catalog.Sequence;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.plan.TableSwitches;
 import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
@@ -26,6 +30,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -64,7 +69,13 @@ final class TableDeclaration {
             tags.put(TableTraits.KIND_TAG, TableTraits.SQL);
         }
         TableDefinition definition = new TableDefinition(statement.table().text(), key, columns, indexes(key), tags);
-        return new Plan.CreatingTable(definition, statement.ifNotExists(), sequence);
+        TableSwitches switches = SwitchOptions.bind(statement.options(), definition);
+        StreamSettings stream = Objects.requireNonNullElse(switches.stream(), StreamSettings.NONE);
+        return new Plan.CreatingTable(
+                definition.withSettings(TableSettings.DEFAULT.withStream(stream)),
+                statement.ifNotExists(),
+                sequence,
+                Objects.requireNonNullElse(switches.timeToLive(), TimeToLive.NONE));
     }
 
     private @Nullable Sequence sequence() {

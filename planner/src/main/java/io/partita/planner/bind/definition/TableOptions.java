@@ -18,23 +18,27 @@ final class TableOptions {
             new Choice("columns", TableTraits.COLUMNS_TAG, List.of(TableTraits.OPEN, TableTraits.CLOSED)),
             new Choice(NameCase.OPTION, NameCase.TAG, List.of(NameCase.SENSITIVE.text(), NameCase.INSENSITIVE.text())));
 
-    private static final Set<String> LATER = Set.of("billing", "read_units", "write_units", "ttl", "stream");
+    private static final Set<String> LATER = Set.of("billing", "read_units", "write_units");
 
     private TableOptions() {}
 
+    /** The options that the schema record keeps: all but {@link SwitchOptions}. */
     static Map<String, String> tags(List<Option> options) {
         Map<String, String> tags = new HashMap<>();
         for (Option option : options) {
             String name = option.name().text().toLowerCase(Locale.ROOT);
             if (LATER.contains(name)) {
                 throw Refusal.notYet("the option " + name + " is", option.position());
+            } else if (name.equals(SwitchOptions.STREAM) || name.equals(SwitchOptions.TTL)) {
+                continue;
             }
             Choice choice = CHOICES.stream()
                     .filter(each -> each.name().equals(name))
                     .findFirst()
                     .orElseThrow(() -> Refusal.invalid(
                             "there is no table option " + name + "; there is "
-                                    + CHOICES.stream().map(Choice::syntax).collect(Collectors.joining(", ")),
+                                    + CHOICES.stream().map(Choice::syntax).collect(Collectors.joining(", "))
+                                    + ", stream = 'new_and_old' | 'new' | 'old' | 'keys' | 'off', ttl = column",
                             option.position()));
             if (tags.put(choice.tag(), choice.valueOf(option)) != null) {
                 throw Refusal.twice("option", option.name());

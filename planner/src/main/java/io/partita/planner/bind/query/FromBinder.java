@@ -26,6 +26,7 @@ import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.plan.ChangeSource;
 import io.partita.planner.model.plan.JoinKind;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
@@ -77,6 +78,8 @@ final class FromBinder {
         } else if (relation instanceof Derived derived) {
             Identifier name = derived.alias().orElse(new Identifier("", true, derived.position()));
             return columns(name, relations.open(derived.query(), outer).renamed(derived.columns()));
+        } else if (relation instanceof Relation.Changes changes) {
+            return changes(changes);
         } else if (relation instanceof Join join) {
             return join(join);
         }
@@ -103,6 +106,22 @@ final class FromBinder {
         scope.add(source);
         BoundHints bound = hints.of(source, source.scope(), null);
         return () -> source.bound(bound);
+    }
+
+    private Supplier<BoundRelation> changes(Relation.Changes changes) {
+        TableReference reference =
+                new TableReference(changes.table(), Optional.empty(), Optional.empty(), changes.position());
+        Named named = new ViewBinder(binding, ViewQueryBinder::bind).find(reference);
+        if (named instanceof View view) {
+            throw view.isNoTable(changes.position());
+        }
+        Scalar since =
+                changes.since().map(new ExpressionBinder(binding, null)::bind).orElse(null);
+        changes.since().ifPresent(time -> binding.parameters().expect(time, SqlType.TIMESTAMP, null));
+        ChangeSource source = new ChangeSource(((SqlTable) named).name(), since, changes.follows());
+        return columns(
+                changes.alias().orElse(new Identifier("changes", false, changes.position())),
+                new BoundRelation.Query(new BoundRelation.Changes(source), ChangeSource.COLUMNS));
     }
 
     /** A view of the items of one table stands in FROM as the table would, with its conditions. */

@@ -34,7 +34,8 @@ final class PlanOutline {
         } else if (plan instanceof Plan.CreatingTable creating) {
             return new Outline(
                     "CreateTable " + creating.definition().name(),
-                    List.of(new Outline.Text("definition", DefinitionText.of(creating.definition()))),
+                    List.of(new Outline.Text(
+                            "definition", DefinitionText.of(creating.definition(), creating.timeToLive()))),
                     List.of());
         } else if (plan instanceof Plan.DroppingTable dropping) {
             return Outline.of("DropTable " + dropping.table());

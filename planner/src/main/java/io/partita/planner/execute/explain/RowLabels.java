@@ -5,10 +5,12 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarNames;
 import io.partita.planner.model.expression.ScalarText;
 import io.partita.planner.model.path.AccessPath;
+import io.partita.planner.model.plan.ChangeSource;
 import io.partita.planner.model.plan.JoinKind;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowTree;
 import io.partita.planner.model.plan.TableAccess;
+import io.partita.planner.model.type.ColumnDescription;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -122,6 +124,8 @@ final class RowLabels {
             List<String> labels = new ArrayList<>(names(window.input()).columns());
             window.calls().forEach(call -> labels.add(cut(calls.of(call))));
             return labels;
+        } else if (node instanceof RowNode.Changes) {
+            return ChangeSource.COLUMNS.stream().map(ColumnDescription::label).toList();
         } else if (node instanceof RowNode.Unnest unnest) {
             ScalarNames input = names(unnest.input());
             String collection = cut(ScalarText.of(unnest.collection(), arguments, input));

@@ -54,6 +54,9 @@ final class RowOutline {
             return joined(join);
         } else if (node instanceof RowNode.WithSubqueries with) {
             return withSubqueries(with);
+        } else if (node instanceof RowNode.Changes changes) {
+            return Outline.of(
+                    "Changes " + changes.source().table() + (changes.source().follows() ? ", following" : ""));
         } else if (node instanceof RowNode.Constants constants) {
             int rows = constants.rows().size();
             return Outline.of("Constants, " + rows + (rows == 1 ? " row" : " rows"));

@@ -5,19 +5,20 @@ package io.partita.planner.execute.read;
  *
  * @param items how many items will be taken at most, if each that is found counts; {@link Long#MAX_VALUE} for all
  * @param bounded whether the statement returns a limited number of rows, so that a scan may be a preview
+ * @param waitsForEnd whether no row of the result is known before the last item has been read
  */
-public record Demand(long items, boolean bounded) {
-    public static final Demand ALL = new Demand(Long.MAX_VALUE, false);
+public record Demand(long items, boolean bounded, boolean waitsForEnd) {
+    public static final Demand ALL = new Demand(Long.MAX_VALUE, false, false);
     private static final long UNKNOWN = Long.MAX_VALUE - 1;
 
     /** At most so many rows; none of the bounds that were there before is lifted. */
     public Demand atMost(long rows) {
-        return new Demand(Math.min(items, rows), true);
+        return new Demand(Math.min(items, rows), true, false);
     }
 
     /** All items, because they are sorted, counted or made distinct before the bound applies. */
     public Demand ofAllItems() {
-        return new Demand(Long.MAX_VALUE, bounded);
+        return new Demand(Long.MAX_VALUE, bounded, true);
     }
 
     /**
@@ -25,7 +26,7 @@ public record Demand(long items, boolean bounded) {
      * asked for.
      */
     public Demand ofUnknownItems() {
-        return isAll() ? this : new Demand(UNKNOWN, bounded);
+        return isAll() ? this : new Demand(UNKNOWN, bounded, waitsForEnd);
     }
 
     boolean isAll() {

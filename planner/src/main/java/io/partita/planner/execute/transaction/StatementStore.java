@@ -23,10 +23,12 @@ import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
+import io.partita.engine.api.stream.Streams;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.TimeToLive;
 import io.partita.planner.execute.read.KeyValues;
 import io.partita.planner.execute.read.UndoingStore;
 import java.util.ArrayList;
@@ -350,6 +352,17 @@ final class StatementStore implements UndoingStore {
     @Override
     public TableDescription updateTable(TableUpdate update) {
         throw noDefinitions();
+    }
+
+    @Override
+    public TimeToLive timeToLive(String table) {
+        return store.timeToLive(table);
+    }
+
+    /** They have only what is committed. */
+    @Override
+    public Streams streams() {
+        return store.streams();
     }
 
     @Override

@@ -6,7 +6,9 @@ import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.engine.api.table.StreamView;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TimeToLive;
 import io.partita.parser.StatementParser;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.SqlType;
@@ -25,13 +27,26 @@ public final class DefinitionText {
 
     private final TableDefinition table;
 
-    private DefinitionText(TableDefinition table) {
+    private final TimeToLive timeToLive;
+
+    private DefinitionText(TableDefinition table, TimeToLive timeToLive) {
+        this.timeToLive = timeToLive;
         this.table = table;
     }
 
     /** A CREATE TABLE statement, without a semicolon. */
-    public static String of(TableDefinition table) {
-        return new DefinitionText(table).statement();
+    public static String of(TableDefinition table, TimeToLive timeToLive) {
+        return new DefinitionText(table, timeToLive).statement();
+    }
+
+    /** The value of the option {@code stream}. */
+    public static String option(StreamView view) {
+        return switch (view) {
+            case KEYS_ONLY -> "keys";
+            case NEW_IMAGE -> "new";
+            case OLD_IMAGE -> "old";
+            case NEW_AND_OLD_IMAGES -> "new_and_old";
+        };
     }
 
     /** A name as a statement must have it: in double quotes unless it is plain and not reserved. */
@@ -84,6 +99,13 @@ public final class DefinitionText {
         });
         if (TableTraits.isClosed(table)) {
             options.put("columns", TableTraits.CLOSED);
+        }
+        StreamView view = table.settings().stream().view();
+        if (view != null) {
+            options.put("stream", option(view));
+        }
+        if (timeToLive.attribute() != null) {
+            options.put("ttl", timeToLive.attribute());
         }
         return options.isEmpty()
                 ? ""

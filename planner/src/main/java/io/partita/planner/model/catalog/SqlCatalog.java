@@ -5,6 +5,7 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.TimeToLive;
 import io.partita.parser.syntax.Identifier;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -37,6 +38,7 @@ public final class SqlCatalog {
     private final CollectionSamples collections;
     private final Views views;
     private final Map<String, SqlTable> tables = new ConcurrentHashMap<>();
+    private final Map<String, TimeToLive> timesToLive = new ConcurrentHashMap<>();
     private final AtomicLong version = new AtomicLong();
     private final AtomicLong refreshAt;
 
@@ -133,6 +135,18 @@ public final class SqlCatalog {
             invalidate(table.name());
         }
         return now == null ? table(table.name()) : now;
+    }
+
+    /** When the items of a table expire. It is believed for as long as a description. */
+    public TimeToLive timeToLive(String table) {
+        try {
+            return timesToLive.computeIfAbsent(table, store::timeToLive);
+        } catch (StoreException failure) {
+            if (failure.code() == ErrorCode.NOT_SUPPORTED) {
+                return TimeToLive.NONE;
+            }
+            throw QueryException.of(failure);
+        }
     }
 
     /** What the store can do. */
@@ -261,6 +275,7 @@ public final class SqlCatalog {
     public void invalidate(String table) {
         forget(() -> {
             tables.remove(table);
+            timesToLive.remove(table);
             forgetSamples(table);
             views.forget();
         });
@@ -270,6 +285,7 @@ public final class SqlCatalog {
     public void invalidateAll() {
         forget(() -> {
             tables.clear();
+            timesToLive.clear();
             samples.forgetAll();
             sampledCollections.forgetAll();
             views.forget();
@@ -318,6 +334,7 @@ public final class SqlCatalog {
     }
 
     private void refresh() {
+        timesToLive.clear();
         try {
             for (String name : tables.keySet()) {
                 if (describe(name) == null) {

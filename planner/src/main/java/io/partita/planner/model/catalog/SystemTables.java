@@ -26,6 +26,9 @@ public final class SystemTables {
     /** The locks of FOR UPDATE and FOR SHARE. */
     public static final String ROW_LOCKS = "partita_row_locks";
 
+    /** The checkpoints of {@code partita trigger}. */
+    private static final String TRIGGERS = "partita_triggers";
+
     private SystemTables() {}
 
     /** Whether a table is one of them. */
@@ -35,6 +38,7 @@ public final class SystemTables {
                 || table.equals(SampleTable.NAME)
                 || table.equals(TableSchema.SYSTEM_TABLE)
                 || table.equals(LOCKS)
+                || table.equals(TRIGGERS)
                 || table.equals(ROW_LOCKS);
     }
 

@@ -3,6 +3,7 @@ package io.partita.planner.model.plan;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
+import io.partita.engine.api.table.TimeToLive;
 import io.partita.parser.syntax.Statement.Dependents;
 import io.partita.parser.syntax.Statement.ExplainFormat;
 import io.partita.planner.model.catalog.Column;
@@ -93,7 +94,8 @@ public sealed interface Plan {
     record CreatingTable(
             TableDefinition definition,
             boolean ifNotExists,
-            @Nullable Sequence sequence) implements Defining {}
+            @Nullable Sequence sequence,
+            TimeToLive timeToLive) implements Defining {}
 
     /**
      * DROP TABLE.
@@ -152,7 +154,12 @@ public sealed interface Plan {
      * @param backfill the defaults of new columns, which the existing items get
      */
     record RedefiningTable(
-            String table, @Nullable String name, TableSchema schema, long version, Map<String, Scalar> backfill)
+            String table,
+            @Nullable String name,
+            TableSchema schema,
+            long version,
+            Map<String, Scalar> backfill,
+            TableSwitches switches)
             implements Defining {
         public RedefiningTable {
 

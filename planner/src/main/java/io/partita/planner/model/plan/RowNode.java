@@ -62,6 +62,9 @@ public sealed interface RowNode {
         }
     }
 
+    /** A tuple for each record of a stream. */
+    record Changes(ChangeSource source) implements RowNode {}
+
     /** For each row a tuple of these outputs. */
     record Compute(RowNode input, List<Scalar> outputs) implements RowNode {
         public Compute {

@@ -16,6 +16,7 @@ import java.util.function.Consumer;
  * @param consistentReads whether reads of tables and local indexes are strongly consistent
  * @param maxIntermediateBytes bound on rows that are held in memory, for instance to sort them
  * @param unknownNames whether a name that no column and no item has is refused
+ * @param hidesExpired whether reads pass over items that have expired and are not deleted yet
  */
 public record SessionOptions(
         Dialect dialect,
@@ -28,7 +29,8 @@ public record SessionOptions(
         boolean consistentReads,
         long maxIntermediateBytes,
         UnknownNames unknownNames,
-        TransactionOptions transactions) {
+        TransactionOptions transactions,
+        boolean hidesExpired) {
 
     public static final SessionOptions DEFAULT = new SessionOptions(
             Dialect.SQL,
@@ -41,7 +43,8 @@ public record SessionOptions(
             false,
             defaultIntermediateBytes(),
             UnknownNames.AUTO,
-            TransactionOptions.DEFAULT);
+            TransactionOptions.DEFAULT,
+            false);
 
     /** The smaller of 256 MB and a quarter of the heap. */
     private static long defaultIntermediateBytes() {
@@ -110,6 +113,10 @@ public record SessionOptions(
         return with(copy -> copy.transactions = value);
     }
 
+    public SessionOptions withHidesExpired(boolean value) {
+        return with(copy -> copy.hidesExpired = value);
+    }
+
     private SessionOptions with(Consumer<Builder> change) {
         Builder copy = new Builder();
         change.accept(copy);
@@ -124,7 +131,8 @@ public record SessionOptions(
                 copy.consistentReads,
                 copy.maxIntermediateBytes,
                 unknownNames,
-                copy.transactions);
+                copy.transactions,
+                copy.hidesExpired);
     }
 
     /** A mutable copy of these options. */
@@ -139,5 +147,6 @@ public record SessionOptions(
         boolean consistentReads = consistentReads();
         long maxIntermediateBytes = maxIntermediateBytes();
         TransactionOptions transactions = transactions();
+        boolean hidesExpired = hidesExpired();
     }
 }

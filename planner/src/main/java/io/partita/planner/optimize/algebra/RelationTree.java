@@ -4,6 +4,7 @@ import io.partita.planner.bind.bound.BoundRelation;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.JoinKind;
 import io.partita.planner.model.plan.RowNode.SortTerm;
+import io.partita.planner.optimize.algebra.node.ChangesRel;
 import io.partita.planner.optimize.algebra.node.ConstantsRel;
 import io.partita.planner.optimize.algebra.node.ItemSource;
 import io.partita.planner.optimize.algebra.node.ItemsRel;
@@ -62,6 +63,8 @@ final class RelationTree {
             return items(items);
         } else if (relation instanceof BoundRelation.Constants constants) {
             return new ConstantsRel(cluster, constants.rows(), constants.width());
+        } else if (relation instanceof BoundRelation.Changes changes) {
+            return new ChangesRel(cluster, changes.source());
         } else if (relation instanceof BoundRelation.Combined combined) {
             return combined(combined, outer);
         } else if (relation instanceof BoundRelation.Ordered ordered) {

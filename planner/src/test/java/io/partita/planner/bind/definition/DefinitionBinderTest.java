@@ -121,7 +121,7 @@ class DefinitionBinderTest {
         CREATE TABLE t (a STRING, PRIMARY KEY (b))                             | line 1, column 40 | the key column b is not declared
         CREATE TABLE t (a STRING PARTITION KEY, INDEX i (b))                   | line 1, column 50 | the type of b is not declared
         CREATE TABLE t (a STRING PARTITION KEY, LOCAL INDEX i (b STRING))      | line 1, column 41 | without a sort key cannot have local indexes
-        CREATE TABLE t (a STRING PARTITION KEY) WITH (ttl = 'x')               | line 1, column 47 | the option ttl is not supported yet
+        CREATE TABLE t (a STRING PARTITION KEY) WITH (stream = 'x')            | line 1, column 56 | stream is 'new_and_old', 'new'
         CREATE TABLE t (a STRING PARTITION KEY) WITH (speed = 'x')             | line 1, column 47 | there is no table option speed
         CREATE TABLE t (a STRING PARTITION KEY, b NUMBER DEFAULT 'x')          | line 1, column 58 | cannot be the DEFAULT
         """)

@@ -3,6 +3,7 @@ package io.partita.planner.model.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TimeToLive;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.testing.Bench;
 import io.partita.planner.testing.Definitions;
@@ -43,16 +44,15 @@ class DefinitionTextTest {
             })
     void makesTheSameTableAgain(String text) {
         TableDefinition table = table(text);
-        String printed = DefinitionText.of(table);
+        String printed = text(table);
         assertThat(table(printed)).as(printed).isEqualTo(table);
-        assertThat(DefinitionText.of(table(printed))).isEqualTo(printed);
+        assertThat(text(table(printed))).isEqualTo(printed);
     }
 
     @Test
     void isLaidOutToBeRead() {
-        assertThat(DefinitionText.of(
-                        table("CREATE TABLE orders (customer STRING PARTITION KEY, day STRING SORT KEY, total NUMBER, "
-                                + "GLOBAL INDEX by_day (day PARTITION KEY, total SORT KEY)) WITH (scan = 'allow')")))
+        assertThat(text(table("CREATE TABLE orders (customer STRING PARTITION KEY, day STRING SORT KEY, total NUMBER, "
+                        + "GLOBAL INDEX by_day (day PARTITION KEY, total SORT KEY)) WITH (scan = 'allow')")))
                 .isEqualTo("""
                         CREATE TABLE orders (
                             customer STRING PARTITION KEY,
@@ -68,5 +68,9 @@ class DefinitionTextTest {
         String written = DefinitionText.name(name);
         TableDefinition table = table("CREATE TABLE t (" + written + " STRING PARTITION KEY)");
         assertThat(table.key().partition().name()).isEqualTo(name);
+    }
+
+    private static String text(TableDefinition table) {
+        return DefinitionText.of(table, TimeToLive.NONE);
     }
 }

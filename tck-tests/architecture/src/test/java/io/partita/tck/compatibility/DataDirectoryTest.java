@@ -54,6 +54,24 @@ class DataDirectoryTest {
         }
     }
 
+    /** Its records are older than a day. Only a database that is open for reading does not trim them. */
+    @Test
+    void withAStreamAndATimeToLive() throws Exception {
+        Released.unpack("streams.tgz", directory);
+        String url = "jdbc:partita:file:" + directory.resolve("streams") + "?readOnly=true";
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement()) {
+            ResultSet changes = statement.executeQuery(
+                    "SELECT COUNT(*), SUM(old.n), SUM(new.n), COUNT(*) FILTER (WHERE expired) FROM CHANGES(things)");
+            assertThat(changes.next()).isTrue();
+            assertThat(List.of(changes.getInt(1), changes.getInt(2), changes.getInt(3), changes.getInt(4)))
+                    .containsExactly(4, 101, 111, 1);
+            ResultSet table = statement.executeQuery("SHOW CREATE TABLE things");
+            assertThat(table.next()).isTrue();
+            assertThat(table.getString("statement")).endsWith("WITH (stream = 'new_and_old', ttl = 'expires')");
+        }
+    }
+
     @Test
     void ofAServerWithAUser() throws Exception {
         Released.unpack("server.tgz", directory);

@@ -50,6 +50,7 @@ class CommandExamplesTest {
         boolean isComplete = called.getParent() != null || words.stream().allMatch(word -> word.startsWith("-"));
         return isComplete
                 && words.stream()
+                        .takeWhile(word -> !word.equals("--"))
                         .filter(word -> word.startsWith("--"))
                         .map(word -> word.replaceFirst("=.*", ""))
                         .allMatch(option -> called.getCommandSpec().findOption(option) != null);

@@ -91,6 +91,9 @@ public final class Benchmarks {
         if (settings.wants("large")) {
             new LargeTransactions(settings, report, directory).run();
         }
+        if (settings.wants("changes")) {
+            new Changes(settings, report, directory).run();
+        }
         if (settings.wants("release")) {
             new BesideRelease(settings, report, directory).run();
         }

@@ -98,7 +98,7 @@ final class Agreement {
                 boolean belongs = switch (Space.of(key[0])) {
                     case ITEMS, LOCAL_INDEX, GLOBAL_INDEX, COLLECTIONS -> replica.hosts(key);
                     case CHANGES, DIRTY_KEYS, PREPARED -> false;
-                    case SYSTEM -> true;
+                    case SYSTEM, SHARDS -> true;
                 };
                 if (!belongs) {
                     throw new AssertionError(
@@ -202,7 +202,7 @@ final class Agreement {
         return rows;
     }
 
-    private static List<Item> scan(ItemStore store, @Nullable String index, boolean consistent) {
+    static List<Item> scan(ItemStore store, @Nullable String index, boolean consistent) {
         ReadOptions options = ReadOptions.DEFAULT.withConsistent(consistent);
         ScanRequest request = new ScanRequest(Schema.TABLE, index, 0, 1, options);
         Page page = store.scan(request);

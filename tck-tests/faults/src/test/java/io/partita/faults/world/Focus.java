@@ -15,6 +15,8 @@ enum Focus {
     SCHEMAS,
     /** Clients that lock rows. */
     LOCKS,
+    /** A stream that is read while partitions split and move. */
+    STREAMS,
     /** A node that can be spared, and an operator who removes it. */
     REMOVAL
 }

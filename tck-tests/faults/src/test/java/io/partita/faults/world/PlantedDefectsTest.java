@@ -13,6 +13,7 @@ import io.partita.faults.defect.EarlyClosing;
 import io.partita.faults.defect.EarlyConditions;
 import io.partita.faults.defect.EarlyDeparture;
 import io.partita.faults.defect.ForgottenInMove;
+import io.partita.faults.defect.ForgottenParent;
 import io.partita.faults.defect.ForgottenRequests;
 import io.partita.faults.defect.ForgottenTokens;
 import io.partita.faults.defect.HalfLargeCommit;
@@ -53,6 +54,7 @@ final class PlantedDefectsTest {
                 planted(new HalfLargeCommit(), 2, Focus.TRANSACTIONS, "Half of a transaction|acknowledged is lost"),
                 planted(new LostGuards(), 43, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new UncheckedLocks(), 5, Focus.LOCKS, NOT_SERIALIZABLE),
+                planted(new ForgottenParent(), 6, Focus.STREAMS, "The stream "),
                 planted(new BlindAlter(), 1, Focus.SCHEMAS, "lacks an acknowledged column"),
                 planted(new ForgottenTokens(), 44, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new EarlyConditions(), 69, Focus.TRANSACTIONS, NOT_SERIALIZABLE),

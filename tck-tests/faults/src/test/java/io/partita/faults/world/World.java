@@ -27,7 +27,8 @@ public final class World {
     private static final int PARTITION_KEYS = 3;
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final int ATTEMPTS = 300;
-    private static final List<Focus> TURNS = List.of(Focus.SCHEMAS, Focus.NONE, Focus.LOCKS, Focus.NONE);
+    private static final List<Focus> TURNS = List.of(
+            Focus.SCHEMAS, Focus.NONE, Focus.LOCKS, Focus.NONE, Focus.STREAMS, Focus.NONE, Focus.LOCKS, Focus.STREAMS);
 
     private final Scheduler scheduler;
     private final WorldCluster cluster;
@@ -98,6 +99,7 @@ public final class World {
         if (focus == Focus.LOCKS) {
             untilDone(store -> store.createTable(LockingClient.TABLE));
         }
+        StreamClient reader = focus == Focus.STREAMS ? beginStream() : null;
         Faults faults = new Faults(cluster);
         scheduler.start(new Group("faults"), "faults", faults::happen);
         use();
@@ -118,11 +120,22 @@ public final class World {
         } else if (focus == Focus.LOCKS) {
             untilDone(store -> lockHistory.check(LockingClient.last(store)));
         }
+        if (reader != null) {
+            scheduler.end(reader.activities());
+            untilDone(reader::check);
+        }
         untilDone(Agreement::checkIndexes);
         untilDone(Agreement::checkLateIndex);
         // Housekeeping goes on, so everybody may have to apply something again.
         agreement.await();
         agreement.checkReplicas();
+    }
+
+    private StreamClient beginStream() {
+        untilDone(StreamClient::switchOn);
+        StreamClient reader = new StreamClient(cluster);
+        scheduler.start(reader.activities(), "stream reader", reader::follow);
+        return reader;
     }
 
     /** Clients come and go. */
@@ -152,10 +165,11 @@ public final class World {
         if (random.nextBoolean()) {
             scheduler.start(group, "index maker", () -> new IndexMaker(cluster).use(1 + random.nextInt(4)));
         }
-        if (focus == Focus.PARTITIONS || focus == Focus.TIMES || random.nextBoolean()) {
+        if (focus == Focus.PARTITIONS || focus == Focus.TIMES || focus == Focus.STREAMS || random.nextBoolean()) {
             scheduler.start(group, "map maker", () -> new MapMaker(cluster).use(1 + random.nextInt(20)));
         }
-        if (focus == Focus.REMOVAL || (cluster.hasFewPartitions() && random.nextInt(3) == 0)) {
+        if (focus == Focus.REMOVAL
+                || (focus != Focus.STREAMS && cluster.hasFewPartitions() && random.nextInt(3) == 0)) {
             scheduler.start(group, "operator", new Operator(cluster)::removeNode);
         }
         CompletableFuture<Void> all = CompletableFuture.allOf(done.toArray(CompletableFuture<?>[]::new));

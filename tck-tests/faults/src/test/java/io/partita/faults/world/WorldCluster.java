@@ -72,7 +72,7 @@ final class WorldCluster {
         return switch (focus) {
             case NONE, SCHEMAS, LOCKS -> random.nextInt(3);
             case REMOVAL -> 1;
-            case TRANSACTIONS, PARTITIONS, TIMES -> 0;
+            case TRANSACTIONS, PARTITIONS, TIMES, STREAMS -> 0;
         };
     }
 

@@ -130,7 +130,11 @@ record WriteStep(
                     before -> !condition.test(before) && before.equals(shown) ? before : null);
         } else if (code == ErrorCode.UNKNOWN_OUTCOME) {
             histories.unknown(key, what, called, unknown());
-        } else if (code == ErrorCode.UNAVAILABLE || code == ErrorCode.THROTTLED) {
+        } else if (code == ErrorCode.UNAVAILABLE
+                || code == ErrorCode.THROTTLED
+                || code == ErrorCode.TRANSACTION_CONFLICT) {
+            // A transaction that has scanned the table guards it, and does so for some time after its coordinator has
+            // died.
             histories.notDone(key, what, called, String.valueOf(failure.getMessage()));
         } else {
             throw new AssertionError(what + " of " + key + " failed", Objects.requireNonNull(failure));

@@ -11,6 +11,9 @@ public interface RowPrinter {
     /** One row, with a cell for each column. */
     void row(List<Cell> cells);
 
+    /** Prints the rows that it holds back, because the next one may take long. */
+    default void flush() {}
+
     /** The last row has come. */
     void end();
 

@@ -58,10 +58,15 @@ public final class TablePrinter implements RowPrinter {
     }
 
     @Override
-    public void end() {
+    public void flush() {
         if (!begun) {
             begin();
         }
+    }
+
+    @Override
+    public void end() {
+        flush();
         if (!fits) {
             expanded.end();
         } else if (hasCut) {

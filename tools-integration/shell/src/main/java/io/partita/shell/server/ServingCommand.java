@@ -121,6 +121,14 @@ abstract class ServingCommand implements Callable<Integer> {
                     "How long tables stay CREATING, UPDATING and DELETING at least, such as PT0.5S. Default: no extra time.")
     private Duration tableDelay;
 
+    @Option(
+            names = "--ttl-delay",
+            paramLabel = "DURATION",
+            defaultValue = "PT0S",
+            description =
+                    "How long after a change of a table's time to live the next is refused, such as PT1H at Amazon. Default: never.")
+    private Duration timeToLiveDelay;
+
     /** What was opened, closed in reverse. */
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
 
@@ -241,7 +249,7 @@ abstract class ServingCommand implements Callable<Integer> {
                 .account(account)
                 .certificates(certificates.open())
                 .limits(HttpLimits.DEFAULT.withConnections(maxConnections))
-                .delays(new Delays(tableDelay, tableDelay, tableDelay))
+                .delays(new Delays(tableDelay, tableDelay, tableDelay, timeToLiveDelay))
                 .observer(observer)
                 .routers(this::routers)
                 .origins(users.originsOr(ServerOptions.defaultOrigins(authentication)))

@@ -1,6 +1,8 @@
 package io.partita.shell.session;
 
 import io.partita.jdbc.open.ConnectionUrl;
+import io.partita.jdbc.open.SharedStores;
+import io.partita.jdbc.open.StoreLease;
 import io.partita.jdbc.open.StoreTarget;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -65,9 +67,18 @@ public record DatabaseAddress(String url, Map<String, String> properties) {
 
     /** Opens a connection, in autocommit. */
     public Connection connect() throws SQLException {
+        return DriverManager.getConnection(url, values());
+    }
+
+    /** The store below the connections to this address. The caller closes the lease. */
+    public StoreLease lease() throws SQLException {
+        return SharedStores.OF_THIS_JVM.lease(ConnectionUrl.parse(url, values()).target());
+    }
+
+    private Properties values() {
         Properties values = new Properties();
         values.putAll(properties);
-        return DriverManager.getConnection(url, values);
+        return values;
     }
 
     /** Without its properties, among which may be a password. */

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Executes statements and shows what comes of them. For one thread; any thread may cancel. */
@@ -24,6 +25,9 @@ final class StatementRunner {
     private static final Set<String> WRITES = Set.of("INSERT", "UPSERT", "REPLACE", "UPDATE", "DELETE", "TRUNCATE");
     /** What EXPLAIN and SHOW CREATE TABLE call the column that holds lines of text. */
     private static final Set<String> TEXT_COLUMNS = Set.of("plan", "statement");
+
+    /** A query that waits for changes. A mistaken match only makes the columns of a table narrower. */
+    private static final Pattern FOLLOWING = Pattern.compile("(?i)\\bFOLLOW\\b");
 
     private final Connection connection;
     private final DisplaySettings settings;
@@ -99,9 +103,17 @@ final class StatementRunner {
         RowPrinter printer = settings.printer(output);
         printer.columns(labels);
         long count = 0;
+        boolean follows = FOLLOWING.matcher(text).find();
         while (rows.next()) {
             printer.row(reader.cells());
             count++;
+            if (follows) {
+                printer.flush();
+                // This flushes the output. A reader that has gone, such as head, ends the query.
+                if (output.checkError()) {
+                    break;
+                }
+            }
         }
         printer.end();
         printer.notes().forEach(this::warn);

@@ -51,6 +51,10 @@ public enum ErrorCode {
     /** The snapshot of a read is too old, was lost with its node, or is older than the table or index. */
     SNAPSHOT_GONE(Fault.CALLER, Retry.NEVER, Outcome.NOT_DONE),
 
+    /** The records of a stream at this position are older than a day, and were removed. */
+    TRIMMED(Fault.CALLER, Retry.NEVER, Outcome.NOT_DONE),
+    /** The iterator of a shard is older than 15 minutes. */
+    ITERATOR_EXPIRED(Fault.CALLER, Retry.NEVER, Outcome.NOT_DONE),
     /** The write may or may not have happened. */
     UNKNOWN_OUTCOME(Fault.STORE, Retry.NEVER, Outcome.UNKNOWN),
     /** A defect of the store. */

@@ -44,7 +44,12 @@ public final class StoreException extends RuntimeException {
                         case LIMIT_EXCEEDED -> "RequestLimitExceeded";
                         case THROTTLED -> "ThrottlingError";
                         case ACCESS_DENIED -> "AccessDenied";
-                        case VALIDATION, NOT_SUPPORTED, TRANSACTION_CANCELED, TOKEN_MISMATCH -> "ValidationError";
+                        case VALIDATION,
+                                NOT_SUPPORTED,
+                                TRANSACTION_CANCELED,
+                                TOKEN_MISMATCH,
+                                TRIMMED,
+                                ITERATOR_EXPIRED -> "ValidationError";
                         case LOCKED,
                                 FOREIGN_DATA,
                                 STORAGE_FULL,

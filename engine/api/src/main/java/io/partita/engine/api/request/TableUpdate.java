@@ -2,6 +2,7 @@ package io.partita.engine.api.request;
 
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.StreamView;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.table.TableSettings;
@@ -23,7 +24,7 @@ public sealed interface TableUpdate {
     /** Drops a global index. */
     record DropIndex(String table, String index) implements TableUpdate {}
 
-    /** Removes all items at once, with the entries of all indexes; everything else stays. */
+    /** Removes all items at once, with the entries of all indexes; everything else stays. Refused while the table has a stream. */
     record Truncate(String table) implements TableUpdate {}
 
     /**
@@ -72,6 +73,12 @@ public sealed interface TableUpdate {
         }
     }
 
-    /** Changes the settings, all of them at once. */
+    /** Changes all settings but the stream at once. */
     record Configure(String table, TableSettings settings) implements TableUpdate {}
+
+    /** Starts a new stream, or ends the current one if the view is null. Refused if that is so already. */
+    record SwitchStream(String table, @Nullable StreamView view) implements TableUpdate {}
+
+    /** Lets items expire by an attribute, or no longer. Refused if that is so already, or if they expire by another one. */
+    record SwitchTimeToLive(String table, String attribute, boolean isEnabled) implements TableUpdate {}
 }

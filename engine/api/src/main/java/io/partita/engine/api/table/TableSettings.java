@@ -11,18 +11,29 @@ import org.jspecify.annotations.Nullable;
  * @param indexThroughput what was provisioned for global indexes, by name; empty if throughput is null
  * @param deletionProtected whether the table refuses to be dropped
  * @param infrequentAccess whether it is of the class STANDARD_INFREQUENT_ACCESS
+ * @param stream a new table may have one; later only {@code TableUpdate.SwitchStream} changes it
  */
 public record TableSettings(
         @Nullable Throughput throughput,
         Map<String, Throughput> indexThroughput,
         boolean deletionProtected,
-        boolean infrequentAccess) {
+        boolean infrequentAccess,
+        StreamSettings stream) {
 
     /** Paid for by the request, and nothing else. */
     public static final TableSettings DEFAULT = new TableSettings(null, Map.of(), false, false);
 
     public TableSettings {
         indexThroughput = Map.copyOf(indexThroughput);
+    }
+
+    /** Without a stream. */
+    public TableSettings(
+            @Nullable Throughput throughput,
+            Map<String, Throughput> indexThroughput,
+            boolean deletionProtected,
+            boolean infrequentAccess) {
+        this(throughput, indexThroughput, deletionProtected, infrequentAccess, StreamSettings.NONE);
     }
 
     /** Provisioned units per second; the store keeps them for its callers. */
@@ -51,14 +62,18 @@ public record TableSettings(
     }
 
     public TableSettings withThroughput(@Nullable Throughput newThroughput, Map<String, Throughput> ofIndexes) {
-        return new TableSettings(newThroughput, ofIndexes, deletionProtected, infrequentAccess);
+        return new TableSettings(newThroughput, ofIndexes, deletionProtected, infrequentAccess, stream);
     }
 
     public TableSettings withDeletionProtected(boolean newDeletionProtected) {
-        return new TableSettings(throughput, indexThroughput, newDeletionProtected, infrequentAccess);
+        return new TableSettings(throughput, indexThroughput, newDeletionProtected, infrequentAccess, stream);
     }
 
     public TableSettings withInfrequentAccess(boolean newInfrequentAccess) {
-        return new TableSettings(throughput, indexThroughput, deletionProtected, newInfrequentAccess);
+        return new TableSettings(throughput, indexThroughput, deletionProtected, newInfrequentAccess, stream);
+    }
+
+    public TableSettings withStream(StreamSettings newStream) {
+        return new TableSettings(throughput, indexThroughput, deletionProtected, infrequentAccess, newStream);
     }
 }

@@ -28,6 +28,7 @@ public abstract class ItemStoreContract
                 CapacityContract,
                 TransactionContract,
                 SnapshotContract,
+                StreamContract,
                 TableContract,
                 SchemaContract,
                 LimitContract {

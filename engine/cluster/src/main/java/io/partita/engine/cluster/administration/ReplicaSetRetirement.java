@@ -48,12 +48,20 @@ final class ReplicaSetRetirement implements Worker {
     boolean begin() {
         ClusterState state = metadata.state();
         ReplicaSetMembers surplus = state.tasks().isEmpty() ? surplus() : null;
-        if (surplus == null || state.tokenHomes().needs(surplus.id())) {
+        if (surplus == null || state.tokenHomes().needs(surplus.id()) || keepsOnlyShards(surplus)) {
             return false;
         }
 
         metadata.change(new MetadataCommand.AddTask(state.nextTask(), new Work.RetireSet(surplus.id())));
         return true;
+    }
+
+    /** Its closed shards expire after a day. No task waits for that, because it would keep others from starting. */
+    private boolean keepsOnlyShards(ReplicaSetMembers set) {
+        Catalog catalog = metadata.catalog();
+        return set.state() == State.RETIRING
+                && hosted(catalog, set.id()).isEmpty()
+                && catalog.streams().needs(set.id());
     }
 
     /** The set to retire next, or null. */
@@ -90,7 +98,7 @@ final class ReplicaSetRetirement implements Worker {
     @Override
     public TaskProgress step(Task task, ClusterState state) {
         ReplicaSetMembers set = state.set(((Work.RetireSet) task.work()).replicaSetId());
-        if (set == null || set.state() == State.RETIRED) {
+        if (set == null || set.state() == State.RETIRED || keepsOnlyShards(set)) {
             return TaskProgress.Finished.FINISHED;
         } else if (set.state() != State.RETIRING) {
             metadata.change(new MetadataCommand.ChangeSet(set.id(), set.nodes(), State.RETIRING, set.version()));

@@ -29,6 +29,7 @@ import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.metadata.NodeRegistration.Role;
 import io.partita.engine.partitions.metadata.PlacementPolicy;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
+import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.routing.CatalogChanges;
 import io.partita.engine.partitions.routing.RoutedStore;
 import io.partita.engine.partitions.routing.TableControl;
@@ -36,6 +37,8 @@ import io.partita.engine.partitions.transaction.Coordinator;
 import io.partita.engine.partitions.transaction.Participants;
 import io.partita.engine.partitions.transaction.Recovery;
 import io.partita.engine.partitions.transaction.ShareRecovery;
+import io.partita.engine.partitions.upkeep.ExpirySweep;
+import io.partita.engine.partitions.upkeep.StreamTrimming;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -148,7 +151,14 @@ public final class NodeProcess implements AutoCloseable {
         begin(
                 new Enrollment(identity, directory, founders, options, view, environment.random(), refusal::complete),
                 keeper);
-        beginRecovery(nanoTime);
+        LongSupplier millis = () -> TimeUnit.MICROSECONDS.toMillis(bounded.micros());
+        beginRecovery(
+                nanoTime,
+                new Upkeep(
+                        scheduler,
+                        hosted::ledReplicas,
+                        new ExpirySweep(sets, millis),
+                        new StreamTrimming(sets, view::catalog, millis)));
 
         this.store = new RoutedStore(
                 view,
@@ -286,9 +296,13 @@ public final class NodeProcess implements AutoCloseable {
         scheduler.repeat("scrubbing", LIFE, scrubbing::step);
     }
 
-    private void beginRecovery(LongSupplier nanoTime) {
+    private void beginRecovery(LongSupplier nanoTime, Upkeep upkeep) {
         Recovery recovery = new Recovery(sets, view::catalog, nanoTime);
-        scheduler.repeat("keeping the ledger", TENDING, () -> recovery.step(hosted.ledReplicas()));
+        scheduler.repeat("keeping the ledger", TENDING, () -> {
+            List<Replica> led = hosted.ledReplicas();
+            upkeep.beginIfNeeded(led);
+            recovery.step(led);
+        });
         ShareRecovery shares = new ShareRecovery(new Participants(sets, id -> state().isRetired(id)), nanoTime);
         scheduler.repeat("finishing transactions", TENDING, () -> shares.step(hosted.ledReplicas()));
     }

@@ -13,6 +13,8 @@ import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.pages.PartialPage;
+import io.partita.engine.partitions.partition.shards.ShardPage;
+import io.partita.engine.partitions.partition.shards.ShardRead;
 import io.partita.engine.partitions.replicaset.PartitionLoad;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
 import io.partita.engine.partitions.replicaset.SetReads;
@@ -127,6 +129,11 @@ final class RemoteReplica implements ReplicaSet {
         return ask(
                 new ReplicaSetRequest.CatchUpIndexes(replicaSetId, table, ranges),
                 content -> content.length == 1 && content[0] == 1);
+    }
+
+    @Override
+    public ShardPage read(ShardRead read) {
+        return ask(new ReplicaSetRequest.ReadShard(replicaSetId, read), ShardPage::decode);
     }
 
     @Override

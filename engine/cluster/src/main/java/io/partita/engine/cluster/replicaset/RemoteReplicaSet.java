@@ -11,6 +11,8 @@ import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.pages.PartialPage;
+import io.partita.engine.partitions.partition.shards.ShardPage;
+import io.partita.engine.partitions.partition.shards.ShardRead;
 import io.partita.engine.partitions.replicaset.PartitionLoad;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
 import io.partita.engine.partitions.replicaset.SetReads;
@@ -143,6 +145,11 @@ public final class RemoteReplicaSet implements ReplicaSet {
     @Override
     public boolean catchUpIndexes(int table, List<HashRange> ranges) {
         return read(true, asked -> members.leading(asked).catchUpIndexes(table, ranges));
+    }
+
+    @Override
+    public ShardPage read(ShardRead read) {
+        return read(true, asked -> members.replica(asked).read(read));
     }
 
     @Override

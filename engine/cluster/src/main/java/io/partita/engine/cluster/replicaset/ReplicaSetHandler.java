@@ -145,6 +145,8 @@ public final class ReplicaSetHandler implements MessageHandler {
             requireLeading(ending);
             set.endTransactions(ending.table());
             return new byte[0];
+        } else if (request instanceof ReplicaSetRequest.ReadShard shard) {
+            return set.read(shard.read()).encode();
         } else if (request instanceof Sizes sizes) {
             return SizeList.encode(set.sizes(sizes.table()));
         } else if (request instanceof Load load) {

@@ -3,6 +3,7 @@ package io.partita.engine.cluster.replicaset;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.partition.pages.PageRequest;
+import io.partita.engine.partitions.partition.shards.ShardRead;
 import io.partita.engine.partitions.replicaset.ViewStep;
 import java.util.List;
 
@@ -47,6 +48,9 @@ sealed interface ReplicaSetRequest {
             return read.replicaSetId();
         }
     }
+
+    /** For records of a stream. */
+    record ReadShard(int replicaSetId, ShardRead read) implements ReplicaSetRequest {}
 
     /** For sizes. */
     record Sizes(int replicaSetId, int table) implements ReplicaSetRequest {}

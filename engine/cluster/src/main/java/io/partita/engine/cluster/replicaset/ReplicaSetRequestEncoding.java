@@ -13,6 +13,7 @@ import io.partita.engine.cluster.replicaset.ReplicaSetRequest.Sizes;
 import io.partita.engine.consensus.encoding.CommandEncoding;
 import io.partita.engine.consensus.encoding.ReadEncoding;
 import io.partita.engine.partitions.keyspace.HashRange;
+import io.partita.engine.partitions.partition.shards.ShardRead;
 import io.partita.engine.storage.item.ByteReader;
 import io.partita.engine.storage.item.ByteWriter;
 import java.util.List;
@@ -32,6 +33,7 @@ import java.util.List;
  * step of a view  as {@link ViewStepEncoding} has it
  * in a view       its id; length and bytes of the whole request
  * load            id of the partition
+ * shard           as {@link ShardRead} has it
  * leader          nothing
  * </pre>
  */
@@ -52,6 +54,7 @@ final class ReplicaSetRequestEncoding {
     private static final int STEP_VIEW = FIRST_KIND + 10;
     private static final int IN_VIEW = FIRST_KIND + 11;
     private static final int END_TRANSACTIONS = FIRST_KIND + 12;
+    private static final int READ_SHARD = FIRST_KIND + 13;
     private static final int LAST_KIND = FIRST_KIND + 15;
 
     private static final int ROOM = 32;
@@ -96,6 +99,10 @@ final class ReplicaSetRequestEncoding {
             return writer.toByteArray();
         } else if (request instanceof ReplicaSetRequest.EndTransactions ending) {
             return number(END_TRANSACTIONS, request, ending.table());
+        } else if (request instanceof ReplicaSetRequest.ReadShard shard) {
+            ByteWriter writer = begin(READ_SHARD, shard.replicaSetId(), ROOM);
+            shard.read().write(writer);
+            return writer.toByteArray();
         } else if (request instanceof Sizes sizes) {
             return number(SIZES, request, sizes.table());
         } else if (request instanceof Load load) {
@@ -177,6 +184,7 @@ final class ReplicaSetRequestEncoding {
             case STEP_VIEW -> new ReplicaSetRequest.StepView(replicaSetId, ViewStepEncoding.read(reader));
             case IN_VIEW -> new ReplicaSetRequest.InView(reader.readSignedLong(), readOfView(reader));
             case END_TRANSACTIONS -> new ReplicaSetRequest.EndTransactions(replicaSetId, reader.readVariableInt());
+            case READ_SHARD -> new ReplicaSetRequest.ReadShard(replicaSetId, ShardRead.read(reader));
             case SIZES -> new Sizes(replicaSetId, reader.readVariableInt());
             case LOAD -> new Load(replicaSetId, reader.readVariableInt());
             case LEADER -> new Leader(replicaSetId);

@@ -22,7 +22,9 @@ import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.keyspace.Keyspace;
+import io.partita.engine.partitions.keyspace.ShardKeys;
 import io.partita.engine.partitions.partition.pages.PageRequest;
+import io.partita.engine.partitions.partition.shards.ShardRead;
 import io.partita.engine.partitions.replicaset.PartitionLoad;
 import io.partita.engine.partitions.replicaset.PartitionLoad.Demand;
 import io.partita.engine.partitions.replicaset.ViewStep;
@@ -66,6 +68,7 @@ class ReplicaSetRequestEncodingTest {
             new ReplicaSetRequest.StepView(5, new ViewStep.Renew(-7)),
             new ReplicaSetRequest.StepView(5, new ViewStep.Release(-7)),
             new ReplicaSetRequest.InView(-7, new ReadPage(4, PAGE, false)),
+            new ReplicaSetRequest.ReadShard(6, new ShardRead(80, new ShardKeys(81, 1L << 40, -1), 9, 1L << 50, 100)),
             new Sizes(6, 80),
             new ReplicaSetRequest.Load(6, 81),
             new Leader(0));

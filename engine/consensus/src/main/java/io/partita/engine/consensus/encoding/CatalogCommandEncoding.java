@@ -7,6 +7,7 @@ import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.command.CatalogCommand.ActivateIndex;
 import io.partita.engine.partitions.command.CatalogCommand.AdoptTable;
 import io.partita.engine.partitions.command.CatalogCommand.AdvanceMove;
+import io.partita.engine.partitions.command.CatalogCommand.AgeStreams;
 import io.partita.engine.partitions.command.CatalogCommand.AlterTable;
 import io.partita.engine.partitions.command.CatalogCommand.CreateIndex;
 import io.partita.engine.partitions.command.CatalogCommand.CreateTable;
@@ -20,6 +21,7 @@ import io.partita.engine.partitions.command.CatalogCommand.RedefineTable;
 import io.partita.engine.partitions.command.CatalogCommand.RenewTable;
 import io.partita.engine.partitions.command.CatalogCommand.ReportCopies;
 import io.partita.engine.partitions.command.CatalogCommand.SplitPartition;
+import io.partita.engine.partitions.command.CatalogCommand.SwitchTimeToLive;
 import io.partita.engine.partitions.command.CatalogCommand.TruncateTable;
 import io.partita.engine.partitions.command.encoding.Envelope;
 import io.partita.engine.storage.item.ByteReader;
@@ -55,13 +57,15 @@ final class CatalogCommandEncoding {
     private static final int SPLIT_PARTITION = 31;
     private static final int CREATE_WITH_RECORD = 120;
     private static final int ALTER_TABLE = 121;
+    private static final int SWITCH_TIME_TO_LIVE = 122;
+    private static final int AGE_STREAMS = 123;
 
     private static final int ROOM = 512;
 
     private CatalogCommandEncoding() {}
 
     static boolean hasKind(int kind) {
-        return (kind >= ADVANCE_MOVE && kind <= SPLIT_PARTITION) || kind == CREATE_WITH_RECORD || kind == ALTER_TABLE;
+        return (kind >= ADVANCE_MOVE && kind <= SPLIT_PARTITION) || (kind >= CREATE_WITH_RECORD && kind <= AGE_STREAMS);
     }
 
     static ByteWriter write(CatalogCommand command) {
@@ -97,6 +101,13 @@ final class CatalogCommandEncoding {
         } else if (command instanceof DropIndex drop) {
             writer.writeString(drop.table());
             writer.writeString(drop.index());
+        } else if (command instanceof SwitchTimeToLive expiry) {
+            writer.writeString(expiry.table());
+            writer.writeString(expiry.attribute());
+            writer.writeByte(expiry.isEnabled() ? 1 : 0);
+            writer.writeSigned(expiry.nowMillis());
+        } else if (command instanceof AgeStreams age) {
+            writer.writeSigned(age.nowMillis());
         } else if (command instanceof RenewTable renew) {
             writer.writeSigned(renew.table());
         } else if (command instanceof AdoptTable adopt) {
@@ -160,6 +171,10 @@ final class CatalogCommandEncoding {
             return ACTIVATE_INDEX;
         } else if (command instanceof DropIndex) {
             return DROP_INDEX;
+        } else if (command instanceof SwitchTimeToLive) {
+            return SWITCH_TIME_TO_LIVE;
+        } else if (command instanceof AgeStreams) {
+            return AGE_STREAMS;
         } else if (command instanceof RenewTable) {
             return RENEW_TABLE;
         } else if (command instanceof AdoptTable) {
@@ -212,6 +227,10 @@ final class CatalogCommandEncoding {
                         kind == CREATE_INDEX ? Placement.EMBEDDED : placement(reader));
             case ACTIVATE_INDEX -> new ActivateIndex(reader.readSignedInt(), reader.readSignedInt());
             case DROP_INDEX -> new DropIndex(reader.readString(), reader.readString());
+            case SWITCH_TIME_TO_LIVE ->
+                new SwitchTimeToLive(
+                        reader.readString(), reader.readString(), reader.readFlag(), reader.readSignedLong());
+            case AGE_STREAMS -> new AgeStreams(reader.readSignedLong());
             case RENEW_TABLE -> new RenewTable(reader.readSignedInt());
             case ADOPT_TABLE -> new AdoptTable(TableEncoding.decode(ItemEncoding.decode(reader.readBytes())));
             case FORGET_TABLE -> new ForgetTable(reader.readSignedInt(), reader.readSignedLong());

@@ -9,6 +9,7 @@ import io.partita.engine.partitions.command.MetadataCommand;
 import io.partita.engine.partitions.command.MoveCommand;
 import io.partita.engine.partitions.command.Stamped;
 import io.partita.engine.partitions.command.TransactionCommand;
+import io.partita.engine.partitions.command.UpkeepCommand;
 import io.partita.engine.partitions.command.encoding.Envelope;
 import io.partita.engine.partitions.command.encoding.ItemCommandEncoding;
 import io.partita.engine.storage.item.ByteReader;
@@ -57,6 +58,8 @@ public final class CommandEncoding {
             return ENVELOPE.seal(IndexCommandEncoding.write(indexCommand));
         } else if (command instanceof MoveCommand move) {
             return ENVELOPE.seal(MoveCommandEncoding.write(move));
+        } else if (command instanceof UpkeepCommand upkeep) {
+            return ENVELOPE.seal(UpkeepCommandEncoding.write(upkeep));
         } else if (command instanceof MeasureRows measure) {
             return ENVELOPE.seal(MeasureEncoding.write(measure));
         } else if (command instanceof CatalogCommand change) {
@@ -91,6 +94,8 @@ public final class CommandEncoding {
             return IndexCommandEncoding.read(kind, reader);
         } else if (MoveCommandEncoding.hasKind(kind)) {
             return MoveCommandEncoding.read(kind, reader);
+        } else if (UpkeepCommandEncoding.hasKind(kind)) {
+            return UpkeepCommandEncoding.read(kind, reader);
         } else if (MeasureEncoding.hasKind(kind)) {
             return MeasureEncoding.read(reader);
         } else if (CatalogCommandEncoding.hasKind(kind)) {

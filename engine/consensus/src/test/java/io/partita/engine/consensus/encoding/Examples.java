@@ -70,10 +70,12 @@ import io.partita.engine.partitions.command.TransactionCommand.SettleClaim;
 import io.partita.engine.partitions.command.TransactionCommand.WriteClaimed;
 import io.partita.engine.partitions.command.TransactionCommand.WriteTogether;
 import io.partita.engine.partitions.command.TransactionId;
+import io.partita.engine.partitions.command.UpkeepCommand;
 import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.keyspace.Keyspace;
+import io.partita.engine.partitions.keyspace.ShardKeys;
 import io.partita.engine.partitions.keyspace.Space;
 import io.partita.engine.partitions.metadata.ClusterIdentity;
 import io.partita.engine.partitions.metadata.ClusterNode;
@@ -137,6 +139,11 @@ final class Examples {
                 new CatalogCommand.ActivateIndex(3, 12),
                 new CatalogCommand.DropIndex("table", "index"),
                 new CatalogCommand.RenewTable(7),
+                new CatalogCommand.SwitchTimeToLive("table", "expires", true, 1_700_000_000_000L),
+                new CatalogCommand.AgeStreams(1_700_000_000_000L),
+                new UpkeepCommand.ExpireItems(List.of(new byte[] {1}, new byte[] {2, 3}), 1_700_000_000_000L),
+                new UpkeepCommand.TrimShard(new ShardKeys(9, 1_700_000_000_000L, -1), 1_700_000_000_000_001L),
+                new UpkeepCommand.RemoveShard(new ShardKeys(9, 1_700_000_000_000L, -1)),
                 new CatalogCommand.AdoptTable(table()),
                 new CatalogCommand.ForgetTable(7, 1_000),
                 new CatalogCommand.MovePartition(9, 2, 3),

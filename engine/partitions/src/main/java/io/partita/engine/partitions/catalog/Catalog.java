@@ -3,6 +3,7 @@ package io.partita.engine.partitions.catalog;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription.Status;
+import io.partita.engine.api.table.TimeToLive;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,17 +23,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Catalog {
     /** A catalog without tables. */
-    public static final Catalog EMPTY = new Catalog(new Counters(1, 0), Tombstones.NOTHING, List.of());
+    public static final Catalog EMPTY =
+            new Catalog(new Counters(1, 0), Tombstones.NOTHING, List.of(), TableStreams.NONE);
 
     private final Counters counters;
     private final Tombstones tombstones;
     private final List<Table> tables;
+    private final TableStreams streams;
     private final Map<String, Table> byName = new HashMap<>();
     private final Map<Integer, Table> byId = new HashMap<>();
     private final NavigableMap<Integer, PartitionPlace> places = new TreeMap<>();
     private final KeyspacePlaces byKey;
 
-    Catalog(Counters counters, Tombstones tombstones, Collection<Table> tables) {
+    Catalog(Counters counters, Tombstones tombstones, Collection<Table> tables, TableStreams streams) {
+        this.streams = streams;
         this.counters = counters;
         this.tombstones = tombstones;
         this.tables = tables.stream()
@@ -94,6 +98,10 @@ public final class Catalog {
         return byId.get(id);
     }
 
+    public TableStreams streams() {
+        return streams;
+    }
+
     /** All partitions of tables and of global indexes, by their ids. */
     public NavigableMap<Integer, PartitionPlace> partitions() {
         return Collections.unmodifiableNavigableMap(places);
@@ -136,15 +144,16 @@ public final class Catalog {
             indexes.add(added);
         }
         Counters next = new Counters(nextId, counters.version() + 1);
-        Table.Revision revision =
-                new Table.Revision(created, next.version(), asRecord ? Table.SchemaRecord.of(definition) : null);
+        Table.Revision revision = new Table.Revision(
+                created, next.version(), asRecord ? Table.SchemaRecord.of(definition) : null, TimeToLive.NONE);
         return with(next, new Table(id, definition, revision, partitions, indexes));
     }
 
     public Catalog withoutTable(Table table) {
         Map<Integer, Table> others = new HashMap<>(byId);
         others.remove(table.id());
-        return new Catalog(new Counters(counters.nextId(), counters.version() + 1), tombstones, others.values());
+        return new Catalog(
+                new Counters(counters.nextId(), counters.version() + 1), tombstones, others.values(), streams);
     }
 
     /** With a copy of a table as another catalog has it, in the place of the one that was here. */
@@ -152,7 +161,10 @@ public final class Catalog {
         Map<Integer, Table> all = new HashMap<>(byId);
         all.put(table.id(), table);
         return new Catalog(
-                new Counters(counters.nextId(), counters.version() + 1), tombstones.without(table.id()), all.values());
+                new Counters(counters.nextId(), counters.version() + 1),
+                tombstones.without(table.id()),
+                all.values(),
+                streams);
     }
 
     /** Without a copy of a table, and with none of it as it was at a version of the other catalog or before. */
@@ -162,7 +174,8 @@ public final class Catalog {
         return new Catalog(
                 new Counters(counters.nextId(), counters.version() + 1),
                 tombstones.with(table, version),
-                others.values());
+                others.values(),
+                streams);
     }
 
     /** With a table as it is, which is newer by its version. */
@@ -197,6 +210,25 @@ public final class Catalog {
     public Catalog withSchemaRecord(Table table, TableDefinition definition) {
         Counters next = new Counters(counters.nextId(), counters.version() + 1);
         return with(next, table.with(definition, true, next.version()));
+    }
+
+    public Catalog withTimeToLive(Table table, TimeToLive timeToLive) {
+        Counters next = new Counters(counters.nextId(), counters.version() + 1);
+        return with(next, table.with(timeToLive, next.version()));
+    }
+
+    /** With the streams and shards that its tables have now. This completes a change, and so keeps the version. */
+    public Catalog withCurrentStreams() {
+        TableStreams current = streams.following(this);
+        return current.equals(streams) ? this : new Catalog(counters, tombstones, tables, current);
+    }
+
+    /** Without the shards that have expired at a time. */
+    public Catalog withAgedStreams(long nowMillis) {
+        TableStreams aged = streams.aged(nowMillis);
+        return aged.equals(streams)
+                ? this
+                : new Catalog(new Counters(counters.nextId(), counters.version() + 1), tombstones, tables, aged);
     }
 
     /** With a new global index of as many partitions as the table has, which must not be there yet and cannot be read yet. */
@@ -281,6 +313,6 @@ public final class Catalog {
     private Catalog with(Counters next, Table table) {
         Map<Integer, Table> all = new HashMap<>(byId);
         all.put(table.id(), table);
-        return new Catalog(next, tombstones, all.values());
+        return new Catalog(next, tombstones, all.values(), streams);
     }
 }

@@ -4,22 +4,27 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.SystemKeys;
 import io.partita.engine.storage.OrderedStore;
 import io.partita.engine.storage.WriteBatch;
 import io.partita.engine.storage.item.ItemEncoding;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
- * A catalog in the system rows of a replica's store: one row for the counters, one for each table, and one
+ * A catalog in the system rows of a replica's store: one row for the counters, one for each table and stream, and one
  * for the copies of tables that have been given up.
  */
 public final class CatalogEncoding {
     private static final String TABLES = "tables";
+    private static final String STREAMS = "streams";
 
     private CatalogEncoding() {}
 
@@ -34,18 +39,28 @@ public final class CatalogEncoding {
             return Catalog.EMPTY;
         }
         try {
-            List<Table> tables = new ArrayList<>();
-            Tombstones tombstones = readTombstones(store);
-            try (OrderedStore.Entries rows =
-                    store.range(SystemKeys.tables().from(), SystemKeys.tables().to(), false)) {
-                while (rows.next()) {
-                    tables.add(TableEncoding.decode(ItemEncoding.decode(rows.value())));
-                }
-            }
-            return new Catalog(decodeCounters(ItemEncoding.decode(counters)), tombstones, tables);
+            return new Catalog(
+                    decodeCounters(ItemEncoding.decode(counters)),
+                    readTombstones(store),
+                    rows(store, SystemKeys.tables(), TableEncoding::decode),
+                    new TableStreams(rows(
+                            store,
+                            SystemKeys.streams(),
+                            row -> StreamEncoding.decode(new StoredMap(row.attributes())))));
+
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw new StoreException(ErrorCode.CORRUPTION, "The catalog in this store cannot be read: " + e, e);
         }
+    }
+
+    private static <T> List<T> rows(OrderedStore store, KeyRange range, Function<Item, T> decoding) {
+        List<T> all = new ArrayList<>();
+        try (OrderedStore.Entries rows = store.range(range.from(), range.to(), false)) {
+            while (rows.next()) {
+                all.add(decoding.apply(ItemEncoding.decode(rows.value())));
+            }
+        }
+        return all;
     }
 
     /** Adds to the batch what makes the next catalog of the one before. */
@@ -68,6 +83,20 @@ public final class CatalogEncoding {
                 batch.put(SystemKeys.table(table.id()), ItemEncoding.encode(TableEncoding.encode(table)));
             }
         }
+        writeStreams(batch, before.streams().all(), next.streams().all());
+    }
+
+    private static void writeStreams(WriteBatch batch, List<TableStream> before, List<TableStream> next) {
+        Set<TableStream> unchanged = new HashSet<>(before);
+        unchanged.retainAll(new HashSet<>(next));
+        before.stream().filter(stream -> !unchanged.contains(stream)).forEach(stream -> batch.delete(row(stream)));
+        next.stream()
+                .filter(stream -> !unchanged.contains(stream))
+                .forEach(stream -> batch.put(row(stream), ItemEncoding.encode(Item.of(StreamEncoding.encode(stream)))));
+    }
+
+    private static byte[] row(TableStream stream) {
+        return SystemKeys.stream(stream.table(), stream.created().toEpochMilli());
     }
 
     private static Item encodeTombstones(Tombstones tombstones) {
@@ -115,6 +144,12 @@ public final class CatalogEncoding {
                 DefinitionEncoding.list(
                         catalog.tables(),
                         table -> AttributeValue.of(TableEncoding.encode(table).attributes())));
+        if (!catalog.streams().all().isEmpty()) {
+            document.put(
+                    STREAMS,
+                    DefinitionEncoding.list(
+                            catalog.streams().all(), stream -> AttributeValue.of(StreamEncoding.encode(stream))));
+        }
         return Item.of(document);
     }
 
@@ -125,11 +160,16 @@ public final class CatalogEncoding {
      */
     public static Catalog decode(Item item) {
         try {
-            List<Table> tables = new StoredMap(item.attributes())
-                    .documents(TABLES).stream()
-                            .map(table -> TableEncoding.decode(Item.of(table.entries())))
-                            .toList();
-            return new Catalog(decodeCounters(item), Tombstones.NOTHING, tables);
+            StoredMap document = new StoredMap(item.attributes());
+            List<Table> tables = document.documents(TABLES).stream()
+                    .map(table -> TableEncoding.decode(Item.of(table.entries())))
+                    .toList();
+            List<TableStream> streams = document.has(STREAMS)
+                    ? document.documents(STREAMS).stream()
+                            .map(StreamEncoding::decode)
+                            .toList()
+                    : List.of();
+            return new Catalog(decodeCounters(item), Tombstones.NOTHING, tables, new TableStreams(streams));
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw new StoreException(ErrorCode.CORRUPTION, "A catalog is damaged: " + e, e);
         }

@@ -165,7 +165,7 @@ public final class DefinitionEncoding {
         throw new IllegalArgumentException("an included attribute has no name");
     }
 
-    private static AttributeValue encode(KeySchema key) {
+    static AttributeValue encode(KeySchema key) {
         return list(
                 key.attributes(),
                 attribute -> document(Map.of(
@@ -173,7 +173,7 @@ public final class DefinitionEncoding {
                         "type", AttributeValue.of(attribute.type().name()))));
     }
 
-    private static KeySchema decodeKey(StoredMap document) {
+    static KeySchema decodeKey(StoredMap document) {
         List<KeyAttribute> attributes = document.documents("key").stream()
                 .map(attribute ->
                         new KeyAttribute(attribute.text("name"), AttributeType.valueOf(attribute.text("type"))))

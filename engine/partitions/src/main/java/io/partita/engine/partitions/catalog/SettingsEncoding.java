@@ -2,11 +2,14 @@ package io.partita.engine.partitions.catalog;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.BooleanValue;
+import io.partita.engine.api.table.StreamSettings;
+import io.partita.engine.api.table.StreamView;
 import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.api.table.TableSettings.Throughput;
 import io.partita.engine.api.table.ThroughputChanges;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +33,13 @@ final class SettingsEncoding {
         }
         if (settings.infrequentAccess()) {
             document.put("infrequentAccess", AttributeValue.of(true));
+        }
+        StreamSettings stream = settings.stream();
+        if (!stream.equals(StreamSettings.NONE)) {
+            document.put("streamCreated", AttributeValue.of(stream.created().toEpochMilli()));
+        }
+        if (stream.view() != null) {
+            document.put("streamView", AttributeValue.of(stream.view().name()));
         }
         return AttributeValue.of(document);
     }
@@ -57,7 +67,10 @@ final class SettingsEncoding {
         StoredMap document = table.document(SETTINGS);
         TableSettings settings = TableSettings.DEFAULT
                 .withDeletionProtected(isTrue(document, "deletionProtected"))
-                .withInfrequentAccess(isTrue(document, "infrequentAccess"));
+                .withInfrequentAccess(isTrue(document, "infrequentAccess"))
+                .withStream(new StreamSettings(
+                        document.has("streamView") ? StreamView.valueOf(document.text("streamView")) : null,
+                        Objects.requireNonNullElse(time(document, "streamCreated"), Instant.EPOCH)));
         if (!document.entries().containsKey("throughput")) {
             return settings;
         }

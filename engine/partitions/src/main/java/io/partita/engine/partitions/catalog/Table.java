@@ -4,6 +4,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.SchemaEncoding;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TimeToLive;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ public final class Table {
     private final long version;
     private final Instant created;
     private final @Nullable SchemaRecord record;
+    private final TimeToLive timeToLive;
     private final Keyspace items;
     private final PartitionMap partitions;
     private final List<Index> indexes;
@@ -33,6 +35,7 @@ public final class Table {
         this.version = revision.version();
         this.created = revision.created();
         this.record = revision.record();
+        this.timeToLive = revision.timeToLive();
         this.items = Keyspace.ofTable(id, definition.key());
         this.partitions = partitions;
         this.indexes = List.copyOf(indexes);
@@ -46,7 +49,7 @@ public final class Table {
      * @param version of the catalog at the last change
      * @param record the schema as it is stored, or null if the table is stored as release 0.2.0 stores it
      */
-    record Revision(Instant created, long version, @Nullable SchemaRecord record) {}
+    record Revision(Instant created, long version, @Nullable SchemaRecord record, TimeToLive timeToLive) {}
 
     /**
      * A stored schema. A damaged one stays as it is until the table is altered, so that all replicas keep equal rows.
@@ -86,6 +89,10 @@ public final class Table {
         return created;
     }
 
+    public TimeToLive timeToLive() {
+        return timeToLive;
+    }
+
     /** The version of the schema. Unlike {@link #version}, it survives splits, moves, new indexes and truncation. */
     public long schemaVersion() {
         long known = schemaVersion;
@@ -106,9 +113,9 @@ public final class Table {
         return record;
     }
 
-    /** The creation time and the schema record, at another version. */
+    /** The same at another version. */
     Revision revision(long newVersion) {
-        return new Revision(created, newVersion, record);
+        return new Revision(created, newVersion, record, timeToLive);
     }
 
     /** Where the items lie. */
@@ -173,8 +180,14 @@ public final class Table {
     Table with(TableDefinition newDefinition, boolean asRecord, long newVersion) {
         boolean isRewritten =
                 asRecord || (record != null && !newDefinition.schema().equals(definition.schema()));
-        Revision next = new Revision(created, newVersion, isRewritten ? SchemaRecord.of(newDefinition) : record);
+        Revision next =
+                new Revision(created, newVersion, isRewritten ? SchemaRecord.of(newDefinition) : record, timeToLive);
         return new Table(id(), newDefinition, next, partitions, indexes);
+    }
+
+    Table with(TimeToLive newTimeToLive, long newVersion) {
+        return new Table(
+                id(), definition, new Revision(created, newVersion, record, newTimeToLive), partitions, indexes);
     }
 
     Table with(Index added, long newVersion) {

@@ -8,11 +8,13 @@ import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription.Status;
+import io.partita.engine.api.table.TimeToLive;
 import io.partita.engine.partitions.keyspace.HashRange;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -20,6 +22,8 @@ import java.util.TreeMap;
  * to, and its names never change.
  */
 public final class TableEncoding {
+    private static final String TIME_TO_LIVE = "timeToLive";
+
     private TableEncoding() {}
 
     /** A table with its indexes and partitions. */
@@ -31,6 +35,9 @@ public final class TableEncoding {
         DefinitionEncoding.write(table.definition(), table.schemaRecord(), document);
         document.put("partitions", encode(table.partitions()));
         document.put("indexes", DefinitionEncoding.list(table.indexes(), TableEncoding::encode));
+        if (!table.timeToLive().equals(TimeToLive.NONE)) {
+            document.put(TIME_TO_LIVE, encode(table.timeToLive()));
+        }
         return Item.of(document);
     }
 
@@ -61,7 +68,8 @@ public final class TableEncoding {
         Table.Revision revision = new Table.Revision(
                 Instant.parse(document.text("created")),
                 document.number("version"),
-                schema == null ? null : new Table.SchemaRecord(schema, fault));
+                schema == null ? null : new Table.SchemaRecord(schema, fault),
+                document.has(TIME_TO_LIVE) ? decodeTimeToLive(document.document(TIME_TO_LIVE)) : TimeToLive.NONE);
 
         PartitionMap partitions = decodePartitions(document);
         return new Table(
@@ -72,6 +80,17 @@ public final class TableEncoding {
                 document.documents("indexes").stream()
                         .map(index -> decodeIndex(index, key, partitions))
                         .toList());
+    }
+
+    private static AttributeValue encode(TimeToLive timeToLive) {
+        return DefinitionEncoding.document(Map.of(
+                "attribute", AttributeValue.of(Objects.requireNonNullElse(timeToLive.attribute(), "")),
+                "changed", AttributeValue.of(timeToLive.changed().toEpochMilli())));
+    }
+
+    private static TimeToLive decodeTimeToLive(StoredMap document) {
+        String attribute = document.text("attribute");
+        return new TimeToLive(attribute.isEmpty() ? null : attribute, Instant.ofEpochMilli(document.number("changed")));
     }
 
     private static AttributeValue encode(PartitionMap partitions) {

@@ -70,6 +70,13 @@ public sealed interface CatalogCommand extends Command {
     /** Drops a global index with its entries. */
     record DropIndex(String table, String index) implements CatalogCommand {}
 
+    /** Lets the items of a table expire by an attribute, or no longer. Refused if that is so already. It needs feature level 3. */
+    record SwitchTimeToLive(String table, String attribute, boolean isEnabled, long nowMillis)
+            implements CatalogCommand {}
+
+    /** Removes the closed shards whose records have all expired, and the streams that have no others. */
+    record AgeStreams(long nowMillis) implements CatalogCommand {}
+
     /** Gives a table a later version, so that copies of it are taken that would come too late as it is. */
     record RenewTable(int table) implements CatalogCommand {}
 

@@ -8,6 +8,7 @@ public sealed interface Command
                 MoveCommand,
                 MetadataCommand,
                 TransactionCommand,
+                UpkeepCommand,
                 MeasureRows,
                 Stamped {
 

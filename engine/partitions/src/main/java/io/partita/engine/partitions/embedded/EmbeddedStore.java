@@ -16,6 +16,7 @@ import io.partita.engine.partitions.replicaset.HeldViews;
 import io.partita.engine.partitions.replicaset.IndexBacklog;
 import io.partita.engine.partitions.replicaset.LocalReplicaSet;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
+import io.partita.engine.partitions.replicaset.ReplicaSets;
 import io.partita.engine.partitions.replication.GroupLimits;
 import io.partita.engine.partitions.replication.ReplicationGroup;
 import io.partita.engine.partitions.replication.SingleReplicaGroup;
@@ -27,6 +28,8 @@ import io.partita.engine.partitions.routing.TableControl;
 import io.partita.engine.partitions.transaction.Coordinator;
 import io.partita.engine.partitions.transaction.Participants;
 import io.partita.engine.partitions.transaction.ShareRecovery;
+import io.partita.engine.partitions.upkeep.ExpirySweep;
+import io.partita.engine.partitions.upkeep.StreamTrimming;
 import io.partita.engine.storage.OrderedStore;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -65,6 +68,7 @@ public final class EmbeddedStore implements CatalogChanges {
     private final Participants participants;
     private final HeldViews views;
     private final BackgroundLoop tending;
+    private final List<BackgroundLoop> upkeep;
 
     private EmbeddedStore(
             OrderedStore ordered,
@@ -93,7 +97,33 @@ public final class EmbeddedStore implements CatalogChanges {
         replica.shares().all().forEach(share -> participants.end(SET, share));
         this.tending = new BackgroundLoop(background, () -> tend(recovery), failure -> TENDING);
         this.views = new HeldViews(System::nanoTime, () -> tending.wakeAfter(TENDING));
+        this.upkeep = readOnly ? List.of() : upkeep(id -> unhindered, clock);
         maintenance.resume();
+        upkeep.forEach(loop -> loop.wakeAfter(Duration.ZERO));
+    }
+
+    /** The loops rest while no table needs them. */
+    private List<BackgroundLoop> upkeep(ReplicaSets sets, InstantSource clock) {
+        ExpirySweep sweep = new ExpirySweep(sets, clock::millis);
+        StreamTrimming trimming = new StreamTrimming(sets, replica::catalog, clock::millis);
+        return List.of(
+                new BackgroundLoop(background, () -> sweep(sweep), failure -> TENDING),
+                new BackgroundLoop(background, () -> trim(trimming), failure -> StreamTrimming.PAUSE));
+    }
+
+    private @Nullable Duration trim(StreamTrimming trimming) {
+        if (!StreamTrimming.concerns(replica)) {
+            return null;
+        }
+        trimming.step(replica);
+        return StreamTrimming.PAUSE;
+    }
+
+    private @Nullable Duration sweep(ExpirySweep sweep) {
+        if (!ExpirySweep.concerns(replica)) {
+            return null;
+        }
+        return sweep.step(replica) ? Duration.ZERO : ExpirySweep.PAUSE;
     }
 
     /** Only transactions that have read a snapshot have shares here, so the same wake-ups serve both. */
@@ -173,6 +203,7 @@ public final class EmbeddedStore implements CatalogChanges {
     @Override
     public void make(CatalogCommand change) {
         callers.apply(change);
+        upkeep.forEach(loop -> loop.wakeAfter(Duration.ZERO));
     }
 
     /** Does what it waits for. */
@@ -193,6 +224,7 @@ public final class EmbeddedStore implements CatalogChanges {
     private void close() {
         maintenance.close();
         tending.close();
+        upkeep.forEach(BackgroundLoop::close);
         background.shutdownNow();
         boolean interrupted = false;
         while (!background.isTerminated()) {

@@ -14,6 +14,7 @@ import io.partita.engine.storage.key.KeyBuffer;
  * CHANGES      partition id, sequence number change record
  * DIRTY_KEYS   partition id, storage key     sequence number of the last write, while the partition is being moved
  * PREPARED     storage key                   what a transaction is going to make of the item
+ * SHARDS       see {@link ShardKeys}         record of a stream
  * </pre>
  */
 public enum Space {
@@ -24,7 +25,8 @@ public enum Space {
     COLLECTIONS(0x40),
     CHANGES(0x50),
     DIRTY_KEYS(0x60),
-    PREPARED(0x70);
+    PREPARED(0x70),
+    SHARDS(0x78);
 
     private final int code;
 

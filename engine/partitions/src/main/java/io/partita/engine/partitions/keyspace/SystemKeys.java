@@ -28,6 +28,7 @@ public final class SystemKeys {
     private static final int PIECES = 20;
     private static final int SHARE_FENCE = 21;
     private static final int TOKEN_EPOCH = 22;
+    private static final int STREAM = 23;
 
     private SystemKeys() {}
 
@@ -229,6 +230,19 @@ public final class SystemKeys {
     /** The epoch below which this replica set refuses tokens. */
     public static byte[] tokenEpoch() {
         return Space.SYSTEM.prefix(TOKEN_EPOCH);
+    }
+
+    /** What the catalog says of a stream. */
+    public static byte[] stream(int table, long createdMillis) {
+        return Space.SYSTEM
+                .begin(STREAM)
+                .writeInt(table)
+                .writeLong(createdMillis)
+                .toByteArray();
+    }
+
+    public static KeyRange streams() {
+        return KeyRange.ofPrefix(Space.SYSTEM.prefix(STREAM));
     }
 
     private static byte[] row(int kind, int id) {

@@ -18,6 +18,7 @@ import io.partita.engine.partitions.command.MoveCommand;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.command.Stamped;
 import io.partita.engine.partitions.command.TransactionCommand;
+import io.partita.engine.partitions.command.UpkeepCommand;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.keyspace.Keyspace;
@@ -36,6 +37,7 @@ import io.partita.engine.partitions.partition.membership.ClusterWriter;
 import io.partita.engine.partitions.partition.moves.MoveWriter;
 import io.partita.engine.partitions.partition.moves.PartitionInheritance;
 import io.partita.engine.partitions.partition.pages.PartitionReader;
+import io.partita.engine.partitions.partition.shards.ShardWriter;
 import io.partita.engine.partitions.partition.sizes.ItemCollections;
 import io.partita.engine.partitions.partition.sizes.Statistics;
 import io.partita.engine.partitions.partition.staging.ServedRanges;
@@ -51,6 +53,7 @@ import io.partita.engine.partitions.partition.views.ViewSource;
 import io.partita.engine.partitions.replication.StateMachine;
 import io.partita.engine.storage.OrderedStore;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -83,6 +86,7 @@ public final class Replica implements StateMachine {
     private final Shares shares;
     private final StagedTime time;
     private final ViewSource views;
+    private final ShardWriter shardWriter;
     private final ItemWriter itemWriter;
     private final TransactionWriter transactionWriter;
     private final CatalogWriter catalogWriter;
@@ -117,6 +121,7 @@ public final class Replica implements StateMachine {
         this.time = new StagedTime(applied.hasRemaining() ? applied.getLong() : 0);
         this.views = new ViewSource(store, time);
         ItemVersions versions = new ItemVersions();
+        this.shardWriter = new ShardWriter(writes, time);
         this.itemWriter = new ItemWriter(
                 catalog,
                 writes,
@@ -125,7 +130,8 @@ public final class Replica implements StateMachine {
                 new ItemCollections(writes, maxCollectionBytes),
                 prepared,
                 shares,
-                versions);
+                versions,
+                shardWriter);
         this.transactionWriter = new TransactionWriter(catalog, writes, itemWriter, prepared, shares, versions, time);
         this.catalogWriter = new CatalogWriter(
                 cluster,
@@ -330,10 +336,27 @@ public final class Replica implements StateMachine {
             return moveWriter.stage(move);
         } else if (command instanceof MetadataCommand change) {
             return clusterWriter.stage(change);
+        } else if (command instanceof UpkeepCommand upkeep) {
+            return stageUpkeep(index, upkeep);
         } else if (command instanceof MeasureRows measure) {
             return measure(index, measure);
         }
         throw new IllegalStateException("a command without an effect: " + command);
+    }
+
+    private Result stageUpkeep(long index, UpkeepCommand command) {
+        if (command instanceof UpkeepCommand.ExpireItems expire) {
+            Instant now = Instant.ofEpochMilli(expire.nowMillis());
+            for (int i = 0; i < expire.storageKeys().size(); i++) {
+                itemWriter.stageExpiry(
+                        index + i, time.next(), expire.storageKeys().get(i), now);
+            }
+        } else if (command instanceof UpkeepCommand.TrimShard trim) {
+            shardWriter.trim(trim.shard(), trim.position());
+        } else if (command instanceof UpkeepCommand.RemoveShard remove) {
+            shardWriter.remove(remove.shard());
+        }
+        return Result.Done.DONE;
     }
 
     private Result measure(long index, MeasureRows measure) {

@@ -24,6 +24,8 @@ import io.partita.engine.partitions.partition.items.PreparedItem;
 import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.pages.PartialPage;
 import io.partita.engine.partitions.partition.pages.PartitionReader;
+import io.partita.engine.partitions.partition.shards.ShardPage;
+import io.partita.engine.partitions.partition.shards.ShardRead;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
 import io.partita.engine.partitions.replicaset.PartitionLoad.Demand;
 import io.partita.engine.partitions.replication.ReplicationGroup;
@@ -384,6 +386,13 @@ public final class LocalReplicaSet implements ReplicaSet {
         }
         Demand demand = meter == null ? Demand.NONE : meter.demand(place.partition());
         return new PartitionLoad(size, SplitPoint.of(now, place), demand);
+    }
+
+    @Override
+    public ShardPage read(ShardRead read) {
+        group.readBarrier();
+        Replica now = replica.get();
+        return read.of(now.store(), now.catalog(), now.time());
     }
 
     @Override

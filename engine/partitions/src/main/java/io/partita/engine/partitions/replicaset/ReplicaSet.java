@@ -6,6 +6,8 @@ import io.partita.engine.api.table.TableDescription.Size;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.keyspace.HashRange;
+import io.partita.engine.partitions.partition.shards.ShardPage;
+import io.partita.engine.partitions.partition.shards.ShardRead;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -81,6 +83,9 @@ public interface ReplicaSet extends SetReads {
      * @throws io.partita.engine.api.error.StoreException MOVED if it is not hosted here
      */
     PartitionLoad load(int partition);
+
+    /** Reads a shard of a stream, with every write that was acknowledged before the call. */
+    ShardPage read(ShardRead read);
 
     /** How much is hosted of a table and of its indexes, by the ids of the table and of the indexes. */
     Map<Integer, Size> sizes(int table);

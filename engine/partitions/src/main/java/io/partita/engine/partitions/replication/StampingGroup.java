@@ -6,6 +6,7 @@ import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.command.Stamped;
 import io.partita.engine.partitions.command.TransactionCommand;
+import io.partita.engine.partitions.command.UpkeepCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -39,7 +40,10 @@ public final class StampingGroup implements ReplicationGroup {
     }
 
     private static Command stamped(long time, Command command) {
-        return time > 0 && (command instanceof ItemCommand || command instanceof TransactionCommand)
+        return time > 0
+                        && (command instanceof ItemCommand
+                                || command instanceof TransactionCommand
+                                || command instanceof UpkeepCommand)
                 ? new Stamped(time, command)
                 : command;
     }

@@ -23,8 +23,10 @@ import io.partita.engine.api.request.TransactionLimit;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
+import io.partita.engine.api.stream.Streams;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.TimeToLive;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import io.partita.engine.partitions.transaction.Coordinator;
 import java.util.List;
@@ -42,6 +44,7 @@ public final class RoutedStore implements ItemStore {
     private final TransactionWrites transactionWrites;
     private final TransactionReads transactionReads;
     private final Snapshots snapshots;
+    private final Streams streams;
     private final Coordinator coordinator;
     private final TableControl tables;
     private final Runnable onClose;
@@ -74,6 +77,7 @@ public final class RoutedStore implements ItemStore {
                 new TransactionWrites(named, sets, coordinator, new RangeValidation(named, snapshots, pageReads));
         this.coordinator = coordinator;
         this.transactionReads = new TransactionReads(named, sets);
+        this.streams = new StreamReads(named, sets);
         this.tables = tables;
         this.onClose = onClose;
     }
@@ -189,6 +193,16 @@ public final class RoutedStore implements ItemStore {
     @Override
     public TableDescription updateTable(TableUpdate update) {
         return tables.update(update);
+    }
+
+    @Override
+    public TimeToLive timeToLive(String table) {
+        return tables.timeToLive(table);
+    }
+
+    @Override
+    public Streams streams() {
+        return streams;
     }
 
     @Override

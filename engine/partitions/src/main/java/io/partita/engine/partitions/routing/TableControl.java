@@ -5,31 +5,40 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.SchemaAttempts;
+import io.partita.engine.api.table.StreamSettings;
+import io.partita.engine.api.table.StreamView;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableDescription.IndexDescription;
 import io.partita.engine.api.table.TableDescription.Size;
 import io.partita.engine.api.table.TableDescription.Status;
 import io.partita.engine.api.table.TableSettings;
+import io.partita.engine.api.table.TimeToLive;
 import io.partita.engine.api.validation.TableValidation;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Placement;
 import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.catalog.TableStream;
 import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Creates, changes, drops and describes tables. Safe for any number of threads; every failure is a StoreException. */
 public final class TableControl {
+    private static final int MAX_ATTRIBUTE_LENGTH = 255;
+
     private final CatalogSource catalog;
     private final CatalogChanges changes;
     private final ReplicaSets sets;
@@ -56,8 +65,11 @@ public final class TableControl {
         this.partitionsPerTable = partitionsPerTable;
     }
 
-    public TableDescription create(TableDefinition definition) {
-        TableValidation.check(definition);
+    public TableDescription create(TableDefinition declared) {
+        TableValidation.check(declared);
+        TableDefinition definition = switched(
+                declared.withSettings(declared.settings().withStream(StreamSettings.NONE)),
+                declared.settings().stream().view());
         Placement placement = changes.placement();
         changes.make(new CatalogCommand.CreateTable(
                 definition, clock.instant(), partitionsPerTable, placement, storesAsRecord(definition)));
@@ -78,6 +90,10 @@ public final class TableControl {
             return alter(alter);
         } else if (update instanceof TableUpdate.Configure configure) {
             configure(configure);
+        } else if (update instanceof TableUpdate.SwitchStream stream) {
+            switchStream(stream);
+        } else if (update instanceof TableUpdate.SwitchTimeToLive expiry) {
+            switchTimeToLive(expiry);
         }
         return describe(update.table());
     }
@@ -114,9 +130,56 @@ public final class TableControl {
             TableSettings settings = catalog.featureLevel() < FeatureLevel.TRANSACTIONS
                     ? OlderRelease.settings(configure.settings())
                     : configure.settings();
-            replace(table, table.definition().withSettings(settings));
+            replace(
+                    table,
+                    table.definition().withSettings(settings.withStream(table.definition().settings().stream())));
             return table;
         });
+    }
+
+    private void switchStream(TableUpdate.SwitchStream change) {
+        SchemaAttempts.repeat(() -> {
+            Table table = table(change.table());
+            table.definition().settings().stream().checkSwitch(table.name(), change.view());
+            replace(table, switched(table.definition(), change.view()));
+            return table;
+        });
+    }
+
+    /** With its stream on or off. A new stream is later than all earlier ones of the table and of its name, because its time is its label. */
+    private TableDefinition switched(TableDefinition definition, @Nullable StreamView view) {
+        Instant created = definition.settings().stream().created();
+        if (view != null) {
+            requireCommitTimes("Streams need");
+            Instant latest = catalog.refreshed().streams().all().stream()
+                    .filter(stream -> stream.name().equals(definition.name()))
+                    .map(TableStream::created)
+                    .reduce(created, BinaryOperator.maxBy(Comparator.naturalOrder()));
+            created = Instant.ofEpochMilli(Math.max(clock.millis(), latest.toEpochMilli() + 1));
+        }
+        return definition.withSettings(definition.settings().withStream(new StreamSettings(view, created)));
+    }
+
+    private void switchTimeToLive(TableUpdate.SwitchTimeToLive change) {
+        if (change.attribute().isEmpty() || change.attribute().length() > MAX_ATTRIBUTE_LENGTH) {
+            throw StoreException.validation(
+                    "The attribute of a time to live has 1 to " + MAX_ATTRIBUTE_LENGTH + " characters");
+        }
+        requireCommitTimes("A time to live needs");
+        changes.make(new CatalogCommand.SwitchTimeToLive(
+                change.table(), change.attribute(), change.isEnabled(), clock.millis()));
+    }
+
+    TimeToLive timeToLive(String table) {
+        return table(table).timeToLive();
+    }
+
+    /** @throws StoreException NOT_SUPPORTED while a node has an older release */
+    private void requireCommitTimes(String subject) {
+        if (!catalog.hasCommitTimes()) {
+            throw new StoreException(
+                    ErrorCode.NOT_SUPPORTED, subject + " feature level 3; upgrade all nodes of the cluster");
+        }
     }
 
     private void replace(Table table, TableDefinition definition) {
@@ -128,10 +191,10 @@ public final class TableControl {
 
     /** @throws StoreException NOT_SUPPORTED if only a record can hold the definition, and a node knows no records */
     private boolean storesAsRecord(TableDefinition definition) {
-        if (!catalog.hasCommitTimes() && definition.schema().hasComments()) {
-            throw new StoreException(
-                    ErrorCode.NOT_SUPPORTED, "Comments need feature level 3; upgrade all nodes of the cluster");
+        if (definition.schema().hasComments()) {
+            requireCommitTimes("Comments need");
         }
+
         return catalog.hasCommitTimes();
     }
 

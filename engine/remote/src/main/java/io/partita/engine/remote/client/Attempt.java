@@ -7,7 +7,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.http.Abortable;
-import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
 /** One request to one node. The calling thread makes it; any other thread may end it by closing its connection. */
 final class Attempt {
@@ -45,11 +44,11 @@ final class Attempt {
         return CURRENT.get();
     }
 
-    <T> T make(Function<DynamoDbClient, T> call) {
+    <T> T make(Function<NodeClient, T> call) {
         CURRENT.set(this);
         node.liveness().begin(this);
         try {
-            return call.apply(node.client());
+            return call.apply(node);
         } finally {
             node.liveness().end(this);
             CURRENT.set(null);

@@ -7,7 +7,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
 /**
  * Looks at the attempts under way, because a thread that waits on a socket notices neither a cancellation nor an
@@ -26,7 +25,7 @@ final class AttemptWatch implements AutoCloseable {
         this.loop = new BackgroundLoop(timer, this::look, failure -> STEP);
     }
 
-    <T> T make(Attempt attempt, Function<DynamoDbClient, T> call) {
+    <T> T make(Attempt attempt, Function<NodeClient, T> call) {
         underWay.add(attempt);
         try {
             loop.wakeAfter(STEP);

@@ -10,8 +10,10 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
  * @param name as a person would name it: its address, or Amazon DynamoDB and the region
  * @param address where it answers, or null if that is the SDK's to know
  */
-record NodeClient(String name, @Nullable URI address, DynamoDbClient client, NodeLiveness liveness) {
+record NodeClient(
+        String name, @Nullable URI address, DynamoDbClient client, StreamsClient streams, NodeLiveness liveness) {
     void close() {
         client.close();
+        streams.close();
     }
 }

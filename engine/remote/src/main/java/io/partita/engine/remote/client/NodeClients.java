@@ -16,6 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
+import software.amazon.awssdk.awscore.client.builder.AwsSyncClientBuilder;
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.client.config.ClientOverrideConfiguration;
@@ -25,7 +27,7 @@ import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.regions.providers.DefaultAwsRegionProviderChain;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
-import software.amazon.awssdk.services.dynamodb.DynamoDbClientBuilder;
+import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
 
 /** Makes the clients of an endpoint. */
 public final class NodeClients {
@@ -141,13 +143,18 @@ public final class NodeClients {
     private NodeClient node(@Nullable URI address) {
 
         String name = address == null ? "Amazon DynamoDB in " + region.id() : address.toString();
-        return new NodeClient(name, address, client(address), new NodeLiveness(nanoTime, this::onRequest));
+        return new NodeClient(
+                name,
+                address,
+                client(DynamoDbClient.builder(), address),
+                new StreamsClient(() -> client(DynamoDbStreamsClient.builder(), address)),
+                new NodeLiveness(nanoTime, this::onRequest));
     }
 
     /** Retries and time-outs are those of {@link Nodes}: the SDK knows neither tables nor what was sent. */
-    private DynamoDbClient client(@Nullable URI address) {
-        DynamoDbClientBuilder builder = DynamoDbClient.builder()
-                .httpClient(WatchedClient.forNodes(http))
+    private <C, B extends AwsClientBuilder<B, C> & AwsSyncClientBuilder<B, C>> C client(
+            B builder, @Nullable URI address) {
+        builder.httpClient(WatchedClient.forNodes(http))
                 .region(region)
                 .credentialsProvider(credentials)
                 .overrideConfiguration(ClientOverrideConfiguration.builder()

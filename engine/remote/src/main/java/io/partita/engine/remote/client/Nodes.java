@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
 
 /**
  * The nodes of one endpoint. A call goes to the first that is not known to be gone; where it cannot be reached, to the next. Safe
@@ -91,13 +92,22 @@ public final class Nodes implements AutoCloseable {
      *     not answered it; UNAVAILABLE if no node was reached, this is closed, or the {@link CallLimit} ends the call
      */
     public <T> T call(CallEffect effect, String resource, Function<DynamoDbClient, T> call) {
-        return new RetriedCall(new RetryBudgets.Scope(resource, effect), Duration.ZERO).make(call);
+        return new RetriedCall(new RetryBudgets.Scope(resource, effect), Duration.ZERO)
+                .make(node -> call.apply(node.client()));
+    }
+
+    /** Makes a call to the service of streams, all of which only read. */
+    public <T> T callStreams(Function<DynamoDbStreamsClient, T> call) {
+        // No table has this name.
+        return new RetriedCall(new RetryBudgets.Scope("/streams", CallEffect.READ), Duration.ZERO)
+                .make(node -> call.apply(node.streams().get()));
     }
 
     /** Makes a read of the first contact. If nodes are silent and no other answers, it asks again and waits longer. */
     public <T> T firstContact(Function<DynamoDbClient, T> call) {
         Duration grace = discovery == null ? Duration.ZERO : discovery.silence().multipliedBy(FIRST_CONTACT_SILENCES);
-        return new RetriedCall(new RetryBudgets.Scope("", CallEffect.READ), grace).make(call);
+        return new RetriedCall(new RetryBudgets.Scope("", CallEffect.READ), grace)
+                .make(node -> call.apply(node.client()));
     }
 
     /** The resource of a request on several tables. */
@@ -130,7 +140,7 @@ public final class Nodes implements AutoCloseable {
             this.grace = grace;
         }
 
-        <T> T make(Function<DynamoDbClient, T> call) {
+        <T> T make(Function<NodeClient, T> call) {
             while (true) {
                 awaitTurn();
                 NodeClient node = first(nodes, tried);

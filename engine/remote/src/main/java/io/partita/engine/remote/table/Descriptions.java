@@ -3,11 +3,14 @@ package io.partita.engine.remote.table;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.stream.StreamId;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.IndexDefinition.Scope;
 import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.engine.api.table.StreamSettings;
+import io.partita.engine.api.table.StreamView;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableDescription.IndexDescription;
@@ -28,6 +31,7 @@ import software.amazon.awssdk.services.dynamodb.model.KeyType;
 import software.amazon.awssdk.services.dynamodb.model.LocalSecondaryIndexDescription;
 import software.amazon.awssdk.services.dynamodb.model.Projection;
 import software.amazon.awssdk.services.dynamodb.model.ProvisionedThroughputDescription;
+import software.amazon.awssdk.services.dynamodb.model.StreamSpecification;
 import software.amazon.awssdk.services.dynamodb.model.TableClass;
 
 /** Tables as endpoints describe them. */
@@ -91,7 +95,15 @@ final class Descriptions {
         boolean infrequent = wire.tableClassSummary() != null
                 && wire.tableClassSummary().tableClass() == TableClass.STANDARD_INFREQUENT_ACCESS;
         return new TableSettings(
-                throughput, ofIndexes, Boolean.TRUE.equals(wire.deletionProtectionEnabled()), infrequent);
+                throughput, ofIndexes, Boolean.TRUE.equals(wire.deletionProtectionEnabled()), infrequent, stream(wire));
+    }
+
+    private static StreamSettings stream(software.amazon.awssdk.services.dynamodb.model.TableDescription wire) {
+        StreamSpecification stream = wire.streamSpecification();
+        boolean isOn = stream != null && Boolean.TRUE.equals(stream.streamEnabled());
+        return new StreamSettings(
+                isOn ? StreamView.valueOf(stream.streamViewTypeAsString()) : null,
+                wire.latestStreamLabel() == null ? Instant.EPOCH : StreamId.created(wire.latestStreamLabel()));
     }
 
     /** A table that is paid for by the request is described with none at all, or with zeros. */

@@ -9,11 +9,13 @@ import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableDescription.SchemaStatus;
 import io.partita.engine.api.table.TableDescription.Status;
 import io.partita.engine.api.table.TableSchema;
+import io.partita.engine.api.table.TimeToLive;
 import io.partita.engine.api.validation.TableValidation;
 import io.partita.engine.remote.client.CallEffect;
 import io.partita.engine.remote.client.Nodes;
 import io.partita.engine.remote.error.ServiceErrors;
 import io.partita.engine.remote.probe.EndpointProbe;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +28,8 @@ import software.amazon.awssdk.services.dynamodb.model.CreateTableRequest;
 import software.amazon.awssdk.services.dynamodb.model.DeleteTableResponse;
 import software.amazon.awssdk.services.dynamodb.model.ListTablesResponse;
 import software.amazon.awssdk.services.dynamodb.model.TableStatus;
+import software.amazon.awssdk.services.dynamodb.model.TimeToLiveDescription;
+import software.amazon.awssdk.services.dynamodb.model.TimeToLiveStatus;
 import software.amazon.awssdk.services.dynamodb.model.UpdateTableRequest;
 
 /** Makes, describes, changes and drops tables, and waits until that is so. Safe to share between threads. */
@@ -205,6 +209,15 @@ public final class RemoteTableControl {
             return SchemaAttempts.repeat(() -> alter(redefine.on(describe(redefine.table()))));
         } else if (update instanceof TableUpdate.Alter alter) {
             return alter(alter);
+        } else if (update instanceof TableUpdate.SwitchStream stream) {
+            send(TableRequests.switchStream(stream));
+            awaitThat(stream.table(), now -> now != null && isSettled(now));
+        } else if (update instanceof TableUpdate.SwitchTimeToLive expiry) {
+            nodes.call(
+                    CallEffect.WRITE,
+                    client -> client.updateTimeToLive(request -> request.tableName(expiry.table())
+                            .timeToLiveSpecification(wanted ->
+                                    wanted.attributeName(expiry.attribute()).enabled(expiry.isEnabled()))));
         } else if (update instanceof TableUpdate.Truncate truncate) {
             checkTableChanges("truncates tables");
             OwnOperations.truncate(nodes, truncate.table());
@@ -312,6 +325,16 @@ public final class RemoteTableControl {
         if (dropped.tableDescription() != null) {
             schemas.discard(dropped.tableDescription());
         }
+    }
+
+    public TimeToLive timeToLive(String table) {
+        TimeToLiveDescription wire = nodes.call(
+                        CallEffect.READ, client -> client.describeTimeToLive(request -> request.tableName(table)))
+                .timeToLiveDescription();
+        boolean isOn = wire != null
+                && (wire.timeToLiveStatus() == TimeToLiveStatus.ENABLED
+                        || wire.timeToLiveStatus() == TimeToLiveStatus.ENABLING);
+        return isOn ? new TimeToLive(wire.attributeName(), Instant.EPOCH) : TimeToLive.NONE;
     }
 
     public List<String> list() {

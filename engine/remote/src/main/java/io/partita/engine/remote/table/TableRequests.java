@@ -1,9 +1,11 @@
 package io.partita.engine.remote.table;
 
+import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.engine.api.table.StreamView;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSettings;
 import java.util.ArrayList;
@@ -23,6 +25,7 @@ import software.amazon.awssdk.services.dynamodb.model.LocalSecondaryIndex;
 import software.amazon.awssdk.services.dynamodb.model.Projection;
 import software.amazon.awssdk.services.dynamodb.model.ProjectionType;
 import software.amazon.awssdk.services.dynamodb.model.ProvisionedThroughput;
+import software.amazon.awssdk.services.dynamodb.model.StreamSpecification;
 import software.amazon.awssdk.services.dynamodb.model.TableClass;
 import software.amazon.awssdk.services.dynamodb.model.Tag;
 import software.amazon.awssdk.services.dynamodb.model.UpdateTableRequest;
@@ -60,7 +63,24 @@ final class TableRequests {
         if (settings.infrequentAccess()) {
             request.tableClass(TableClass.STANDARD_INFREQUENT_ACCESS);
         }
+        if (settings.stream().isOn()) {
+            request.streamSpecification(wire(settings.stream().view()));
+        }
         return request.build();
+    }
+
+    static UpdateTableRequest switchStream(TableUpdate.SwitchStream change) {
+        return UpdateTableRequest.builder()
+                .tableName(change.table())
+                .streamSpecification(wire(change.view()))
+                .build();
+    }
+
+    private static StreamSpecification wire(@Nullable StreamView view) {
+        return StreamSpecification.builder()
+                .streamEnabled(view != null)
+                .streamViewType(view == null ? null : view.name())
+                .build();
     }
 
     /** @param definition of the table as it is */
@@ -115,6 +135,7 @@ final class TableRequests {
         }
         if (!now.withDeletionProtected(settings.deletionProtected())
                 .withInfrequentAccess(settings.infrequentAccess())
+                .withStream(settings.stream())
                 .equals(settings)) {
             requests.add(throughput(definition, settings));
         }

@@ -29,6 +29,11 @@ final class DynaliteStoreTest extends ItemStoreContract {
         return dynalite.store();
     }
 
+    @Override
+    public boolean hasStreams() {
+        return false;
+    }
+
     @Test
     void transactionsOfSeveralItemsAreRefused() {
         String table = table(Samples.PK);

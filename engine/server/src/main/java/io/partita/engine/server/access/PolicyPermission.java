@@ -22,6 +22,11 @@ record PolicyPermission(Permissions permissions, InetSocketAddress peer) impleme
         permissions.checkRenaming(oldResource, newResource);
     }
 
+    @Override
+    public void checkWholeTable(String resource) {
+        permissions.checkWholeTable(resource);
+    }
+
     /** An access, and from where it comes. */
     private record AccessFromAddress(Access access, InetSocketAddress peer) implements Access {
         @Override

@@ -57,6 +57,9 @@ public interface Permission {
      */
     default void checkRenaming(String oldResource, String newResource) {}
 
+    /** Refuses a read that shows whole items of any key, such as that of a stream, if the caller may read only a part of the table. */
+    default void checkWholeTable(String resource) {}
+
     /** Refuses an operation on a resource, of which there is nothing else to say, if the caller may not do it. */
     default void require(String operation, String resource) {
         check(Access.of(Action.of(operation), resource));

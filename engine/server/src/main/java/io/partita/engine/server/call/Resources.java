@@ -1,5 +1,6 @@
 package io.partita.engine.server.call;
 
+import io.partita.engine.api.stream.StreamId;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,10 @@ public record Resources(String region, String account) {
 
     public String index(String table, String index) {
         return table(table) + "/index/" + index;
+    }
+
+    public String stream(StreamId stream) {
+        return table(stream.table()) + "/stream/" + stream.label();
     }
 
     /** The table, or the index if there is one. */

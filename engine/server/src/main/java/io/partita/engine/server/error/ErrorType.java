@@ -25,6 +25,8 @@ public enum ErrorType {
     TRANSACTION_IN_PROGRESS(Namespace.DYNAMODB, "TransactionInProgressException", 400),
     IDEMPOTENT_PARAMETER_MISMATCH(Namespace.DYNAMODB, "IdempotentParameterMismatchException", 400),
     ITEM_COLLECTION_SIZE_LIMIT_EXCEEDED(Namespace.DYNAMODB, "ItemCollectionSizeLimitExceededException", 400),
+    EXPIRED_ITERATOR(Namespace.DYNAMODB, "ExpiredIteratorException", 400),
+    TRIMMED_DATA_ACCESS(Namespace.DYNAMODB, "TrimmedDataAccessException", 400),
     LIMIT_EXCEEDED(Namespace.DYNAMODB, "LimitExceededException", 400),
     RESOURCE_IN_USE(Namespace.DYNAMODB, "ResourceInUseException", 400),
     RESOURCE_NOT_FOUND(Namespace.DYNAMODB, "ResourceNotFoundException", 400),

@@ -84,6 +84,8 @@ public final class ServiceException extends RuntimeException {
             case TRANSACTION_IN_PROGRESS -> ErrorType.TRANSACTION_IN_PROGRESS;
             case TOKEN_MISMATCH -> ErrorType.IDEMPOTENT_PARAMETER_MISMATCH;
             case LIMIT_EXCEEDED -> ErrorType.LIMIT_EXCEEDED;
+            case TRIMMED -> ErrorType.TRIMMED_DATA_ACCESS;
+            case ITERATOR_EXPIRED -> ErrorType.EXPIRED_ITERATOR;
             case THROTTLED -> ErrorType.THROTTLING;
             case ACCESS_DENIED -> ErrorType.ACCESS_DENIED;
             case NOT_SUPPORTED -> ErrorType.UNKNOWN_OPERATION;
@@ -104,6 +106,8 @@ public final class ServiceException extends RuntimeException {
             case DUPLICATE_ITEM -> ErrorCode.DUPLICATE_ITEM;
             case ITEM_COLLECTION_SIZE_LIMIT_EXCEEDED -> ErrorCode.ITEM_COLLECTION_SIZE_LIMIT_EXCEEDED;
             case LIMIT_EXCEEDED -> ErrorCode.LIMIT_EXCEEDED;
+            case TRIMMED_DATA_ACCESS -> ErrorCode.TRIMMED;
+            case EXPIRED_ITERATOR -> ErrorCode.ITERATOR_EXPIRED;
             case THROTTLING -> ErrorCode.THROTTLED;
             case UNKNOWN_OPERATION -> ErrorCode.NOT_SUPPORTED;
             case SERVICE_UNAVAILABLE -> ErrorCode.UNAVAILABLE;

@@ -22,6 +22,9 @@ public final class Permissions {
     /** Resources are named by requests: whoever names many loses the rulings on others, and nothing more. */
     private static final int MOST_RULINGS = 1024;
 
+    private static final List<Action> READS =
+            List.of(Action.GET_ITEM, Action.BATCH_GET_ITEM, Action.QUERY, Action.SCAN, Action.PARTIQL_SELECT);
+
     private final Principal principal;
     private final Map<Action, List<BoundStatement>> statements = new EnumMap<>(Action.class);
     private final Map<Action, Map<String, Ruling>> rulings = new EnumMap<>(Action.class);
@@ -87,20 +90,42 @@ public final class Permissions {
     }
 
     /**
-     * Lets a table or index take another name if the user gains no access to its items by that.
+     * Lets a table, index or stream take another name if the user gains no access to its items by that.
      *
      * @throws ServiceException ACCESS_DENIED
      */
     public void checkRenaming(String oldResource, String newResource) {
         boolean isIndex = oldResource.indexOf('/') != oldResource.lastIndexOf('/');
+        boolean isStream =
+                isIndex && oldResource.startsWith("/stream/", oldResource.indexOf('/', oldResource.indexOf('/') + 1));
         for (Action action : Action.values()) {
-            if ((isIndex ? action.readsIndexes() : action.isAboutItems())
-                    && !ruling(action, newResource).isWithin(ruling(action, oldResource))) {
+            boolean isConcerned =
+                    isStream ? action == Action.GET_RECORDS : isIndex ? action.readsIndexes() : action.isAboutItems();
+            if (isConcerned && !ruling(action, newResource).isWithin(ruling(action, oldResource))) {
                 throw new ServiceException(
                         ErrorType.ACCESS_DENIED,
                         "User: " + principal.arn() + " is not authorized to rename resource: " + oldResource
                                 + " because its policies allow more of " + action + " under the new name");
             }
+        }
+    }
+
+    /**
+     * Lets a user see whole items of any key, unless the policies say that the user may read only some items or attributes of the table, or none.
+     * A user whose policies do not speak of the table passes, because the permission for its stream is then all that the user has.
+     *
+     * @throws ServiceException ACCESS_DENIED
+     */
+    public void checkWholeTable(String resource) {
+        List<Ruling> reads =
+                READS.stream().map(action -> ruling(action, resource)).toList();
+        boolean isLimited = ruling(Action.GET_ITEM, resource).otherwise() == Decision.DENIED
+                || reads.stream().anyMatch(Ruling::limitsItems);
+        if (isLimited) {
+            throw new ServiceException(
+                    ErrorType.ACCESS_DENIED,
+                    "User: " + principal.arn() + " is not authorized to read all items and attributes of resource: "
+                            + resource + " which this request would show");
         }
     }
 

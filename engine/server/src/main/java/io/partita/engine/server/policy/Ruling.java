@@ -2,6 +2,7 @@ package io.partita.engine.server.policy;
 
 import io.partita.engine.server.policy.PolicyStatement.BoundStatement;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What is known of all accesses with one action to one resource before any of them is looked at.
@@ -48,6 +49,13 @@ record Ruling(Decision otherwise, List<BoundStatement> denying, List<BoundStatem
             }
         }
         return otherwise;
+    }
+
+    /** Whether a condition makes it depend on the keys or the attributes that a request reads. */
+    boolean limitsItems() {
+        return Stream.concat(denying.stream(), allowing.stream())
+                .flatMap(statement -> statement.conditions().stream())
+                .anyMatch(condition -> condition.key().hasSeveralValues() || condition.key() == ConditionKey.SELECT);
     }
 
     /** Whether it is certain that the other ruling allows every access that this one allows. */

@@ -63,16 +63,14 @@ final class CreateTable implements Operation {
     public Answer answer(Call call) throws IOException {
         Parameters request = call.read(REQUEST);
         TableDefinition definition = Declaration.table(request, request.require(DEFINITIONS));
-        checkSupported(request.get(STREAM), request.get(ENCRYPTION));
+        checkSupported(request.get(ENCRYPTION));
         call.permission().require(name(), resources.table(definition.name()));
         return writer.answer("TableDescription", states.create(definition));
     }
 
     /** Refuses what a table cannot have here, rather than to leave it out in silence. */
-    static void checkSupported(@Nullable Parameters stream, @Nullable Parameters encryption) {
-        if (stream != null && stream.require(TableMembers.STREAM_ENABLED)) {
-            throw ServiceException.validation("StreamSpecification: streams are not supported by this endpoint yet");
-        } else if (encryption != null && encryption.get(TableMembers.ENCRYPTION_ENABLED, false)) {
+    static void checkSupported(@Nullable Parameters encryption) {
+        if (encryption != null && encryption.get(TableMembers.ENCRYPTION_ENABLED, false)) {
             throw ServiceException.validation(
                     "SSESpecification: encryption with keys of a key service is not supported by this endpoint");
         }

@@ -7,6 +7,8 @@ import io.partita.engine.api.table.IndexDefinition.Scope;
 import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.engine.api.table.StreamSettings;
+import io.partita.engine.api.table.StreamView;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.api.table.TableSettings.Throughput;
@@ -125,7 +127,25 @@ final class Declaration {
         return TableSettings.DEFAULT
                 .withThroughput(throughput == null ? null : throughput(throughput), ofIndexes)
                 .withDeletionProtected(request.get(TableMembers.DELETION_PROTECTED, false))
-                .withInfrequentAccess(infrequentAccess(request, false));
+                .withInfrequentAccess(infrequentAccess(request, false))
+                .withStream(StreamSettings.of(streamView(
+                        request.get(TableMembers.STREAM),
+                        "Table is being created with a stream enabled, UpdateViewType is required",
+                        "Table is being created with a stream disabled, UpdateViewType should not be specified")));
+    }
+
+    /**
+     * The view of a StreamSpecification, or null if it asks for no stream.
+     *
+     * @param missing what the service says of a stream without a view
+     * @param surplus what it says of a view without a stream
+     */
+    static @Nullable StreamView streamView(@Nullable Parameters stream, String missing, String surplus) {
+        String view = stream == null ? null : stream.get(TableMembers.STREAM_VIEW);
+        if (stream != null && stream.require(TableMembers.STREAM_ENABLED) != (view != null)) {
+            throw ServiceException.validation(INVALID + (view == null ? missing : surplus));
+        }
+        return view == null ? null : StreamView.valueOf(view);
     }
 
     static Map<String, String> tags(List<Parameters> tags) {

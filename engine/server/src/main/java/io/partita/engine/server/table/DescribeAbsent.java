@@ -17,7 +17,7 @@ final class DescribeAbsent implements Operation {
     private final Resources resources;
 
     /**
-     * @param feature as the service spells it, for instance {@code TimeToLive}
+     * @param feature as the service spells it, for instance {@code ContinuousBackups}
      */
     DescribeAbsent(String feature, TableStates states, Resources resources) {
         this.feature = feature;

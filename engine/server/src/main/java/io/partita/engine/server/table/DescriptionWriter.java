@@ -1,10 +1,11 @@
 package io.partita.engine.server.table;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.partita.engine.api.stream.StreamId;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.IndexProjection;
-import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.engine.api.table.StreamSettings;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableDescription.IndexDescription;
 import io.partita.engine.api.table.TableDescription.Status;
@@ -12,6 +13,7 @@ import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.api.table.TableSettings.Throughput;
 import io.partita.engine.server.call.Answer;
 import io.partita.engine.server.call.Resources;
+import io.partita.engine.server.wire.KeySchemaWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -49,7 +51,7 @@ final class DescriptionWriter {
         json.writeStartObject();
         writeAttributes(json, table);
         json.writeStringField("TableName", table.name());
-        writeKey(json, table.definition().key());
+        KeySchemaWriter.write(json, table.definition().key());
         json.writeStringField("TableStatus", table.status().name());
         writeTime(json, "CreationDateTime", table.created());
         json.writeFieldName("ProvisionedThroughput");
@@ -61,6 +63,7 @@ final class DescriptionWriter {
         writeBilling(json, table);
         writeIndexes(json, table, IndexDefinition.Scope.LOCAL, "LocalSecondaryIndexes");
         writeIndexes(json, table, IndexDefinition.Scope.GLOBAL, "GlobalSecondaryIndexes");
+        writeStream(json, table.name(), settings.stream());
         if (settings.infrequentAccess()) {
             json.writeObjectFieldStart("TableClassSummary");
             json.writeStringField("TableClass", "STANDARD_INFREQUENT_ACCESS");
@@ -68,6 +71,20 @@ final class DescriptionWriter {
         }
         json.writeBooleanField("DeletionProtectionEnabled", settings.deletionProtected());
         json.writeEndObject();
+    }
+
+    private void writeStream(JsonGenerator json, String table, StreamSettings stream) throws IOException {
+        if (stream.view() != null) {
+            json.writeObjectFieldStart("StreamSpecification");
+            json.writeBooleanField("StreamEnabled", true);
+            json.writeStringField("StreamViewType", stream.view().name());
+            json.writeEndObject();
+        }
+        if (!stream.equals(StreamSettings.NONE)) {
+            StreamId id = StreamId.of(table, stream.created());
+            json.writeStringField("LatestStreamLabel", id.label());
+            json.writeStringField("LatestStreamArn", resources.stream(id));
+        }
     }
 
     /** The same for the whole life of a table, and another for one of the same name that is made later. */
@@ -90,22 +107,6 @@ final class DescriptionWriter {
             json.writeEndObject();
         }
         json.writeEndArray();
-    }
-
-    private static void writeKey(JsonGenerator json, KeySchema key) throws IOException {
-        json.writeArrayFieldStart("KeySchema");
-        writeKeyElement(json, key.partition(), "HASH");
-        if (key.sort() != null) {
-            writeKeyElement(json, key.sort(), "RANGE");
-        }
-        json.writeEndArray();
-    }
-
-    private static void writeKeyElement(JsonGenerator json, KeyAttribute attribute, String type) throws IOException {
-        json.writeStartObject();
-        json.writeStringField("AttributeName", attribute.name());
-        json.writeStringField("KeyType", type);
-        json.writeEndObject();
     }
 
     private void write(JsonGenerator json, @Nullable Throughput throughput) throws IOException {
@@ -150,7 +151,7 @@ final class DescriptionWriter {
         IndexDescription description = table.indexes().get(index.name());
         json.writeStartObject();
         json.writeStringField("IndexName", index.name());
-        writeKey(json, index.key());
+        KeySchemaWriter.write(json, index.key());
         writeProjection(json, index.projection());
         json.writeNumberField(
                 "IndexSizeBytes", description == null ? 0 : description.size().bytes());

@@ -2,6 +2,7 @@ package io.partita.engine.server.table;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.stream.StreamId;
 import io.partita.engine.api.table.SchemaAttempts;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.server.call.Answer;
@@ -71,6 +72,11 @@ final class RenameTable implements Operation {
                     .forEach(index -> call.permission()
                             .checkRenaming(
                                     resources.index(source, index.name()), resources.index(target, index.name())));
+            for (StreamId stream : store.streams().list(source)) {
+                call.permission()
+                        .checkRenaming(
+                                resources.stream(stream), resources.stream(new StreamId(target, stream.label())));
+            }
             return store.updateTable(change.apply(now));
         });
     }

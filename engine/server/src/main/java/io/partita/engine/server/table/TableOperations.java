@@ -22,7 +22,8 @@ public final class TableOperations {
                 new TagResource(tags),
                 new UntagResource(tags),
                 new ListTagsOfResource(tags),
-                new DescribeAbsent("TimeToLive", states, resources),
+                new DescribeTimeToLive(store, states, resources),
+                new UpdateTimeToLive(store, states, resources, clock),
                 new DescribeAbsent("ContinuousBackups", states, resources),
                 new DescribeLimits(resources),
                 new DescribeEndpoints(resources));

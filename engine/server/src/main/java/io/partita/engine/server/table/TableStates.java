@@ -33,8 +33,16 @@ public final class TableStates implements AutoCloseable {
     private final Delays delays;
     private final ConcurrentMap<String, Status> states = new ConcurrentHashMap<>();
 
-    /** How long tables stay in a state at least. */
-    public record Delays(Duration creating, Duration updating, Duration deleting) {
+    /**
+     * How long tables stay in a state at least.
+     *
+     * @param timeToLive how long after a change of a table's time to live the next one is refused
+     */
+    public record Delays(Duration creating, Duration updating, Duration deleting, Duration timeToLive) {
+        /** With a time to live that may change at any time. */
+        public Delays(Duration creating, Duration updating, Duration deleting) {
+            this(creating, updating, deleting, Duration.ZERO);
+        }
         /** No longer than it takes. */
         public static final Delays NONE = new Delays(Duration.ZERO, Duration.ZERO, Duration.ZERO);
     }
@@ -189,6 +197,10 @@ public final class TableStates implements AutoCloseable {
         } else {
             Future<?> unused = background.schedule(end, delay.toNanos(), TimeUnit.NANOSECONDS);
         }
+    }
+
+    Delays delays() {
+        return delays;
     }
 
     /** The names of all tables, in order. */

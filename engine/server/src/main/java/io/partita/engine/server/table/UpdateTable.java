@@ -17,6 +17,7 @@ import static io.partita.engine.server.table.TableMembers.UPDATE_INDEX;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.StreamView;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.api.table.TableSettings.Throughput;
@@ -38,7 +39,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Changes the settings of a table, and adds or drops a global index. */
+/** Changes the settings of a table, switches its stream on or off, and adds or drops a global index. */
 final class UpdateTable implements Operation {
     private static final Structure REQUEST = Structure.of(
             "UpdateTableInput",
@@ -78,9 +79,12 @@ final class UpdateTable implements Operation {
         String table = request.require(TABLE_NAME);
         List<Parameters> indexUpdates = request.get(INDEX_UPDATES, List.of());
         check(request, indexUpdates);
-        CreateTable.checkSupported(request.get(STREAM), request.get(ENCRYPTION));
+        CreateTable.checkSupported(request.get(ENCRYPTION));
+        StreamView view = checkStream(request, indexUpdates);
         call.permission().require(name(), resources.table(table));
-        return writer.answer("TableDescription", update(table, request, indexUpdates));
+        return writer.answer(
+                "TableDescription",
+                request.has(STREAM) ? switchStream(table, view, request) : update(table, request, indexUpdates));
     }
 
     private static void check(Parameters request, List<Parameters> indexUpdates) {
@@ -103,6 +107,34 @@ final class UpdateTable implements Operation {
         }
         Set<String> names = new HashSet<>();
         indexUpdates.forEach(update -> check(update, names));
+    }
+
+    /** Returns the view of the stream that the request switches on, or null. */
+    private static @Nullable StreamView checkStream(Parameters request, List<Parameters> indexUpdates) {
+        StreamView view = Declaration.streamView(
+                request.get(STREAM),
+                "If stream is being enabled then UpdateViewType is required",
+                "If stream is being disabled, then UpdateViewType must not be specified");
+        if (request.has(STREAM)
+                && (request.has(THROUGHPUT) || indexUpdates.stream().anyMatch(update -> update.has(UPDATE_INDEX)))) {
+            throw ServiceException.validation(
+                    Declaration.INVALID + "You cannot modify stream status while updating table IOPS");
+        } else if (request.has(STREAM) && !indexUpdates.isEmpty()) {
+            throw ServiceException.validation(
+                    Declaration.INVALID + "You cannot create or delete index while changing stream status");
+        }
+        return view;
+    }
+
+    private TableDescription switchStream(String table, @Nullable StreamView view, Parameters request) {
+        TableDescription now = states.describe(table);
+        TableSettings settings = settings(request, List.of(), now);
+        return states.update(table, () -> {
+            TableDescription switched = store.updateTable(new TableUpdate.SwitchStream(table, view));
+            return settings.equals(now.definition().settings())
+                    ? switched
+                    : store.updateTable(new TableUpdate.Configure(table, settings));
+        });
     }
 
     private static void check(Parameters update, Set<String> names) {

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.partita.engine.server.error.ServiceException;
 import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 
 /** The plain values, with the texts that the service has for what is none. */
@@ -21,7 +23,21 @@ public final class Shapes {
 
     public static final Shape<Boolean> FLAG = Shapes::flag;
 
+    /** Seconds since 1970, with a fraction. What is before 1970 or after the year 9999 counts as that bound. */
+    public static final Shape<Instant> TIME = Shapes::time;
+
+    private static final double LAST_SECOND = 253_402_300_799.0;
+
     private Shapes() {}
+
+    private static Instant time(JsonParser json) throws IOException {
+        if (!json.currentToken().isNumeric()) {
+            throw notConvertible(json, "Date");
+        }
+        // By way of a double, so that no exponent can make the number long.
+        double seconds = Math.max(0, Math.min(LAST_SECOND, json.getDoubleValue()));
+        return Instant.EPOCH.plus(Math.round(seconds * 1e6), ChronoUnit.MICROS);
+    }
 
     private static long whole(JsonParser json, String type, long min, long max) throws IOException {
         JsonToken token = json.currentToken();

@@ -98,10 +98,18 @@ public final class Structure implements Shape<Parameters> {
      * @throws ServiceException VALIDATION
      */
     public Parameters checked(Parameters parameters) {
+        return checked(parameters, new Violations());
+    }
+
+    /** The same in the words of the service of streams. */
+    public Parameters checkedWithoutValues(Parameters parameters) {
+        return checked(parameters, new Violations(false));
+    }
+
+    private Parameters checked(Parameters parameters, Violations violations) {
         for (Member<?> member : members) {
             checkFirst(member, parameters);
         }
-        Violations violations = new Violations();
         checkMembers(parameters, null, violations);
         violations.raise();
         return parameters;

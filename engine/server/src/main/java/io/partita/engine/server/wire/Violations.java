@@ -10,7 +10,17 @@ public final class Violations {
     private static final int MAX_NAMED = 10;
     private static final int MAX_SHOWN = 1000;
 
+    private final boolean showsValues;
     private @Nullable List<String> texts;
+
+    public Violations() {
+        this(true);
+    }
+
+    /** @param showsValues false for the service of streams, which never repeats a value */
+    Violations(boolean showsValues) {
+        this.showsValues = showsValues;
+    }
 
     boolean isFull() {
         return texts != null && texts.size() >= MAX_NAMED;
@@ -22,7 +32,8 @@ public final class Violations {
      * @param value null if it is missing
      */
     public void add(@Nullable Object value, Location location, String constraint) {
-        say("Value " + (value == null ? "null" : "'" + text(value) + "'"), location.toString(), constraint);
+        String shown = value == null ? " null" : " '" + text(value) + "'";
+        say(showsValues ? "Value" + shown : "Value", location.toString(), constraint);
     }
 
     /**

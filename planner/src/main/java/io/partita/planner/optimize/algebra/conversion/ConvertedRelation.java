@@ -1,6 +1,7 @@
 package io.partita.planner.optimize.algebra.conversion;
 
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.plan.ChangeSource;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.optimize.algebra.node.ItemsRel;
 import java.util.ArrayList;
@@ -109,6 +110,8 @@ sealed interface ConvertedRelation {
                 return unnest.width() + 2;
             } else if (node instanceof RowNode.Constants constants) {
                 return constants.rows().isEmpty() ? -1 : constants.rows().get(0).size();
+            } else if (node instanceof RowNode.Changes) {
+                return ChangeSource.COLUMNS.size();
             } else if (node instanceof RowNode.Qualify qualify) {
                 return width(qualify.input());
             } else if (node instanceof RowNode.Sort sort) {

@@ -3,11 +3,13 @@ package io.partita.planner.optimize.algebra.conversion;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.plan.ChangeSource;
 import io.partita.planner.model.plan.JoinKind;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowNode.SetKind;
 import io.partita.planner.model.plan.RowNode.SortTerm;
 import io.partita.planner.model.plan.WindowCall;
+import io.partita.planner.optimize.algebra.node.ChangesRel;
 import io.partita.planner.optimize.algebra.node.ConstantsRel;
 import io.partita.planner.optimize.algebra.node.ItemsRel;
 import io.partita.planner.optimize.algebra.node.RexTranslation;
@@ -106,6 +108,12 @@ public final class RelationConversion {
                     new RowNode.Constants(constants.rows()),
                     ConvertedRelation.columns(width),
                     constants.rows().size(),
+                    0);
+        } else if (node instanceof ChangesRel changes) {
+            return new ConvertedRelation.Rows(
+                    new RowNode.Changes(changes.source()),
+                    ConvertedRelation.columns(ChangeSource.COLUMNS.size()),
+                    ChangesRel.ROWS,
                     0);
         } else if (node instanceof Values values) {
             return values(values);

@@ -30,7 +30,11 @@ final class BendableRequest {
         this.body = body;
         headers.put("Host", server.uri().getAuthority());
         headers.put("Content-Type", "application/x-amz-json-1.0");
-        headers.put("X-Amz-Target", "DynamoDB_20120810." + operation);
+        headers.put(
+                "X-Amz-Target",
+                operation.startsWith("Streams.")
+                        ? "DynamoDB" + operation.replace(".", "_20120810.")
+                        : "DynamoDB_20120810." + operation);
         fields.putAll(Map.of(
                 "key", server.accessKey(),
                 "secret", server.secret(),

@@ -17,6 +17,7 @@ import java.util.zip.CRC32;
  */
 final class ByteRoad implements Road {
     private final SignedServer server;
+    private final EarlierAnswers earlier = new EarlierAnswers();
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -25,7 +26,8 @@ final class ByteRoad implements Road {
     }
 
     @Override
-    public void go(Case each) throws Exception {
+    public void go(Case written) throws Exception {
+        Case each = earlier.filled(written);
         BendableRequest request = new BendableRequest(server, each.operation(), each.request());
         each.bends().forEach(request::bend);
         HttpRequest signed = request.signed();
@@ -33,6 +35,7 @@ final class ByteRoad implements Road {
         do {
             response = client.send(signed, HttpResponse.BodyHandlers.ofByteArray());
         } while (bends(each, "again-while").anyMatch(text(response)::contains));
+        earlier.note(text(response));
         checkHeaders(each, response.headers());
         new Expectation(each).check(new Reply(response.statusCode(), text(response)));
         CRC32 checksum = new CRC32();

@@ -50,7 +50,8 @@ final class SdkRoad implements Road {
 
     @Override
     public void go(Case each) throws Exception {
-        Optional<DynamoDbRequest> request = each.bends().isEmpty() ? typed(each) : Optional.empty();
+        Optional<DynamoDbRequest> request =
+                each.bends().isEmpty() && !EarlierAnswers.areNeededBy(each) ? typed(each) : Optional.empty();
         if (request.isEmpty() || !isSent(each, request.get())) {
             bytes.go(each);
         } else if (!each.isSetUp()) {

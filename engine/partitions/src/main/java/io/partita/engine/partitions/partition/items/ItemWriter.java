@@ -1,6 +1,7 @@
 package io.partita.engine.partitions.partition.items;
 
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.expression.Expiry;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.WriteResponse;
@@ -15,6 +16,7 @@ import io.partita.engine.partitions.index.IndexEntry;
 import io.partita.engine.partitions.partition.changes.ChangeLog;
 import io.partita.engine.partitions.partition.changes.ChangeRecord;
 import io.partita.engine.partitions.partition.changes.DirtyKeys;
+import io.partita.engine.partitions.partition.shards.ShardWriter;
 import io.partita.engine.partitions.partition.sizes.ItemCollections;
 import io.partita.engine.partitions.partition.sizes.Statistics;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
@@ -22,13 +24,14 @@ import io.partita.engine.partitions.partition.staging.StagedCatalog;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
 import io.partita.engine.storage.WriteBatch;
 import io.partita.engine.storage.item.ItemEncoding;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Stages a write to one item with everything that belongs to it: entries of local indexes, the size of its item
- * collection, its change record, and the statistics. Whatever can fail is done before anything is staged.
+ * collection, its change record, the record of its stream, and the statistics. Whatever can fail is done before anything is staged.
  */
 public final class ItemWriter {
     private final StagedCatalog catalog;
@@ -39,6 +42,7 @@ public final class ItemWriter {
     private final PreparedItems prepared;
     private final Shares shares;
     private final ItemVersions versions;
+    private final ShardWriter shards;
 
     public ItemWriter(
             StagedCatalog catalog,
@@ -48,7 +52,9 @@ public final class ItemWriter {
             ItemCollections collections,
             PreparedItems prepared,
             Shares shares,
-            ItemVersions versions) {
+            ItemVersions versions,
+            ShardWriter shards) {
+        this.shards = shards;
         this.catalog = catalog;
         this.writes = writes;
         this.statistics = statistics;
@@ -92,7 +98,7 @@ public final class ItemWriter {
             return change.written();
         }
         ChangeRecord stored = new ChangeRecord(sequence, change.before(), change.after(), transaction, time);
-        return new Result.Written(change.before(), change.after(), stage(place, change.storageKey(), stored));
+        return new Result.Written(change.before(), change.after(), stage(place, change.storageKey(), stored, false));
     }
 
     /**
@@ -141,7 +147,23 @@ public final class ItemWriter {
         PartitionPlace place = catalog.hosted(storageKey);
         Item before = read(storageKey);
         if (place != null && (before != null || after != null)) {
-            stage(place, storageKey, new ChangeRecord(sequence, before, after, transaction, time));
+            stage(place, storageKey, new ChangeRecord(sequence, before, after, transaction, time), false);
+        }
+    }
+
+    /** Deletes an item that has expired. One that a transaction has locked or guards, or that is not served here, stays for now. */
+    public void stageExpiry(long sequence, long time, byte[] storageKey, Instant now) {
+        PartitionPlace place = catalog.served(storageKey);
+        String attribute = place == null ? null : place.table().timeToLive().attribute();
+        if (place == null
+                || attribute == null
+                || prepared.holder(storageKey) != null
+                || shares.isGuarded(storageKey, null)) {
+            return;
+        }
+        Item item = read(storageKey);
+        if (item != null && Expiry.at(attribute, now).test(item)) {
+            stage(place, storageKey, new ChangeRecord(sequence, item, null, null, time), true);
         }
     }
 
@@ -171,7 +193,7 @@ public final class ItemWriter {
     }
 
     /** Answers the size that the item collection has from here on. */
-    private long stage(PartitionPlace place, byte[] storageKey, ChangeRecord change) {
+    private long stage(PartitionPlace place, byte[] storageKey, ChangeRecord change, boolean isExpiry) {
         Table table = place.table();
         int partition = place.partition().id();
         List<IndexDifference> local = localDifferences(table, change);
@@ -184,6 +206,7 @@ public final class ItemWriter {
         if (!table.globalIndexes().isEmpty()) {
             changes.append(writes.batch(), partition, change);
         }
+        shards.append(place, change, isExpiry);
         if (place.partition().relocation() != null) {
             DirtyKeys.stage(writes.batch(), partition, storageKey, change.sequence());
         }

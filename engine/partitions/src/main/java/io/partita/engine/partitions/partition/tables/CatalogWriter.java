@@ -2,6 +2,7 @@ package io.partita.engine.partitions.partition.tables;
 
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.table.TableDescription.Status;
+import io.partita.engine.api.table.TimeToLive;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Partition;
@@ -23,6 +24,7 @@ import io.partita.engine.partitions.partition.staging.CatalogRefusals;
 import io.partita.engine.partitions.partition.staging.StagedCatalog;
 import io.partita.engine.partitions.partition.staging.StagedCluster;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
+import java.time.Instant;
 
 /**
  * Stages changes of the catalog, and with them the removal of what lies under it. The catalog is kept by set 0; other sets
@@ -70,6 +72,9 @@ public final class CatalogWriter {
         } else {
             change(command);
         }
+        if (!ofCopies) {
+            catalog.stage(catalog.staged().withCurrentStreams());
+        }
         return Result.Done.DONE;
     }
 
@@ -98,6 +103,10 @@ public final class CatalogWriter {
             recordFilled(filled);
         } else if (command instanceof CatalogCommand.DropIndex drop) {
             dropIndex(drop);
+        } else if (command instanceof CatalogCommand.SwitchTimeToLive expiry) {
+            switchTimeToLive(expiry);
+        } else if (command instanceof CatalogCommand.AgeStreams age) {
+            catalog.stage(catalog.staged().withAgedStreams(age.nowMillis()));
         } else if (command instanceof CatalogCommand.RenewTable renew) {
             renewTable(renew);
         } else if (command instanceof CatalogCommand.MovePartition move) {
@@ -146,6 +155,11 @@ public final class CatalogWriter {
 
     /** Under another id, whose ranges are empty. */
     private void truncateTable(Table table) {
+        if (table.definition().settings().stream().isOn()) {
+            throw StoreException.validation(
+                    "Table " + table.name()
+                            + " has a stream, which would not show a truncation; delete its items, or switch the stream off first");
+        }
         dropTable(table);
         catalog.stage(catalog.staged().withEmptied(table));
     }
@@ -157,6 +171,14 @@ public final class CatalogWriter {
         }
         checkName(table, alter.definition().name());
         catalog.stage(catalog.staged().withSchemaRecord(table, alter.definition()));
+    }
+
+    private void switchTimeToLive(CatalogCommand.SwitchTimeToLive change) {
+        Table table = table(change.table());
+        table.timeToLive().checkSwitch(change.attribute(), change.isEnabled());
+        TimeToLive next = new TimeToLive(
+                change.isEnabled() ? change.attribute() : null, Instant.ofEpochMilli(change.nowMillis()));
+        catalog.stage(catalog.staged().withTimeToLive(table, next));
     }
 
     private void checkName(Table table, String name) {

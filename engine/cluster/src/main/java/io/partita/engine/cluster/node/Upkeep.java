@@ -1,0 +1,46 @@
+package io.partita.engine.cluster.node;
+
+import io.partita.engine.cluster.environment.NodeScheduler;
+import io.partita.engine.partitions.partition.Replica;
+import io.partita.engine.partitions.upkeep.ExpirySweep;
+import io.partita.engine.partitions.upkeep.StreamTrimming;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Deletes expired items and trims streams in the replicas that a node leads. A node that has neither runs no loop for them. */
+final class Upkeep {
+    /** The most steps of the sweep without a pause, after which the node looks again which replicas it leads. */
+    private static final int MOST_STEPS = 100;
+
+    private final NodeScheduler scheduler;
+    private final Supplier<List<Replica>> led;
+    private final ExpirySweep sweep;
+    private final StreamTrimming trimming;
+    private boolean isBegun;
+
+    Upkeep(NodeScheduler scheduler, Supplier<List<Replica>> led, ExpirySweep sweep, StreamTrimming trimming) {
+        this.scheduler = scheduler;
+        this.led = led;
+        this.sweep = sweep;
+        this.trimming = trimming;
+    }
+
+    /** Starts the loops when one of these replicas first has work for them. For one thread. */
+    void beginIfNeeded(List<Replica> replicas) {
+        if (!isBegun
+                && replicas.stream()
+                        .anyMatch(replica -> ExpirySweep.concerns(replica) || StreamTrimming.concerns(replica))) {
+            isBegun = true;
+            scheduler.repeat("deleting expired items", ExpirySweep.PAUSE, this::sweep);
+            scheduler.repeat(
+                    "trimming streams", StreamTrimming.PAUSE, () -> led.get().forEach(trimming::step));
+        }
+    }
+
+    private void sweep() {
+        List<Replica> busy = led.get().stream().filter(ExpirySweep::concerns).toList();
+        for (int i = 0; !busy.isEmpty() && i < MOST_STEPS; i++) {
+            busy = busy.stream().filter(sweep::step).toList();
+        }
+    }
+}

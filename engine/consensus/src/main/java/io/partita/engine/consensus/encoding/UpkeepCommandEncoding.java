@@ -1,0 +1,50 @@
+package io.partita.engine.consensus.encoding;
+
+import io.partita.engine.partitions.command.UpkeepCommand;
+import io.partita.engine.partitions.command.UpkeepCommand.ExpireItems;
+import io.partita.engine.partitions.command.UpkeepCommand.RemoveShard;
+import io.partita.engine.partitions.command.UpkeepCommand.TrimShard;
+import io.partita.engine.partitions.command.encoding.Envelope;
+import io.partita.engine.partitions.keyspace.ShardKeys;
+import io.partita.engine.storage.item.ByteReader;
+import io.partita.engine.storage.item.ByteWriter;
+
+/** Removals of what has become too old: their parts in the order of their declaration. */
+final class UpkeepCommandEncoding {
+    private static final int EXPIRE_ITEMS = 124;
+    private static final int TRIM_SHARD = 125;
+    private static final int REMOVE_SHARD = 126;
+    private static final int ROOM = 64;
+
+    private UpkeepCommandEncoding() {}
+
+    static boolean hasKind(int kind) {
+        return kind >= EXPIRE_ITEMS && kind <= REMOVE_SHARD;
+    }
+
+    static ByteWriter write(UpkeepCommand command) {
+        ByteWriter writer;
+        if (command instanceof ExpireItems expire) {
+            writer = Envelope.begin(
+                    EXPIRE_ITEMS, ROOM * (1 + expire.storageKeys().size()));
+            writer.writeList(expire.storageKeys());
+            writer.writeSigned(expire.nowMillis());
+        } else if (command instanceof TrimShard trim) {
+            writer = Envelope.begin(TRIM_SHARD, ROOM);
+            trim.shard().write(writer);
+            writer.writeSigned(trim.position());
+        } else {
+            writer = Envelope.begin(REMOVE_SHARD, ROOM);
+            ((RemoveShard) command).shard().write(writer);
+        }
+        return writer;
+    }
+
+    static UpkeepCommand read(int kind, ByteReader reader) {
+        return switch (kind) {
+            case EXPIRE_ITEMS -> new ExpireItems(reader.readList(), reader.readSignedLong());
+            case TRIM_SHARD -> new TrimShard(ShardKeys.read(reader), reader.readSignedLong());
+            default -> new RemoveShard(ShardKeys.read(reader));
+        };
+    }
+}

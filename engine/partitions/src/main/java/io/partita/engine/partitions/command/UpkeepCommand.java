@@ -1,0 +1,41 @@
+package io.partita.engine.partitions.command;
+
+import io.partita.engine.partitions.keyspace.ShardKeys;
+import java.util.List;
+
+/** Removes what has become too old. The leader proposes it again if it is lost. It needs feature level 3. */
+public sealed interface UpkeepCommand extends Command {
+    @Override
+    default boolean isRepeated() {
+        return true;
+    }
+
+    /** Deletes those of some items that have expired at a time. An item that has changed since the leader read it is judged as it is now. */
+    record ExpireItems(List<byte[]> storageKeys, long nowMillis) implements UpkeepCommand {
+        public ExpireItems {
+            storageKeys = List.copyOf(storageKeys);
+        }
+
+        @Override
+        public int weight() {
+            return 4096 * storageKeys.size();
+        }
+
+        @Override
+        public int numbers() {
+            return Math.max(1, storageKeys.size());
+        }
+
+        /** A stream may show the deletion, so a crash must not undo it. */
+        @Override
+        public boolean isRepeated() {
+            return false;
+        }
+    }
+
+    /** Removes the records of a shard up to a position, which is that of a record. */
+    record TrimShard(ShardKeys shard, long position) implements UpkeepCommand {}
+
+    /** Removes all that is left of a shard which the catalog no longer has. */
+    record RemoveShard(ShardKeys shard) implements UpkeepCommand {}
+}

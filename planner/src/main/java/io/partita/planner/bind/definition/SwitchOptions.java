@@ -1,0 +1,100 @@
+package io.partita.planner.bind.definition;
+
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.table.StreamSettings;
+import io.partita.engine.api.table.StreamView;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TimeToLive;
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Statement.Option;
+import io.partita.planner.model.catalog.DefinitionText;
+import io.partita.planner.model.catalog.NameMatch;
+import io.partita.planner.model.catalog.TableTraits;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.plan.TableSwitches;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The options {@code stream} and {@code ttl}. */
+final class SwitchOptions {
+    static final String STREAM = "stream";
+    static final String TTL = "ttl";
+
+    private SwitchOptions() {}
+
+    /**
+     * What some options of a table say about them.
+     *
+     * @param table as the statement leaves it
+     */
+    static TableSwitches bind(List<Option> options, TableDefinition table) {
+        TableSwitches switches = TableSwitches.NONE;
+        for (Option option : options) {
+            String name = option.name().text().toLowerCase(Locale.ROOT);
+            if ((name.equals(STREAM) && switches.stream() != null)
+                    || (name.equals(TTL) && switches.timeToLive() != null)) {
+                throw Refusal.twice("option", option.name());
+            } else if (name.equals(STREAM)) {
+                switches = new TableSwitches(StreamSettings.of(view(option.value())), switches.timeToLive());
+            } else if (name.equals(TTL)) {
+                switches = new TableSwitches(
+                        switches.stream(), new TimeToLive(attribute(option.value(), table), Instant.EPOCH));
+            }
+        }
+        return switches;
+    }
+
+    /** The name that a value is, with or without quotes, or null. */
+    private static @Nullable Identifier name(Expression value) {
+        if (value instanceof Expression.StringLiteral text) {
+            return new Identifier(text.value(), true, text.position());
+        }
+        return value instanceof Expression.PathExpression path && path.steps().isEmpty() ? path.root() : null;
+    }
+
+    private static @Nullable StreamView view(Expression value) {
+        Identifier name = name(value);
+        String text = value instanceof Expression.NullLiteral ? "off" : name == null ? "" : name.text();
+        for (StreamView view : StreamView.values()) {
+            if (text.equalsIgnoreCase(view.name()) || text.equalsIgnoreCase(DefinitionText.option(view))) {
+                return view;
+            }
+        }
+        if (!text.equalsIgnoreCase("off")) {
+            throw Refusal.invalid("stream is 'new_and_old', 'new', 'old', 'keys' or 'off'", value.position());
+        }
+        return null;
+    }
+
+    private static @Nullable String attribute(Expression value, TableDefinition table) {
+        Identifier name = name(value);
+        if (value instanceof Expression.NullLiteral) {
+            return null;
+        } else if (name == null || name.text().isEmpty()) {
+            throw Refusal.invalid("ttl is the name of a column, or NULL for none", value.position());
+        }
+        Map<String, AttributeType> types = new HashMap<>();
+        table.columns().forEach(column -> types.put(column.name(), column.type()));
+        table.key().attributes().forEach(key -> types.put(key.name(), key.type()));
+        String found = NameMatch.of(name, types.keySet()).found();
+        if (found == null && TableTraits.isSqlTable(table)) {
+            throw new QueryException(
+                    QueryErrorCode.UNKNOWN_COLUMN,
+                    "table " + table.name() + " declares no column " + name.text() + "; declare it as BIGINT",
+                    value.position());
+        } else if (found != null && types.get(found) != AttributeType.N) {
+            throw Refusal.invalid(
+                    "no row would expire by " + found + ", because it is stored as a "
+                            + types.get(found).words()
+                            + "; ttl needs a number of seconds since 1970, such as a BIGINT column",
+                    value.position());
+        }
+        return found == null ? name.text() : found;
+    }
+}
