@@ -259,7 +259,8 @@ class NodeLifeTest {
 
     @Test
     void soundReplicasThatAreWrittenToDoNotDiffer() throws Exception {
-        try (LocalNodes cluster = LocalNodes.start(directory, SCRUBBED)) {
+        // No write may fail, so a busy machine must not cause an election.
+        try (LocalNodes cluster = LocalNodes.start(directory, LocalNodes.STEADY.withPart(SCRUBBED.part()))) {
             createTable(cluster.node(0).store());
             try (SteadyWriter writer = SteadyWriter.start(cluster.node(1).store())) {
                 awaitThat("all have been compared several times", () -> cluster.scrubbedBytes() > 10_000_000);

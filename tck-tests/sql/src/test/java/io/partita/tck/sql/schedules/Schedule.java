@@ -124,15 +124,21 @@ final class Schedule {
         });
     }
 
-    /** Whether each statement before a transaction's first write, and that write, has seen exactly what was committed then. */
+    /**
+     * Whether each statement before a transaction's first write, and that write, has seen exactly what was committed then. A transaction goes on
+     * seeing a row that it has locked. If a writer without a lock has changed that row, it must not commit.
+     */
     boolean readsWhatIsCommitted() {
-        return sessions.stream()
-                .allMatch(session -> session.steps.stream()
-                        .limit(1
-                                + session.steps.stream()
-                                        .takeWhile(step -> !step.statement().writes())
-                                        .count())
-                        .allMatch(step -> isAnswerOf(step, step.committed())));
+        for (Session session : sessions) {
+            for (Step step : session.steps) {
+                if (!isAnswerOf(step, step.committed())) {
+                    return false;
+                } else if (step.statement().writes() || (step.statement().locks() && !session.isCommitted)) {
+                    break;
+                }
+            }
+        }
+        return true;
     }
 
     /** Whether each row that a committed transaction has locked before its first write was unchanged until that commit. */
