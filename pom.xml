@@ -26,6 +26,7 @@
     <module>engine/cluster</module>
     <module>engine/server</module>
     <module>engine/remote</module>
+    <module>engine/s3</module>
     <module>planner</module>
     <module>jdbc-driver</module>
     <module>tools-integration/flyway</module>
@@ -51,6 +52,7 @@
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
     <tests.compiler.level>1</tests.compiler.level>
 
+    <aircompressor.version>2.0.3</aircompressor.version>
     <antlr.version>4.13.2</antlr.version>
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -65,6 +67,7 @@
     <guava.version>33.4.8-jre</guava.version>
     <h2.version>2.4.240</h2.version>
     <hikari.version>7.1.0</hikari.version>
+    <ion.version>1.11.10</ion.version>
     <jackson.version>2.22.4</jackson.version>
     <japicmp.version>0.27.0</japicmp.version>
     <javassist.version>3.30.2-GA</javassist.version>
@@ -83,6 +86,7 @@
     <prometheus.version>1.10.0</prometheus.version>
     <re2j.version>1.8</re2j.version>
     <rocksdb.version>11.8.1</rocksdb.version>
+    <s3proxy.version>4.1.0</s3proxy.version>
     <slf4j.version>2.0.20</slf4j.version>
     <spring.version>7.1.0</spring.version>
     <sqlite.version>3.50.3.0</sqlite.version>
@@ -172,6 +176,11 @@
         <artifactId>partita-engine-consensus</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.partita</groupId>
+        <artifactId>partita-engine-s3</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.partita</groupId>
@@ -331,6 +340,21 @@
         <version>${aws-sdk.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.amazon.ion</groupId>
+        <artifactId>ion-java</artifactId>
+        <version>${ion.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.airlift</groupId>
+        <artifactId>aircompressor</artifactId>
+        <version>${aircompressor.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.gaul</groupId>
+        <artifactId>s3proxy</artifactId>
+        <version>${s3proxy.version}</version>
       </dependency>
       <dependency>
         <groupId>org.rocksdb</groupId>

@@ -30,6 +30,11 @@
       <artifactId>partita-engine-cluster</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.partita</groupId>
+      <artifactId>partita-engine-s3</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
@@ -44,11 +49,6 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>de.siegmar</groupId>
-      <artifactId>fastcsv</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.partita</groupId>

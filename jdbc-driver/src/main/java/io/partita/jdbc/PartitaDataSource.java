@@ -155,6 +155,14 @@ public class PartitaDataSource extends Unwrappable implements DataSource {
         return Boolean.parseBoolean(get(ConnectionProperty.HIDE_EXPIRED));
     }
 
+    public void setArchive(@Nullable String value) {
+        put(properties, ConnectionProperty.ARCHIVE, value);
+    }
+
+    public String getArchive() {
+        return get(ConnectionProperty.ARCHIVE);
+    }
+
     public void setAtomicStatements(@Nullable String value) {
         put(properties, ConnectionProperty.ATOMIC_STATEMENTS, value);
     }

@@ -106,6 +106,14 @@ final class StatementDispatch {
                 .on(ShowFunctions.class, StatementDispatch::showFunctions)
                 .on(ShowIndexes.class, StatementDispatch::showIndexes)
                 .on(ShowSequences.class, (f, show) -> f.sql.add("SHOW SEQUENCES"))
+                .on(Statement.ShowBackups.class, StatementDispatch::showBackups)
+                .on(Statement.CreateBackup.class, StatementDispatch::backup)
+                .on(
+                        Statement.DropBackup.class,
+                        (f, drop) -> f.sql.add("DROP BACKUP ")
+                                .addIf(drop.ifExists(), "IF EXISTS ")
+                                .string(drop.name()))
+                .on(Statement.Restore.class, StatementDispatch::restore)
                 .on(ShowViews.class, StatementDispatch::showViews)
                 .on(
                         ShowCreateView.class,
@@ -184,5 +192,28 @@ final class StatementDispatch {
     private void showIndexes(ShowIndexes show) {
         sql.add("SHOW INDEXES");
         show.table().ifPresent(table -> sql.add(" FROM ").name(table));
+    }
+
+    private void showBackups(Statement.ShowBackups show) {
+        sql.add("SHOW BACKUPS");
+        show.table().ifPresent(table -> sql.add(" FROM ").name(table));
+    }
+
+    private void backup(Statement.CreateBackup backup) {
+        backup.table().ifPresentOrElse(table -> sql.add("BACKUP TABLE ").name(table), () -> sql.add("BACKUP DATABASE"));
+        backup.name().ifPresent(name -> sql.add(" AS ").string(name));
+    }
+
+    private void restore(Statement.Restore restore) {
+        sql.add("RESTORE TABLE ").name(restore.source()).add(" AS ").name(restore.target());
+        restore.time().ifPresent(time -> {
+            sql.add(" AT TIMESTAMP (");
+            formatters.expressions().expression(time);
+            sql.add(")");
+        });
+        sql.addIf(restore.backup().isPresent(), " FROM BACKUP");
+        restore.backup()
+                .filter(name -> !name.isEmpty())
+                .ifPresent(name -> sql.add(" ").string(name));
     }
 }

@@ -75,6 +75,7 @@ import io.partita.parser.syntax.Statement.Truncate;
 import io.partita.parser.syntax.Statement.Update;
 import io.partita.parser.syntax.Statement.UpdateClause;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 
 /** Statements of every kind from a seed. */
@@ -94,7 +95,7 @@ final class RandomStatements {
     Statement statement() {
         return switch (dice.number(4)) {
             case 0 -> expressions.withoutParameters(this::definition);
-            case 1 -> session();
+            case 1 -> dice.chance(20) ? backup() : session();
             case 2 -> new Explain(dice.chance(50), dice.pick(ExplainFormat.values()), data(), NONE);
             default -> data();
         };
@@ -114,6 +115,24 @@ final class RandomStatements {
                         NONE);
             case 5 -> dice.chance(50) ? new Truncate(dice.name(), NONE) : new ExistsCheck(queries.query(DEPTH), NONE);
             default -> dice.chance(20) ? locking() : new QueryStatement(queries.query(DEPTH), NONE);
+        };
+    }
+
+    private Statement backup() {
+        return switch (dice.number(5)) {
+            case 0 -> new Statement.CreateBackup(dice.maybe(70, dice::name), dice.maybe(50, () -> "it's"), NONE);
+            case 1 -> new Statement.DropBackup(dice.chance(50), "it's", NONE);
+            case 2 -> new Statement.ShowBackups(dice.maybe(50, dice::name), NONE);
+            case 3 ->
+                new Statement.Restore(
+                        dice.name(),
+                        dice.name(),
+                        Optional.empty(),
+                        dice.maybe(70, () -> dice.chance(50) ? "" : "it's"),
+                        NONE);
+            default ->
+                new Statement.Restore(
+                        dice.name(), dice.name(), Optional.of(expressions.expression(DEPTH)), Optional.empty(), NONE);
         };
     }
 

@@ -2,6 +2,7 @@ package io.partita.jdbc.error;
 
 import io.partita.engine.api.error.ControlCharacters;
 import io.partita.engine.api.error.StoreException;
+import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
 import java.sql.SQLInvalidAuthorizationSpecException;
@@ -26,7 +27,12 @@ final class StoreErrors {
         return switch (failure.code()) {
             case VALIDATION -> new SQLSyntaxErrorException(message, "42000", outer);
             case RESOURCE_NOT_FOUND -> new SQLSyntaxErrorException(message, "42P01", outer);
-            case RESOURCE_IN_USE -> new SQLNonTransientException(message, "55006", outer);
+            case BACKUP_NOT_FOUND -> new SQLSyntaxErrorException(message, "42704", outer);
+            case RECOVERY_OFF ->
+                new SQLNonTransientException(
+                        message + ". Switch it on with ALTER TABLE ... SET (pitr = true)", "55000", outer);
+            case OUTSIDE_WINDOW -> new SQLDataException(message, "22008", outer);
+            case RESOURCE_IN_USE, BACKUP_IN_USE -> new SQLNonTransientException(message, "55006", outer);
             case DUPLICATE_ITEM -> new SQLIntegrityConstraintViolationException(message, "23505", outer);
             case CONDITIONAL_CHECK_FAILED -> new SQLIntegrityConstraintViolationException(message, "23P01", outer);
             case ITEM_COLLECTION_SIZE_LIMIT_EXCEEDED -> new SQLNonTransientException(message, "54000", outer);

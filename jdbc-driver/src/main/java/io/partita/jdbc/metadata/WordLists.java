@@ -6,8 +6,8 @@ import io.partita.planner.model.function.Theme;
 /** Words of the language, in the comma-separated form that tools read for their highlighting and completion. */
 final class WordLists {
     static final String KEYWORDS =
-            "ANALYZE,ASC,CONFLICT,DESC,DESCRIBE,EXPLAIN,GLOBAL INDEX,IF,INCLUDE,INDEX,INDEXES,KEY,KEYS,"
-                    + "LIMIT,LOCAL INDEX,MISSING,NOTHING,OFFSET,PARTITION KEY,PROJECTION,REMOVE,REPLACE,RETURNING,SHOW,SORT KEY,TABLES,"
+            "ANALYZE,ASC,BACKUP,BACKUPS,CONFLICT,DESC,DESCRIBE,EXPLAIN,GLOBAL INDEX,IF,INCLUDE,INDEX,INDEXES,KEY,KEYS,"
+                    + "LIMIT,LOCAL INDEX,MISSING,NOTHING,OFFSET,PARTITION KEY,PROJECTION,REMOVE,REPLACE,RESTORE,RETURNING,SHOW,SORT KEY,TABLES,"
                     + "TRUNCATE,UPSERT";
 
     private WordLists() {}

@@ -123,6 +123,11 @@ public enum ConnectionProperty {
             "json|native",
             "How getObject and metadata tell maps, lists and sets: as VARCHAR with JSON text, or as java.util.Map"
                     + " (OTHER) and java.sql.Array (ARRAY)."),
+    ARCHIVE(
+            "archive",
+            "",
+            Allowed.ANY_TEXT,
+            "The directory for the backups of a database in a directory; without it, its folder archive."),
     TIME_ZONE(
             "timeZone",
             "",
@@ -275,7 +280,7 @@ public enum ConnectionProperty {
 
     /** Whether it says how a store is reached, so that it cannot be changed once it is open. */
     public boolean reachesStore() {
-        return EnumSet.range(USER, RETRIES).contains(this);
+        return this == ARCHIVE || EnumSet.range(USER, RETRIES).contains(this);
     }
 
     /**

@@ -107,11 +107,17 @@ public record ConnectionUrl(String address, StoreTarget target, ConnectionSettin
     }
 
     private static StoreTarget target(String rest, ConnectionSettings settings) throws SQLException {
-        if (rest.startsWith("mem:")) {
+        String archive = settings.text(ConnectionProperty.ARCHIVE);
+        if (!archive.isEmpty() && !rest.startsWith("file:")) {
+            throw refused("the property archive is for a database in a directory; a server takes the option --archive");
+        } else if (rest.startsWith("mem:")) {
             String name = rest.substring("mem:".length());
             return name.isEmpty() ? new PrivateMemory() : new NamedMemory(name);
         } else if (rest.startsWith("file:")) {
-            return directory(rest.substring("file:".length()), settings.is(ConnectionProperty.READ_ONLY));
+            return directory(
+                    rest.substring("file:".length()),
+                    settings.is(ConnectionProperty.READ_ONLY),
+                    archive.isEmpty() ? null : archive);
         } else if (rest.startsWith("//")) {
             return EndpointTargets.cluster(rest.substring("//".length()), settings);
         } else if (rest.startsWith("dynamodb://")) {
@@ -120,7 +126,7 @@ public record ConnectionUrl(String address, StoreTarget target, ConnectionSettin
         throw refused("the URL '" + PREFIX + rest + "' names no kind of store; " + FORMS);
     }
 
-    private static StoreTarget directory(String path, boolean readOnly) throws SQLException {
+    private static StoreTarget directory(String path, boolean readOnly, @Nullable String archive) throws SQLException {
         if (path.isBlank()) {
             throw refused("the URL names no directory behind file:; " + FORMS);
         }
@@ -130,7 +136,8 @@ public record ConnectionUrl(String address, StoreTarget target, ConnectionSettin
             // A writable directory is opened as usual, so that connections that write can share it.
             return new Directory(
                     directory.toAbsolutePath().normalize(),
-                    readOnly && Files.isDirectory(directory) && !Files.isWritable(directory));
+                    readOnly && Files.isDirectory(directory) && !Files.isWritable(directory),
+                    archive);
         } catch (InvalidPathException invalid) {
             throw refused("'" + path + "' is no path: " + invalid.getReason());
         }

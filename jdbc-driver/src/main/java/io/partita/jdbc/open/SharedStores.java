@@ -12,6 +12,7 @@ import io.partita.jdbc.open.StoreTarget.PrivateMemory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -48,6 +49,9 @@ public final class SharedStores {
             return new StoreLease(own, own::close);
         }
         StoreTarget one = target instanceof Directory directory ? canonical(directory) : target;
+        if (one instanceof Directory directory) {
+            checkArchive(directory);
+        }
         Shared shared = stores.compute(
                 one, (key, open) -> open == null ? new Shared(open(key), 1) : new Shared(open.store, open.leases + 1));
         StoreLease lease = new StoreLease(shared.store(), () -> release(one));
@@ -59,6 +63,18 @@ public final class SharedStores {
         } catch (RuntimeException failure) {
             lease.close();
             throw failure;
+        }
+    }
+
+    private void checkArchive(Directory wanted) {
+        if (stores.keySet().stream()
+                .anyMatch(target -> target instanceof Directory open
+                        && open.path().equals(wanted.path())
+                        && !Objects.equals(open.archive(), wanted.archive()))) {
+            throw new StoreException(
+                    ErrorCode.LOCKED,
+                    "The data directory " + wanted.path()
+                            + " is open with another archive; give all connections the same property archive");
         }
     }
 
@@ -91,7 +107,8 @@ public final class SharedStores {
                             known.toRealPath()
                                     .resolve(known.relativize(directory.path()))
                                     .normalize(),
-                            directory.readOnly());
+                            directory.readOnly(),
+                            directory.archive());
                 } catch (IOException unreadable) {
                     // Opening it says what is wrong.
                     return directory;
@@ -108,7 +125,8 @@ public final class SharedStores {
                 ServiceLoader.load(ItemStoreProvider.class, SharedStores.class.getClassLoader())) {
             if (provider.accepts(location)) {
                 if (target instanceof Directory directory && directory.readOnly()) {
-                    return over(provider.openReadOnly(new StoreLocation.Directory(directory.path())));
+                    return over(
+                            provider.openReadOnly(new StoreLocation.Directory(directory.path(), directory.archive())));
                 }
                 return over(provider.open(location));
             }
@@ -122,7 +140,7 @@ public final class SharedStores {
 
     private static StoreLocation location(StoreTarget target) {
         if (target instanceof Directory directory) {
-            return new StoreLocation.Directory(directory.path());
+            return new StoreLocation.Directory(directory.path(), directory.archive());
         }
         return target instanceof Endpoint endpoint ? endpoint.location() : new StoreLocation.Memory();
     }

@@ -2,6 +2,7 @@ package io.partita.jdbc.open;
 
 import io.partita.engine.api.StoreLocation;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /** What a URL connects to. */
 public sealed interface StoreTarget {
@@ -17,10 +18,11 @@ public sealed interface StoreTarget {
      *
      * @param path absolute
      * @param readOnly whether the directory cannot be written, and the connection has asked only to read
+     * @param archive null for a folder in the directory
      */
-    record Directory(Path path, boolean readOnly) implements StoreTarget {
+    record Directory(Path path, boolean readOnly, @Nullable String archive) implements StoreTarget {
         public Directory(Path path) {
-            this(path, false);
+            this(path, false, null);
         }
     }
 

@@ -12,7 +12,7 @@ options {
 // Given by ContextualWords, because the lexer cannot know: to '(' and VALUE where they begin a query and a SELECT VALUE,
 // to '{' where it begins JDBC's escape for LIMIT, and to INTERVAL before a text that names its units itself. LOCK_FOR is
 // the FOR of a locking clause, and SET_TRANSACTION the SET of SET TRANSACTION. CHANGES, SINCE and FOLLOW are names
-// except in CHANGES(table) SINCE time FOLLOW.
+// except in CHANGES(table) SINCE time FOLLOW. RESTORE_TIME is the TIMESTAMP of RESTORE ... AT TIMESTAMP, unless a text follows.
 tokens {
     QUERY_OPEN,
     SELECT_VALUE,
@@ -22,7 +22,8 @@ tokens {
     SET_TRANSACTION,
     CHANGES,
     SINCE,
-    FOLLOW
+    FOLLOW,
+    RESTORE_TIME
 }
 
 // ---- words that are never names, unless quoted ----
@@ -136,6 +137,8 @@ ANALYZE: 'ANALYZE';
 ASC: 'ASC';
 AUTOINCREMENT: 'AUTOINCREMENT';
 AUTO_INCREMENT: 'AUTO_INCREMENT';
+BACKUP: 'BACKUP';
+BACKUPS: 'BACKUPS';
 BEGIN: 'BEGIN';
 BOTH: 'BOTH';
 CASCADE: 'CASCADE';
@@ -145,6 +148,7 @@ COMMIT: 'COMMIT';
 CONFLICT: 'CONFLICT';
 CONSTRAINT: 'CONSTRAINT';
 CURRENT: 'CURRENT';
+DATABASE: 'DATABASE';
 DAY: 'DAY';
 DEFAULT: 'DEFAULT';
 DESC: 'DESC';
@@ -204,6 +208,7 @@ RELEASE: 'RELEASE';
 RENAME: 'RENAME';
 REPLACE: 'REPLACE';
 RESTART: 'RESTART';
+RESTORE: 'RESTORE';
 RESTRICT: 'RESTRICT';
 ROLLBACK: 'ROLLBACK';
 ROW: 'ROW';

@@ -21,6 +21,8 @@ statement
     | drop
     | alter
     | comment
+    | backup
+    | restore
     | show
     | describe
     | begin
@@ -593,6 +595,7 @@ drop
     : DROP TABLE ifExists? identifier ifExists? (CASCADE | RESTRICT)?
     | DROP INDEX ifExists? identifier (ON identifier)?
     | DROP (VIEW | SEQUENCE) ifExists? identifier
+    | DROP BACKUP ifExists? STRING
     ;
 
 alter
@@ -635,12 +638,21 @@ typeWord
 
 // ---- everything else ----
 
+backup
+    : BACKUP (TABLE identifier | DATABASE) (AS STRING)?
+    ;
+
+restore
+    : RESTORE TABLE source=identifier AS target=identifier (AT RESTORE_TIME? arithmetic | FROM BACKUP STRING?)?
+    ;
+
 show
     : SHOW TABLES (LIKE STRING)?
     | SHOW FUNCTIONS (LIKE STRING)?
     | SHOW INDEXES ((FROM | ON | IN) identifier)?
     | SHOW VIEWS (LIKE STRING)?
     | SHOW SEQUENCES
+    | SHOW BACKUPS ((FROM | FOR | OF) identifier)?
     | SHOW CREATE (TABLE | VIEW) identifier
     ;
 
@@ -731,7 +743,7 @@ plainWord
     | SERIALIZABLE | SETS | SHOW | SORT | START | TABLE | TABLES | TEXT | TIES | TO | TRAILING
     | TRANSACTION | TRUNCATE | UNBOUNDED | UNCOMMITTED | UNIQUE | UPSERT | VALUE | VIEW | VIEWS | WEEK
     | WORK | WRITE | YEAR | ZONE
-    | COMMENT_WORD | LOCKED | NOWAIT | OF | SHARE | SKIP_WORD | WAIT
+    | BACKUP | BACKUPS | DATABASE | RESTORE | COMMENT_WORD | LOCKED | NOWAIT | OF | SHARE | SKIP_WORD | WAIT
     ;
 
 clauseWord

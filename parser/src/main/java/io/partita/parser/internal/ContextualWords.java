@@ -38,7 +38,10 @@ final class ContextualWords {
         switch (type) {
             case PartitaLexer.DATE, PartitaLexer.TIME, PartitaLexer.TIMESTAMP -> {
                 if (tokens.type(at + 1) != PartitaLexer.STRING && !isTimeZone(tokens, at)) {
-                    tokens.setType(at, PartitaLexer.IDENTIFIER);
+                    boolean isOfRestore = type == PartitaLexer.TIMESTAMP
+                            && tokens.type(at - 1) == PartitaLexer.AT
+                            && tokens.type(at - 6) == PartitaLexer.RESTORE;
+                    tokens.setType(at, isOfRestore ? PartitaLexer.RESTORE_TIME : PartitaLexer.IDENTIFIER);
                 }
             }
             case PartitaLexer.INTERVAL -> tokens.setType(at, interval(tokens, at));

@@ -91,6 +91,7 @@ final class ExpectationNames {
         rest.remove(PartitaLexer.CHANGES);
         rest.remove(PartitaLexer.SINCE);
         rest.remove(PartitaLexer.FOLLOW);
+        rest.remove(PartitaLexer.RESTORE_TIME);
         rest.remove(PartitaLexer.LOCK_FOR);
         rest.remove(PartitaLexer.SET_TRANSACTION);
         rest.remove(PartitaLexer.SEMICOLON);

@@ -45,9 +45,23 @@ final class StatementBuilder {
             case PartitaParser.RULE_dataStatement -> data((PartitaParser.DataStatementContext) statement);
             case PartitaParser.RULE_explain -> explain((PartitaParser.ExplainContext) statement);
             case PartitaParser.RULE_create -> builders.definitions().create((PartitaParser.CreateContext) statement);
-            case PartitaParser.RULE_drop -> builders.definitions().drop((PartitaParser.DropContext) statement);
+            case PartitaParser.RULE_drop -> {
+                PartitaParser.DropContext drop = (PartitaParser.DropContext) statement;
+                yield drop.BACKUP() == null
+                        ? builders.definitions().drop(drop)
+                        : new Statement.DropBackup(
+                                !drop.ifExists().isEmpty(),
+                                string(drop.STRING()).orElseThrow(),
+                                position);
+            }
             case PartitaParser.RULE_alter -> builders.definitions().alter((PartitaParser.AlterContext) statement);
             case PartitaParser.RULE_comment -> builders.definitions().comment((PartitaParser.CommentContext) statement);
+            case PartitaParser.RULE_backup -> {
+                PartitaParser.BackupContext backup = (PartitaParser.BackupContext) statement;
+                yield new Statement.CreateBackup(
+                        Optional.ofNullable(backup.identifier()).map(this::name), string(backup.STRING()), position);
+            }
+            case PartitaParser.RULE_restore -> restore((PartitaParser.RestoreContext) statement);
             case PartitaParser.RULE_show -> show((PartitaParser.ShowContext) statement);
             case PartitaParser.RULE_describe ->
                 new Describe(name(((PartitaParser.DescribeContext) statement).identifier()), position);
@@ -123,10 +137,24 @@ final class StatementBuilder {
                 source.position(context));
     }
 
+    private Optional<String> string(@Nullable TerminalNode literal) {
+        return Optional.ofNullable(literal).map(text -> LiteralBuilder.unquote(source.text(text.getSymbol())));
+    }
+
+    private Statement restore(PartitaParser.RestoreContext context) {
+        return new Statement.Restore(
+                name(context.source),
+                name(context.target),
+                Optional.ofNullable(context.arithmetic()).map(builders.expressions()::arithmetic),
+                context.BACKUP() == null
+                        ? Optional.empty()
+                        : Optional.of(string(context.STRING()).orElse("")),
+                source.position(context));
+    }
+
     private Statement show(PartitaParser.ShowContext context) {
         Position position = source.position(context);
-        Optional<String> like = Optional.ofNullable(context.STRING())
-                .map(pattern -> LiteralBuilder.unquote(source.text(pattern.getSymbol())));
+        Optional<String> like = string(context.STRING());
         if (context.TABLES() != null) {
             return new ShowTables(like, position);
         } else if (context.VIEWS() != null) {
@@ -139,6 +167,9 @@ final class StatementBuilder {
             return new ShowFunctions(like, position);
         }
         Optional<Identifier> table = Optional.ofNullable(context.identifier()).map(this::name);
+        if (context.BACKUPS() != null) {
+            return new Statement.ShowBackups(table, position);
+        }
         return context.INDEXES() != null
                 ? new ShowIndexes(table, position)
                 : new ShowCreateTable(table.orElseThrow(), position);

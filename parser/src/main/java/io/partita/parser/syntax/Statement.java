@@ -379,6 +379,24 @@ public sealed interface Statement extends Node {
 
     record ShowSequences(Position position) implements Statement {}
 
+    /** {@code SHOW BACKUPS FROM table}. */
+    record ShowBackups(Optional<Identifier> table, Position position) implements Statement {}
+
+    /** {@code BACKUP TABLE t AS 'name'}, or without a table {@code BACKUP DATABASE}. */
+    record CreateBackup(Optional<Identifier> table, Optional<String> name, Position position) implements Statement {}
+
+    /** {@code DROP BACKUP 'name'}. */
+    record DropBackup(boolean ifExists, String name, Position position) implements Statement {}
+
+    /**
+     * {@code RESTORE TABLE source AS target}, with {@code AT TIMESTAMP time} or {@code FROM BACKUP 'name'}.
+     *
+     * @param backup empty without FROM BACKUP; the empty text if no name follows it
+     */
+    record Restore(
+            Identifier source, Identifier target, Optional<Expression> time, Optional<String> backup, Position position)
+            implements Statement {}
+
     record Describe(Identifier table, Position position) implements Statement {}
 
     record Begin(boolean readOnly, Optional<IsolationLevel> isolation, Position position) implements Statement {}

@@ -1,11 +1,13 @@
 package io.partita.planner.bind;
 
+import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Statement;
 import io.partita.planner.bind.bound.BoundStatement;
 import io.partita.planner.bind.bound.BoundStatement.Explained;
 import io.partita.planner.bind.bound.BoundStatement.Planned;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.definition.BackupBinder;
 import io.partita.planner.bind.definition.DefinitionBinder;
 import io.partita.planner.bind.definition.SequenceBinder;
 import io.partita.planner.bind.expression.ExpressionBinder;
@@ -16,7 +18,9 @@ import io.partita.planner.bind.write.DeleteBinder;
 import io.partita.planner.bind.write.InsertBinder;
 import io.partita.planner.bind.write.UpdateBinder;
 import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.type.SqlType;
 import org.jspecify.annotations.Nullable;
 
 /** Binds statements: queries as far as the choice of their path, everything else to its plan. */
@@ -85,8 +89,17 @@ public final class StatementBinder {
             definition = TransactionBinder.bind(statement);
         }
         if (definition == null) {
+            definition = new BackupBinder(binding.catalog(), this::timestamp, binding.warnings()::add).bind(statement);
+        }
+        if (definition == null) {
             throw BindingRefusals.notYet("this statement is", statement.position());
         }
         return definition;
+    }
+
+    private Scalar timestamp(Expression time) {
+        Scalar scalar = new ExpressionBinder(binding, null).bind(time);
+        binding.parameters().expect(time, SqlType.TIMESTAMP, null);
+        return scalar;
     }
 }

@@ -86,13 +86,31 @@ final class DefinitionExecutor {
     }
 
     private void truncate(String table) {
-        // A stream has to show each deletion.
-        if (store.capabilities().tableChanges() && !hasStream(table)) {
-            update(new TableUpdate.Truncate(table));
+        // A stream and a history have to show each deletion.
+        if (store.capabilities().tableChanges() && !hasStream(table) && truncateUnlessRecovered(table)) {
             return;
         }
         try {
             new Truncation(store, backoff).truncate(table);
+        } finally {
+            catalog.invalidate(table);
+        }
+    }
+
+    /** The store is asked for a history only after it has refused, because that needs a further permission. */
+    private boolean truncateUnlessRecovered(String table) {
+        try {
+            try {
+                store.updateTable(new TableUpdate.Truncate(table));
+                return true;
+            } catch (StoreException refusal) {
+                if (refusal.code() != ErrorCode.VALIDATION || store.backups().window(table) == null) {
+                    throw refusal;
+                }
+                return false;
+            }
+        } catch (StoreException failure) {
+            throw QueryException.of(failure);
         } finally {
             catalog.invalidate(table);
         }
@@ -119,6 +137,9 @@ final class DefinitionExecutor {
                 update(new TableUpdate.Alter(plan.table(), name, plan.schema(), null, plan.version()));
             }
             plan.switches().updates(name, store).forEach(this::update);
+            if (plan.switches().recoveryDays() != null) {
+                store.backups().keepHistory(name, plan.switches().recoveryDays());
+            }
         } catch (StoreException failure) {
             throw QueryException.of(failure);
         } finally {

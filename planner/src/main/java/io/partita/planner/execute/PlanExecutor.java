@@ -118,6 +118,11 @@ public final class PlanExecutor {
         if (plan instanceof Plan.Defining defining) {
             execution.checkRunning();
             ShortNames.check(defining, execution);
+            if (defining instanceof Plan.OfBackups backups) {
+                new BackupExecutor(store, catalog, arguments, execution).execute(backups);
+                ShortNames.warn(defining, execution);
+                return new Outcome.Done();
+            }
             new DefinitionExecutor(store, catalog, clock, new BatchBackoff(workers.pause(), execution), tablesOfView)
                     .execute(defining);
             if (defining instanceof Plan.RedefiningTable redefining) {
@@ -134,9 +139,9 @@ public final class PlanExecutor {
                     List.of(new ColumnDescription(taking.label(), SqlType.BIGINT, null, null)),
                     List.of(List.of(AttributeValue.of(number)))));
         } else if (plan instanceof Plan.Showing showing) {
-            return new Outcome.Rows(ShownRows.of(showing, catalog));
+            return new Outcome.Rows(ShownRows.of(showing, catalog, store));
         } else if (plan instanceof Plan.Describing describing) {
-            return new Outcome.Rows(ShownRows.of(describing, catalog));
+            return new Outcome.Rows(ShownRows.of(describing, catalog, store));
         } else if (plan instanceof Plan.Explaining explaining) {
             return new Outcome.Rows(explain(explaining, arguments, execution));
         }

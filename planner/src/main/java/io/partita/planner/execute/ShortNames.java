@@ -40,6 +40,8 @@ final class ShortNames {
     private static @Nullable String given(Plan.Defining plan) {
         if (plan instanceof Plan.CreatingTable creating) {
             return creating.definition().name();
+        } else if (plan instanceof Plan.Restoring restoring) {
+            return restoring.target();
         }
         return plan instanceof Plan.RedefiningTable redefining ? redefining.name() : null;
     }

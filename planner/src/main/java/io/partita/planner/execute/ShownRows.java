@@ -1,5 +1,8 @@
 package io.partita.planner.execute;
 
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.backup.Backup;
+import io.partita.engine.api.backup.RecoveryWindow;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
@@ -16,15 +19,20 @@ import io.partita.planner.model.catalog.DefinitionText;
 import io.partita.planner.model.catalog.SampleTable;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.SystemTables;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.LikePattern;
+import io.partita.planner.model.expression.StoredTimeText;
 import io.partita.planner.model.function.ListedFunction;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -34,20 +42,23 @@ import org.jspecify.annotations.Nullable;
 /** The rows of SHOW and DESCRIBE. */
 final class ShownRows {
     private final SqlCatalog catalog;
+    private final ItemStore store;
     private final List<List<@Nullable AttributeValue>> rows = new ArrayList<>();
 
-    private ShownRows(SqlCatalog catalog) {
+    private ShownRows(SqlCatalog catalog, ItemStore store) {
+        this.store = store;
         this.catalog = catalog;
     }
 
-    static RowCursor of(Plan.Showing plan, SqlCatalog catalog) {
-        ShownRows shown = new ShownRows(catalog);
+    static RowCursor of(Plan.Showing plan, SqlCatalog catalog, ItemStore store) {
+        ShownRows shown = new ShownRows(catalog, store);
         String argument = plan.argument();
         return switch (plan.subject()) {
             case TABLES -> shown.tables(argument);
             case INDEXES -> shown.indexes(argument);
             case CREATE_TABLE -> shown.definition(required(argument));
             case SEQUENCES -> shown.sequences();
+            case BACKUPS -> shown.backups(argument);
             case VIEWS -> shown.views(argument);
             case CREATE_VIEW -> shown.view(required(argument));
             case COLUMNS ->
@@ -58,8 +69,8 @@ final class ShownRows {
         };
     }
 
-    static RowCursor of(Plan.Describing plan, SqlCatalog catalog) {
-        return new ShownRows(catalog).columns(plan.columns());
+    static RowCursor of(Plan.Describing plan, SqlCatalog catalog, ItemStore store) {
+        return new ShownRows(catalog, store).columns(plan.columns());
     }
 
     private static String required(@Nullable String argument) {
@@ -158,7 +169,13 @@ final class ShownRows {
 
     private RowCursor definition(String name) {
         SqlTable table = catalog.table(name);
-        add(name, DefinitionText.of(table.description().definition(), timeToLive(table.name())));
+        RecoveryWindow window = window(table.name());
+        add(
+                name,
+                DefinitionText.of(
+                        table.description().definition(),
+                        timeToLive(table.name()),
+                        window == null ? 0 : window.days()));
         return new ListedRows(List.of(text("table_name"), text("statement")), rows);
     }
 
@@ -172,6 +189,57 @@ final class ShownRows {
             }
             throw failure;
         }
+    }
+
+    /** Null also where the user may not ask, the store has no backups, or the table has just been dropped. */
+    private @Nullable RecoveryWindow window(String table) {
+        try {
+            return store.backups().window(table);
+        } catch (StoreException failure) {
+            if (EnumSet.of(ErrorCode.ACCESS_DENIED, ErrorCode.NOT_SUPPORTED, ErrorCode.RESOURCE_NOT_FOUND)
+                    .contains(failure.code())) {
+                return null;
+            }
+            throw QueryException.of(failure);
+        }
+    }
+
+    /** The histories, and then the backups from the oldest on. The table may have been dropped. */
+    private RowCursor backups(@Nullable String table) {
+        for (String name : table == null ? catalog.tableNames() : List.of(table)) {
+            RecoveryWindow window = table == null && SystemTables.contains(name) ? null : window(name);
+            if (window != null) {
+                add(name, null, "continuous", window.earliest(), window.latest(), "available", null, null, null);
+            }
+        }
+        try {
+            for (Backup backup : store.backups().list(table)) {
+                add(
+                        backup.id().table(),
+                        backup.name(),
+                        backup.expires() == null ? "on demand" : "dropped table",
+                        backup.created(),
+                        backup.created(),
+                        backup.state().name().toLowerCase(Locale.ROOT),
+                        backup.bytes(),
+                        backup.expires(),
+                        backup.id().label());
+            }
+        } catch (StoreException failure) {
+            throw QueryException.of(failure);
+        }
+        return new ListedRows(
+                List.of(
+                        text("table_name"),
+                        text("name"),
+                        text("kind"),
+                        time("earliest"),
+                        time("latest"),
+                        text("status"),
+                        number("bytes"),
+                        time("expires"),
+                        text("id")),
+                rows);
     }
 
     private RowCursor views(@Nullable String pattern) {
@@ -233,6 +301,8 @@ final class ShownRows {
         for (Object value : values) {
             if (value instanceof Number number) {
                 row.add(AttributeValue.of(number.longValue()));
+            } else if (value instanceof Instant time) {
+                row.add(AttributeValue.of(StoredTimeText.of(time.atOffset(ZoneOffset.UTC))));
             } else {
                 row.add(value == null ? AttributeValue.nullValue() : AttributeValue.of((String) value));
             }
@@ -246,5 +316,9 @@ final class ShownRows {
 
     private static ColumnDescription number(String label) {
         return new ColumnDescription(label, SqlType.BIGINT, null, null);
+    }
+
+    private static ColumnDescription time(String label) {
+        return new ColumnDescription(label, SqlType.TIMESTAMP, null, null);
     }
 }

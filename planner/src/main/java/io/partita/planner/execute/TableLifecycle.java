@@ -7,6 +7,7 @@ import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableSchema;
 import io.partita.parser.syntax.Statement.Dependents;
 import io.partita.planner.model.catalog.Sequence;
 import io.partita.planner.model.catalog.SqlCatalog;
@@ -18,6 +19,7 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -55,15 +57,22 @@ final class TableLifecycle {
         } finally {
             catalog.invalidate(name);
         }
-        letExpire(name, plan.timeToLive().attribute());
+        String expiry = plan.timeToLive().attribute();
+        if (expiry != null) {
+            complete(
+                    name,
+                    "time to live",
+                    () -> store.updateTable(new TableUpdate.SwitchTimeToLive(name, expiry, true)));
+        }
+        if (plan.recoveryDays() > 0) {
+            complete(name, "point-in-time recovery", () -> store.backups().keepHistory(name, plan.recoveryDays()));
+        }
     }
 
-    /** The protocol takes a second request for it. If that fails, the table is dropped again, so that the statement can be repeated. */
-    private void letExpire(String table, @Nullable String attribute) {
+    /** The protocol takes a further request for some options. If that fails, the table is dropped again, so that the statement can be repeated. */
+    private void complete(String table, String option, Runnable request) {
         try {
-            if (attribute != null) {
-                store.updateTable(new TableUpdate.SwitchTimeToLive(table, attribute, true));
-            }
+            request.run();
         } catch (StoreException failure) {
             QueryException refusal = QueryException.of(failure);
             try {
@@ -71,7 +80,7 @@ final class TableLifecycle {
             } catch (QueryException kept) {
                 throw QueryException.of(
                         refusal.code(),
-                        "table \"" + table + "\" was created without its time to live: " + refusal.getMessage()
+                        "table \"" + table + "\" was created without its " + option + ": " + refusal.getMessage()
                                 + "; set it with ALTER TABLE",
                         failure);
             }
@@ -80,20 +89,20 @@ final class TableLifecycle {
     }
 
     /** A renamed table keeps its sequence, so the name can be taken although that of the table is free. */
-    private String createUnderFreeName(Sequence wanted) {
+    String createUnderFreeName(Sequence wanted) {
         Sequence sequence = wanted;
         for (int suffix = 1; !catalog.sequences().create(sequence); suffix++) {
-            sequence = new Sequence(wanted.name() + suffix, wanted.start(), wanted.increment(), 0);
+            sequence = new Sequence(wanted.name() + suffix, wanted.start(), wanted.increment(), wanted.taken());
         }
         return sequence.name();
     }
 
-    private static TableDefinition withSequence(TableDefinition table, String sequence) {
+    static TableDefinition withSequence(TableDefinition table, String sequence) {
         List<ColumnDefinition> columns = new ArrayList<>(table.columns());
         columns.replaceAll(column -> column.byDefault() instanceof ColumnDefault.Identity identity
                 ? column.withDefault(new ColumnDefault.Identity(identity.always(), sequence))
                 : column);
-        return new TableDefinition(table.name(), table.key(), columns, table.indexes(), table.tags(), table.settings());
+        return table.withSchema(new TableSchema(columns, table.schema().options(), table.comment()));
     }
 
     /** The sequence that the table has now, or null. */
@@ -133,8 +142,15 @@ final class TableLifecycle {
         } finally {
             catalog.invalidate(plan.table());
         }
-        if (sequence != null) {
+        if (sequence != null && !isShared(sequence, plan.table())) {
             catalog.sequences().drop(sequence);
         }
+    }
+
+    /** A table that was restored over the protocol draws from the sequence of its source, whose name begins that of the sequence. */
+    private boolean isShared(String sequence, String dropped) {
+        return catalog.tableNames().stream()
+                .filter(other -> !other.equals(dropped) && sequence.startsWith(other.toLowerCase(Locale.ROOT) + "_"))
+                .anyMatch(other -> sequence.equals(sequenceOf(other)));
     }
 }

@@ -5,10 +5,22 @@ import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** Three examples for each command within {@code cluster}, {@code user} and {@code policy}, below its options. */
+/** Three examples for each command within {@code backup}, {@code cluster}, {@code user} and {@code policy}, below its options. */
 final class CommandExamples {
     /** Each line belongs to the command that it calls. */
     static final List<String> LINES = """
+            partita backup create orders --url ./data
+            partita backup create orders --name before-migration --url //db:8000
+            partita backup create --name nightly --url //db:8000
+            partita backup list --url ./data
+            partita backup list orders --url //db:8000
+            partita backup list --archive s3://backups/shop
+            partita backup restore orders --as old --at 2026-05-17T09:30:00Z --url ./data
+            partita backup restore orders --as old --backup nightly --url //db:8000
+            partita backup restore --archive s3://backups/shop --url ./new
+            partita backup verify --url ./data
+            partita backup verify orders --url //db:8000
+            partita backup verify --archive /mnt/backups
             partita cluster status
             partita cluster status --at 10.0.0.1:7100,10.0.0.2:7100
             partita cluster status --json

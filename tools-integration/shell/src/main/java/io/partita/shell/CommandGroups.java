@@ -19,6 +19,7 @@ final class CommandGroups implements IHelpSectionRenderer {
             new Group("Query and change data:", List.of("sql")),
             new Group("Import and export files:", List.of("import", "export")),
             new Group("React to changes:", List.of("trigger")),
+            new Group("Back up and restore:", List.of("backup")),
             new Group("Run servers and clusters:", List.of("server", "node", "cluster")),
             new Group("Manage users and their rights:", List.of("user", "policy")));
 

@@ -1,5 +1,6 @@
 package io.partita.shell;
 
+import io.partita.engine.api.error.StoreException;
 import io.partita.jdbc.error.Printable;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -35,6 +36,7 @@ final class FailureHandler implements IExecutionExceptionHandler {
         }
         boolean isExpected = failure instanceof SQLException
                 || failure instanceof IOException
+                || failure instanceof StoreException
                 || failure instanceof ConnectionFailedException;
         return isExpected && failure.getMessage() != null ? failure.getMessage() : failure.toString();
     }

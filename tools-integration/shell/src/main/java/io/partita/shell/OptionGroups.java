@@ -43,6 +43,9 @@ final class OptionGroups implements IHelpSectionRenderer {
                             "--move-rate",
                             "--replace-after",
                             "--scrub-every")),
+            new Group(
+                    "Backups, exports and imports:",
+                    List.of("--archive", "--archive-every", "--archive-backlog", "--buckets")),
             new Group("Lease reads:", List.of("--lease-reads", "--clock-drift")),
             new Group("Monitoring:", List.of("--management-port", "--request-log", "--json-log")),
             new Group("Testing:", List.of("--table-delay", "--ttl-delay")));

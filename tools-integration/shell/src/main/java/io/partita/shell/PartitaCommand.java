@@ -29,6 +29,7 @@ import picocli.CommandLine.Spec;
             ImportCommand.class,
             ExportCommand.class,
             TriggerCommand.class,
+            BackupCommand.class,
             ServerCommand.class,
             NodeCommand.class,
             ClusterCommand.class,

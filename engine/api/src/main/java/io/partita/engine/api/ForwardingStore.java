@@ -1,5 +1,7 @@
 package io.partita.engine.api;
 
+import io.partita.engine.api.backup.Archive;
+import io.partita.engine.api.backup.Backups;
 import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
 import io.partita.engine.api.request.BatchWriteRequest;
@@ -161,6 +163,16 @@ public abstract class ForwardingStore implements ItemStore {
     @Override
     public Streams streams() {
         return delegate.streams();
+    }
+
+    @Override
+    public Backups backups() {
+        return delegate.backups();
+    }
+
+    @Override
+    public Archive archive() {
+        return delegate.archive();
     }
 
     @Override

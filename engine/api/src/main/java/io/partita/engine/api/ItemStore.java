@@ -1,5 +1,7 @@
 package io.partita.engine.api;
 
+import io.partita.engine.api.backup.Archive;
+import io.partita.engine.api.backup.Backups;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.BatchGetRequest;
@@ -218,6 +220,17 @@ public interface ItemStore extends AutoCloseable {
     /** The streams of all tables. */
     default Streams streams() {
         throw new StoreException(ErrorCode.NOT_SUPPORTED, capabilities().endpoint() + " has no streams");
+    }
+
+    /** The backups of all tables. */
+    default Backups backups() {
+        throw new StoreException(ErrorCode.NOT_SUPPORTED, capabilities().endpoint() + " has no backups");
+    }
+
+    /** The archive of an engine in this process. */
+    default Archive archive() {
+        throw new StoreException(
+                ErrorCode.NOT_SUPPORTED, capabilities().endpoint() + " has no archive in this process");
     }
 
     /** Drops a table with its indexes and items. */

@@ -4,6 +4,7 @@ import io.partita.engine.api.endpoint.EndpointOptions;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Where a store is. */
 public sealed interface StoreLocation {
@@ -11,8 +12,16 @@ public sealed interface StoreLocation {
     /** In the memory of this process, gone when it is closed. */
     record Memory() implements StoreLocation {}
 
-    /** In a directory, which is made if it does not exist; one process at a time. */
-    record Directory(Path path) implements StoreLocation {
+    /**
+     * In a directory, which is made if it does not exist; one process at a time.
+     *
+     * @param archive a directory or the address of an object store; null for a folder in this directory
+     */
+    record Directory(Path path, @Nullable String archive) implements StoreLocation {
+        public Directory(Path path) {
+            this(path, null);
+        }
+
         public Directory {
             path = path.toAbsolutePath().normalize();
         }

@@ -2,6 +2,7 @@ package io.partita.engine.remote;
 
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.backup.Backups;
 import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
 import io.partita.engine.api.request.BatchWriteRequest;
@@ -25,6 +26,7 @@ import io.partita.engine.api.stream.Streams;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TimeToLive;
+import io.partita.engine.remote.backup.RemoteBackups;
 import io.partita.engine.remote.client.Nodes;
 import io.partita.engine.remote.item.BatchWrites;
 import io.partita.engine.remote.item.ConcurrentWrites;
@@ -68,6 +70,7 @@ final class RemoteStore implements ItemStore {
     private final RemoteSnapshots snapshots;
     private final RemoteTableControl tables;
     private final Streams streams;
+    private final Backups backups;
 
     /**
      * @param workers runs independent writes; it is shut down with this store
@@ -88,6 +91,7 @@ final class RemoteStore implements ItemStore {
         this.transactions = new RemoteTransactions(nodes, knownKeys, probe, pages);
         this.snapshots = new RemoteSnapshots(nodes, probe, nanoTime);
         this.streams = new RemoteStreams(nodes, probe);
+        this.backups = new RemoteBackups(nodes, probe, backoff);
         this.tables = new RemoteTableControl(nodes, knownKeys, probe, backoff, nanoTime);
     }
 
@@ -194,6 +198,11 @@ final class RemoteStore implements ItemStore {
     @Override
     public Streams streams() {
         return streams;
+    }
+
+    @Override
+    public Backups backups() {
+        return backups;
     }
 
     @Override

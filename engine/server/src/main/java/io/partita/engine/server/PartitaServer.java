@@ -1,6 +1,8 @@
 package io.partita.engine.server;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.objects.Buckets;
+import io.partita.engine.server.backup.BackupOperations;
 import io.partita.engine.server.call.Operation;
 import io.partita.engine.server.call.Resources;
 import io.partita.engine.server.http.HttpListener;
@@ -12,8 +14,10 @@ import io.partita.engine.server.statement.StatementOperations;
 import io.partita.engine.server.stream.StreamOperations;
 import io.partita.engine.server.table.TableOperations;
 import io.partita.engine.server.table.TableStates;
+import io.partita.engine.server.transfer.TransferOperations;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +60,7 @@ public final class PartitaServer implements AutoCloseable {
             Future<?> unused = background.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
         });
         Endpoint endpoint = new Endpoint(
-                operations(store, states, resources, uploads),
+                operations(store, states, resources, uploads, options.buckets()),
                 options.authentication(),
                 options.observer(),
                 options.region(),
@@ -76,13 +80,17 @@ public final class PartitaServer implements AutoCloseable {
 
     /** All that a caller can ask for, by the version of the protocol that knows it. */
     static Map<String, List<Operation>> operations(
-            ItemStore store, TableStates states, Resources resources, Uploads uploads) {
+            ItemStore store, TableStates states, Resources resources, Uploads uploads, Buckets buckets) {
         List<Operation> operations =
                 new ArrayList<>(TableOperations.of(store, states, resources, InstantSource.system()));
         operations.addAll(ItemOperations.of(store, states, resources));
         operations.addAll(StatementOperations.of(store, states, resources));
+        operations.addAll(BackupOperations.of(store, states, resources, InstantSource.system()));
+        operations.addAll(TransferOperations.of(
+                store, states, resources, buckets, InstantSource.system(), new SecureRandom()::nextLong));
         List<Operation> own = new ArrayList<>(TableOperations.own(store, states, resources, InstantSource.system()));
         own.addAll(ItemOperations.own(store, states, resources, uploads));
+        own.addAll(BackupOperations.own(store, resources));
         return Map.of(
                 VERSION,
                 operations,

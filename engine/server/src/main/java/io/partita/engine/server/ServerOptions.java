@@ -1,5 +1,6 @@
 package io.partita.engine.server;
 
+import io.partita.engine.api.objects.Buckets;
 import io.partita.engine.server.http.Certificates;
 import io.partita.engine.server.http.HttpLimits;
 import io.partita.engine.server.protocol.AllowedOrigins;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param routers who else answers clients of the same cluster, this process first; empty if there is no cluster. Must not
  *     wait for anything
  * @param origins the web pages that may call it
+ * @param buckets of exports and imports; they stay the caller's
  */
 public record ServerOptions(
         InetSocketAddress address,
@@ -34,7 +36,9 @@ public record ServerOptions(
         Observer observer,
         Delays delays,
         Supplier<List<RouterAddress>> routers,
-        AllowedOrigins origins) {
+        AllowedOrigins origins,
+        Buckets buckets) {
+
     /** Whose the resources of a server are if nothing else is said. */
     public static final String ACCOUNT = "000000000000";
 
@@ -64,6 +68,7 @@ public record ServerOptions(
         private Delays delays = Delays.NONE;
         private Supplier<List<RouterAddress>> routers = List::of;
         private AllowedOrigins origins;
+        private Buckets buckets = Buckets.NONE;
 
         private Builder(InetSocketAddress address, Authentication authentication) {
             this.address = address;
@@ -111,9 +116,24 @@ public record ServerOptions(
             return this;
         }
 
+        public Builder buckets(Buckets buckets) {
+            this.buckets = buckets;
+            return this;
+        }
+
         public ServerOptions build() {
             return new ServerOptions(
-                    address, certificates, limits, region, account, authentication, observer, delays, routers, origins);
+                    address,
+                    certificates,
+                    limits,
+                    region,
+                    account,
+                    authentication,
+                    observer,
+                    delays,
+                    routers,
+                    origins,
+                    buckets);
         }
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.StoreLocation;
+import io.partita.engine.api.objects.Buckets;
 import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
 import io.partita.engine.server.call.Resources;
 import io.partita.engine.server.error.ErrorType;
@@ -73,7 +74,8 @@ class GuardedOperationsTest {
                             store,
                             states,
                             new Resources("us-east-1", ServerOptions.ACCOUNT),
-                            new Uploads(1 << 20, (delay, task) -> {}))
+                            new Uploads(1 << 20, (delay, task) -> {}),
+                            Buckets.NONE)
                     .forEach((version, those) ->
                             those.forEach(operation -> operations.add(version + "." + operation.name())));
         }

@@ -1,5 +1,6 @@
 package io.partita.planner.bind.definition;
 
+import io.partita.engine.api.backup.RecoveryWindow;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.table.StreamSettings;
 import io.partita.engine.api.table.StreamView;
@@ -19,12 +20,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The options {@code stream} and {@code ttl}. */
+/** The options {@code stream}, {@code ttl} and {@code pitr}. */
 final class SwitchOptions {
-    static final String STREAM = "stream";
-    static final String TTL = "ttl";
+    private static final String STREAM = "stream";
+    private static final String TTL = "ttl";
+    private static final String PITR = "pitr";
+    static final Set<String> NAMES = Set.of(STREAM, TTL, PITR);
 
     private SwitchOptions() {}
 
@@ -34,20 +38,35 @@ final class SwitchOptions {
      * @param table as the statement leaves it
      */
     static TableSwitches bind(List<Option> options, TableDefinition table) {
-        TableSwitches switches = TableSwitches.NONE;
+        Map<String, Expression> values = new HashMap<>();
         for (Option option : options) {
             String name = option.name().text().toLowerCase(Locale.ROOT);
-            if ((name.equals(STREAM) && switches.stream() != null)
-                    || (name.equals(TTL) && switches.timeToLive() != null)) {
+            if (NAMES.contains(name) && values.put(name, option.value()) != null) {
                 throw Refusal.twice("option", option.name());
-            } else if (name.equals(STREAM)) {
-                switches = new TableSwitches(StreamSettings.of(view(option.value())), switches.timeToLive());
-            } else if (name.equals(TTL)) {
-                switches = new TableSwitches(
-                        switches.stream(), new TimeToLive(attribute(option.value(), table), Instant.EPOCH));
             }
         }
-        return switches;
+        return new TableSwitches(
+                values.containsKey(STREAM) ? StreamSettings.of(view(values.get(STREAM))) : null,
+                values.containsKey(TTL) ? new TimeToLive(attribute(values.get(TTL), table), Instant.EPOCH) : null,
+                values.containsKey(PITR) ? days(values.get(PITR)) : null);
+    }
+
+    private static int days(Expression value) {
+        Identifier name = name(value);
+        String text = value instanceof Expression.BooleanLiteral flag
+                ? String.valueOf(flag.value())
+                : value instanceof Expression.NumberLiteral number
+                        ? number.value().toString()
+                        : name == null ? "" : name.text().toLowerCase(Locale.ROOT);
+        if (text.equals("true") || text.equals("on")) {
+            return RecoveryWindow.MOST_DAYS;
+        } else if (text.equals("false") || text.equals("off") || value instanceof Expression.NullLiteral) {
+            return 0;
+        } else if (text.matches("[1-9][0-9]?") && Integer.parseInt(text) <= RecoveryWindow.MOST_DAYS) {
+            return Integer.parseInt(text);
+        }
+        throw Refusal.invalid(
+                "pitr is true, false, or a number of days from 1 to " + RecoveryWindow.MOST_DAYS, value.position());
     }
 
     /** The name that a value is, with or without quotes, or null. */

@@ -75,7 +75,8 @@ final class TableDeclaration {
                 definition.withSettings(TableSettings.DEFAULT.withStream(stream)),
                 statement.ifNotExists(),
                 sequence,
-                Objects.requireNonNullElse(switches.timeToLive(), TimeToLive.NONE));
+                Objects.requireNonNullElse(switches.timeToLive(), TimeToLive.NONE),
+                Objects.requireNonNullElse(switches.recoveryDays(), 0));
     }
 
     private @Nullable Sequence sequence() {

@@ -29,7 +29,7 @@ final class TableOptions {
             String name = option.name().text().toLowerCase(Locale.ROOT);
             if (LATER.contains(name)) {
                 throw Refusal.notYet("the option " + name + " is", option.position());
-            } else if (name.equals(SwitchOptions.STREAM) || name.equals(SwitchOptions.TTL)) {
+            } else if (SwitchOptions.NAMES.contains(name)) {
                 continue;
             }
             Choice choice = CHOICES.stream()
@@ -38,7 +38,7 @@ final class TableOptions {
                     .orElseThrow(() -> Refusal.invalid(
                             "there is no table option " + name + "; there is "
                                     + CHOICES.stream().map(Choice::syntax).collect(Collectors.joining(", "))
-                                    + ", stream = 'new_and_old' | 'new' | 'old' | 'keys' | 'off', ttl = column",
+                                    + ", stream = 'new_and_old' | 'new' | 'old' | 'keys' | 'off', ttl = column, pitr = true | false | days",
                             option.position()));
             if (tags.put(choice.tag(), choice.valueOf(option)) != null) {
                 throw Refusal.twice("option", option.name());

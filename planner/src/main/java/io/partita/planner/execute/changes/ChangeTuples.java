@@ -14,19 +14,13 @@ import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.model.catalog.DefinitionText;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
-import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Moments;
-import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.StoredTimeText;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.plan.ChangeSource;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
 import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
-import java.time.temporal.Temporal;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +51,10 @@ public final class ChangeTuples implements ItemCursor {
                     QueryErrorCode.INVALID_STATEMENT,
                     "changes with FOLLOW do not end, so they cannot be sorted, grouped, held for a join or written; leave FOLLOW out, or read them in a subquery with LIMIT");
         }
-        Instant since = source.since() == null ? null : time(source.since(), context.arguments());
+        Instant since = source.since() == null
+                ? null
+                : Moments.instant(
+                        source.since().evaluate(Item.EMPTY, context.arguments()), context.arguments(), "SINCE");
         return asking(context, () -> {
             Streams streams = context.store().streams();
             List<StreamId> all = streams.list(source.table());
@@ -71,21 +68,6 @@ public final class ChangeTuples implements ItemCursor {
             return new ChangeTuples(
                     new ShardMerge(streams, stream, start(source, since, stream, context), source.follows()), context);
         });
-    }
-
-    private static Instant time(Scalar since, Arguments arguments) {
-        AttributeValue value = since.evaluate(Item.EMPTY, arguments);
-        Temporal time = value != null ? Moments.of(value, arguments) : null;
-        if (time instanceof ZonedDateTime moment) {
-            return moment.toInstant();
-        } else if (time instanceof LocalDateTime wall) {
-            return wall.atZone(arguments.timeZone()).toInstant();
-        } else if (time instanceof LocalDate day) {
-            return day.atStartOfDay(arguments.timeZone()).toInstant();
-        }
-        throw new QueryException(
-                QueryErrorCode.INVALID_VALUE,
-                "SINCE takes a timestamp, such as TIMESTAMP '2026-05-17 09:30:00' or NOW() - INTERVAL '5' MINUTE");
     }
 
     private static ShardPosition start(

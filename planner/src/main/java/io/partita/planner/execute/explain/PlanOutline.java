@@ -6,6 +6,7 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.plan.Plan;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +36,8 @@ final class PlanOutline {
             return new Outline(
                     "CreateTable " + creating.definition().name(),
                     List.of(new Outline.Text(
-                            "definition", DefinitionText.of(creating.definition(), creating.timeToLive()))),
+                            "definition",
+                            DefinitionText.of(creating.definition(), creating.timeToLive(), creating.recoveryDays()))),
                     List.of());
         } else if (plan instanceof Plan.DroppingTable dropping) {
             return Outline.of("DropTable " + dropping.table());
@@ -57,6 +59,12 @@ final class PlanOutline {
             return Outline.of("DropSequence " + dropping.sequence());
         } else if (plan instanceof Plan.TakingNumber taking) {
             return Outline.of("NextValue " + taking.sequence());
+        } else if (plan instanceof Plan.BackingUp backup) {
+            return Outline.of("CreateBackup " + Objects.requireNonNullElse(backup.table(), "of all tables"));
+        } else if (plan instanceof Plan.DroppingBackup dropping) {
+            return Outline.of("DeleteBackup " + dropping.backup());
+        } else if (plan instanceof Plan.Restoring restoring) {
+            return Outline.of("RestoreTable " + restoring.source() + " as " + restoring.target());
         } else if (plan instanceof Plan.Unchanged) {
             return Outline.of("Nothing");
         } else if (plan instanceof Plan.Transacting transacting) {

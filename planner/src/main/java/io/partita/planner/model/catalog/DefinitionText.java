@@ -28,15 +28,17 @@ public final class DefinitionText {
     private final TableDefinition table;
 
     private final TimeToLive timeToLive;
+    private final int recoveryDays;
 
-    private DefinitionText(TableDefinition table, TimeToLive timeToLive) {
+    private DefinitionText(TableDefinition table, TimeToLive timeToLive, int recoveryDays) {
+        this.recoveryDays = recoveryDays;
         this.timeToLive = timeToLive;
         this.table = table;
     }
 
     /** A CREATE TABLE statement, without a semicolon. */
-    public static String of(TableDefinition table, TimeToLive timeToLive) {
-        return new DefinitionText(table, timeToLive).statement();
+    public static String of(TableDefinition table, TimeToLive timeToLive, int recoveryDays) {
+        return new DefinitionText(table, timeToLive, recoveryDays).statement();
     }
 
     /** The value of the option {@code stream}. */
@@ -106,6 +108,9 @@ public final class DefinitionText {
         }
         if (timeToLive.attribute() != null) {
             options.put("ttl", timeToLive.attribute());
+        }
+        if (recoveryDays > 0) {
+            options.put("pitr", Integer.toString(recoveryDays));
         }
         return options.isEmpty()
                 ? ""

@@ -9,9 +9,13 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.time.temporal.Temporal;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Dates and times of values: ISO-8601 text, or a number that counts seconds since 1970 in UTC, or milliseconds from
@@ -42,6 +46,25 @@ public final class Moments {
     public static Temporal of(AttributeValue value, Arguments arguments) {
         Temporal temporal = of(value);
         return temporal instanceof OffsetDateTime moment ? moment.atZoneSameInstant(arguments.timeZone()) : temporal;
+    }
+
+    /**
+     * The moment of a clause's value. A date or a time without a zone is in the zone of the session.
+     *
+     * @throws QueryException if it is NULL, or a time of day
+     */
+    public static Instant instant(@Nullable AttributeValue value, Arguments arguments, String clause) {
+        Temporal time = value == null || value instanceof AttributeValue.NullValue ? null : of(value, arguments);
+        if (time instanceof ZonedDateTime moment) {
+            return moment.toInstant();
+        } else if (time instanceof LocalDateTime wall) {
+            return wall.atZone(arguments.timeZone()).toInstant();
+        } else if (time instanceof LocalDate day) {
+            return day.atStartOfDay(arguments.timeZone()).toInstant();
+        }
+        throw new QueryException(
+                QueryErrorCode.INVALID_VALUE,
+                clause + " takes a timestamp, such as TIMESTAMP '2026-05-17 09:30:00' or NOW() - INTERVAL '5' MINUTE");
     }
 
     /** Whether a number counts milliseconds since 1970, and not seconds. */

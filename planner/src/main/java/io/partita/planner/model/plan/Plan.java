@@ -95,7 +95,9 @@ public sealed interface Plan {
             TableDefinition definition,
             boolean ifNotExists,
             @Nullable Sequence sequence,
-            TimeToLive timeToLive) implements Defining {}
+            TimeToLive timeToLive,
+            int recoveryDays)
+            implements Defining {}
 
     /**
      * DROP TABLE.
@@ -138,6 +140,35 @@ public sealed interface Plan {
      * @param tolerant whether an index that is there already (or missing, to drop) is no error
      */
     record AlteringTable(TableUpdate update, boolean tolerant) implements Defining {}
+
+    /** A statement about backups. It is refused or accepted wherever a definition is. */
+    sealed interface OfBackups extends Defining {}
+
+    /**
+     * BACKUP.
+     *
+     * @param table null for all
+     * @param name null for one that has the time of the execution
+     */
+    record BackingUp(@Nullable String table, @Nullable String name) implements OfBackups {}
+
+    /** DROP BACKUP, by name or id. */
+    record DroppingBackup(String backup, boolean ifExists) implements OfBackups {}
+
+    /**
+     * RESTORE TABLE. Without a time and a backup, it restores the latest state that is kept.
+     *
+     * @param source may have been dropped
+     * @param ignoresCase whether the name of a dropped source may have another case
+     * @param time a constant scalar
+     * @param backup a name or id; empty for the newest
+     */
+    record Restoring(
+            String source,
+            boolean ignoresCase,
+            String target,
+            @Nullable Scalar time,
+            @Nullable String backup) implements OfBackups {}
 
     /** A definition that has nothing to do. */
     record Unchanged() implements Defining {}
@@ -215,6 +246,7 @@ public sealed interface Plan {
         VIEWS,
         CREATE_VIEW,
         SEQUENCES,
+        BACKUPS,
         COLUMNS,
         FUNCTIONS
     }

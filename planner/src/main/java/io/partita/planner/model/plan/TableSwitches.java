@@ -10,22 +10,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the options {@code stream} and {@code ttl} of a statement ask for. Unlike other options, they are no part of the schema record.
+ * What the options {@code stream}, {@code ttl} and {@code pitr} of a statement ask for. Unlike other options, they are no part of the schema record.
  *
  * @param stream null to leave it as it is
  * @param timeToLive null to leave it as it is
+ * @param recoveryDays 0 for no point-in-time recovery; null to leave it as it is
  */
 public record TableSwitches(
-        @Nullable StreamSettings stream, @Nullable TimeToLive timeToLive) {
-    public static final TableSwitches NONE = new TableSwitches(null, null);
+        @Nullable StreamSettings stream,
+        @Nullable TimeToLive timeToLive,
+        @Nullable Integer recoveryDays) {
+    public static final TableSwitches NONE = new TableSwitches(null, null, null);
 
     /** These, and of the earlier ones what these leave as it is. */
     public TableSwitches after(TableSwitches earlier) {
         return new TableSwitches(
-                stream == null ? earlier.stream : stream, timeToLive == null ? earlier.timeToLive : timeToLive);
+                stream == null ? earlier.stream : stream,
+                timeToLive == null ? earlier.timeToLive : timeToLive,
+                recoveryDays == null ? earlier.recoveryDays : recoveryDays);
     }
 
-    /** The updates that make a table so. A store changes neither in place, so another view or attribute takes two. */
+    /** The updates of the stream and the time to live. A store changes neither in place, so another view or attribute takes two. */
     public List<TableUpdate> updates(String table, ItemStore store) {
         List<TableUpdate> updates = new ArrayList<>();
         if (timeToLive != null) {

@@ -71,6 +71,6 @@ class DefinitionTextTest {
     }
 
     private static String text(TableDefinition table) {
-        return DefinitionText.of(table, TimeToLive.NONE);
+        return DefinitionText.of(table, TimeToLive.NONE, 0);
     }
 }

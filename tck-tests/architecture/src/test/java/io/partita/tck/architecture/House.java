@@ -27,6 +27,7 @@ record House(String root) {
         CLUSTER("engine/cluster", "engine.cluster"),
         SERVER("engine/server", "engine.server"),
         REMOTE("engine/remote", "engine.remote"),
+        S3("engine/s3", "engine.s3"),
         PLANNER("planner", "planner"),
         DRIVER("jdbc-driver", "jdbc"),
         SHELL("tools-integration/shell", "shell"),
@@ -49,7 +50,7 @@ record House(String root) {
         private Set<Module> visible() {
             return switch (this) {
                 case API, ADAPTERS -> Set.of();
-                case PARSER, STORAGE, MESSAGING, SERVER, REMOTE -> Set.of(API);
+                case PARSER, STORAGE, MESSAGING, SERVER, REMOTE, S3 -> Set.of(API);
                 case PARTITIONS -> Set.of(API, STORAGE);
                 case CONSENSUS -> Set.of(API, STORAGE, PARTITIONS);
                 case CLUSTER -> Set.of(API, STORAGE, PARTITIONS, MESSAGING, CONSENSUS);

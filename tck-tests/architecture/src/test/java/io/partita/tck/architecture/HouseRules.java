@@ -106,7 +106,11 @@ final class HouseRules {
                         "io.netty..",
                         house.root() + ".engine.server.http..",
                         house.root() + ".engine.messaging.."),
-                confined("The AWS SDK", "software.amazon.awssdk..", house.packages(Module.REMOTE)),
+                confined(
+                        "The AWS SDK",
+                        "software.amazon.awssdk..",
+                        house.packages(Module.REMOTE),
+                        house.packages(Module.S3)),
                 confined(
                         "java.sql",
                         "java.sql..",

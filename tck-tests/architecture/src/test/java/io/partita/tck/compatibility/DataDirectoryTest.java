@@ -72,6 +72,20 @@ class DataDirectoryTest {
         }
     }
 
+    /** Its server was killed before the last write was archived. */
+    @Test
+    void withABackupAndAHistory() throws Exception {
+        Released.unpack("backups.tgz", directory);
+        try (Connection connection = DriverManager.getConnection("jdbc:partita:file:" + directory.resolve("backups"));
+                Statement statement = connection.createStatement()) {
+            statement.execute("RESTORE TABLE things AS copied FROM BACKUP 'first'");
+            statement.execute("RESTORE TABLE things AS latest");
+            ResultSet sums = statement.executeQuery("SELECT (SELECT SUM(n) FROM copied), (SELECT SUM(n) FROM latest)");
+            assertThat(sums.next()).isTrue();
+            assertThat(List.of(sums.getInt(1), sums.getInt(2))).containsExactly(11, 1110);
+        }
+    }
+
     @Test
     void ofAServerWithAUser() throws Exception {
         Released.unpack("server.tgz", directory);

@@ -1,5 +1,7 @@
 package io.partita.tck.benchmark;
 
+import io.partita.engine.api.backup.Archive;
+import io.partita.jdbc.open.StoreLease;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,8 +19,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
-/** What a stream and its reader cost the writes of a table on disk, and how long a change takes to the reader. */
+/** What a stream, its reader and point-in-time recovery cost the writes of a table on disk, and how long a change takes to the reader. */
 final class Changes {
     private static final int WRITERS = 16;
     private static final String PAYLOAD = "x".repeat(Settings.PAYLOAD_BYTES);
@@ -30,7 +33,8 @@ final class Changes {
     private enum Variant {
         NO_STREAM,
         STREAM,
-        STREAM_AND_READER
+        STREAM_AND_READER,
+        ARCHIVE
     }
 
     Changes(Settings settings, Report report, Path directory) {
@@ -41,7 +45,9 @@ final class Changes {
 
     void run() throws Exception {
         report.heading("inserts a second of " + WRITERS + " connections on disk; the reader is CHANGES(t) FOLLOW");
-        List<List<Double>> rates = List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        List<List<Double>> rates = Stream.of(Variant.values())
+                .<List<Double>>map(variant -> new ArrayList<>())
+                .toList();
         Latencies latencies = new Latencies();
         ExecutorService threads = Executors.newCachedThreadPool();
         try {
@@ -67,6 +73,10 @@ final class Changes {
         report.line(
                 "  from the start of an insert to the reader: median %.1f ms, 99th percentile %.1f ms",
                 latencies.microseconds(0.5) / 1000, latencies.microseconds(0.99) / 1000);
+        report.line(
+                "  point-in-time recovery %,.0f (%.2f of no stream), with the time to archive all of it",
+                medians.get(3), medians.get(3) / medians.get(0));
+        new Restores(settings, report, directory).run();
     }
 
     private double rate(Variant variant, ExecutorService threads, Latencies latencies)
@@ -75,7 +85,8 @@ final class Changes {
         try (Connection connection = DriverManager.getConnection(url);
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE TABLE t (id BIGINT PRIMARY KEY, sent BIGINT, payload TEXT) WITH (stream = '"
-                    + (variant == Variant.NO_STREAM ? "off" : "new_and_old") + "')");
+                    + (variant == Variant.NO_STREAM || variant == Variant.ARCHIVE ? "off" : "new_and_old")
+                    + "', pitr = " + (variant == Variant.ARCHIVE) + ")");
             Future<Long> reader = threads.submit(() -> variant == Variant.STREAM_AND_READER ? read(url, latencies) : 0);
             AtomicLong written = new AtomicLong();
             long start = System.nanoTime();
@@ -85,6 +96,12 @@ final class Changes {
             }
             for (Future<Void> writer : threads.invokeAll(writers)) {
                 writer.get();
+            }
+            if (variant == Variant.ARCHIVE) {
+                // A round of the benchmark is shorter than one of the archiver, whose work would otherwise not count.
+                try (StoreLease lease = Restores.lease(url)) {
+                    Archive.Moment unused = lease.items().archive().moment("t", null);
+                }
             }
             double rate = written.get() * 1e9 / (System.nanoTime() - start);
             statement.execute("ALTER TABLE t SET (stream = 'off')");

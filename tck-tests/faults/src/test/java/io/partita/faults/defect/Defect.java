@@ -1,5 +1,7 @@
 package io.partita.faults.defect;
 
+import io.partita.engine.api.objects.ObjectStore;
+import io.partita.engine.api.stream.StreamDescription;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.replication.ReplicationGroup;
 import io.partita.engine.storage.OrderedStore;
@@ -34,5 +36,15 @@ public interface Defect {
     /** Called before a replica that has begun to lead goes on with the propagation; must not wait. */
     default void onLeading(ReplicationGroup group, Replica replica) {
         // There is nothing to be done.
+    }
+
+    /** What the nodes see of the archive. */
+    default ObjectStore archive(ObjectStore sound) {
+        return sound;
+    }
+
+    /** What a reader is told of a stream. */
+    default StreamDescription stream(StreamDescription sound) {
+        return sound;
     }
 }

@@ -98,7 +98,7 @@ final class Agreement {
                 boolean belongs = switch (Space.of(key[0])) {
                     case ITEMS, LOCAL_INDEX, GLOBAL_INDEX, COLLECTIONS -> replica.hosts(key);
                     case CHANGES, DIRTY_KEYS, PREPARED -> false;
-                    case SYSTEM, SHARDS -> true;
+                    case SYSTEM, SHARDS, JOURNAL -> true;
                 };
                 if (!belongs) {
                     throw new AssertionError(

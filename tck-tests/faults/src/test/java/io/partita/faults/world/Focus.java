@@ -17,6 +17,8 @@ enum Focus {
     LOCKS,
     /** A stream that is read while partitions split and move. */
     STREAMS,
+    /** Tables with point-in-time recovery, which are restored while their partitions split and move. */
+    BACKUPS,
     /** A node that can be spared, and an operator who removes it. */
     REMOVAL
 }

@@ -23,15 +23,17 @@ import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** Splits partitions of the table and of its indexes, and moves them to other sets, while they are written to. */
+/** Splits partitions of a table and of its indexes, and moves them to other sets, while they are written to. */
 final class MapMaker {
     private static final Duration LULL = Duration.ofMillis(200);
     private static final int MOST_PARTITIONS = 24;
 
     private final WorldCluster cluster;
     private final Random random;
+    private final String name;
 
-    MapMaker(WorldCluster cluster) {
+    MapMaker(WorldCluster cluster, String name) {
+        this.name = name;
         this.cluster = cluster;
         this.random = cluster.network().scheduler().random();
     }
@@ -52,7 +54,7 @@ final class MapMaker {
     }
 
     private String change(NodeProcess process) {
-        Table table = process.catalog().table(Schema.TABLE);
+        Table table = process.catalog().table(name);
         CatalogCommand change = table == null ? null : next(process.state(), table);
         if (change == null) {
             return "none";

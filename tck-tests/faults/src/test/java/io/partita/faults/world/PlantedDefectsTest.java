@@ -13,18 +13,22 @@ import io.partita.faults.defect.EarlyClosing;
 import io.partita.faults.defect.EarlyConditions;
 import io.partita.faults.defect.EarlyDeparture;
 import io.partita.faults.defect.ForgottenInMove;
+import io.partita.faults.defect.ForgottenJournal;
 import io.partita.faults.defect.ForgottenParent;
 import io.partita.faults.defect.ForgottenRequests;
 import io.partita.faults.defect.ForgottenTokens;
 import io.partita.faults.defect.HalfLargeCommit;
 import io.partita.faults.defect.HalfRead;
+import io.partita.faults.defect.LateChild;
 import io.partita.faults.defect.LostGuards;
 import io.partita.faults.defect.Reordering;
 import io.partita.faults.defect.SecondFounding;
+import io.partita.faults.defect.SpoiledLog;
 import io.partita.faults.defect.StaleStrongRead;
 import io.partita.faults.defect.TimelessMove;
 import io.partita.faults.defect.UnawaitedIndex;
 import io.partita.faults.defect.UncheckedLocks;
+import io.partita.faults.defect.UnclosedCut;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.DynamicTest;
@@ -33,6 +37,7 @@ import org.junit.jupiter.api.TestFactory;
 /** That the simulation would find what it is there to find. */
 final class PlantedDefectsTest {
     private static final int MOST_SEEDS = 400;
+    private static final String WRONG_RESTORE = "The restore to |differs from the table";
     private static final String NOT_SERIALIZABLE = "Transactions are not serializable";
     private static final String WRONG_HISTORY = "NOT_LINEARIZABLE|" + NOT_SERIALIZABLE;
     private static final String WRONG_INDEX = "The index ";
@@ -55,6 +60,13 @@ final class PlantedDefectsTest {
                 planted(new LostGuards(), 43, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new UncheckedLocks(), 5, Focus.LOCKS, NOT_SERIALIZABLE),
                 planted(new ForgottenParent(), 6, Focus.STREAMS, "The stream "),
+                planted(new LateChild(), 1, Focus.STREAMS, "lists no child"),
+                planted(SpoiledLog.MISSING, 1, Focus.BACKUPS, "/log/.* is missing"),
+                planted(SpoiledLog.DOUBLED, 1, Focus.BACKUPS, "/log/.* is a copy of"),
+                planted(SpoiledLog.CUT_SHORT, 1, Focus.BACKUPS, "/log/.* cut short"),
+                planted(new ForgottenJournal(), 1, Focus.BACKUPS, WRONG_RESTORE),
+                planted(new UnclosedCut(), 2, Focus.BACKUPS, WRONG_RESTORE),
+                planted(new TimelessMove(), 22, Focus.BACKUPS, WRONG_RESTORE),
                 planted(new BlindAlter(), 1, Focus.SCHEMAS, "lacks an acknowledged column"),
                 planted(new ForgottenTokens(), 44, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new EarlyConditions(), 69, Focus.TRANSACTIONS, NOT_SERIALIZABLE),

@@ -11,6 +11,7 @@ import io.partita.engine.api.stream.ShardPosition;
 import io.partita.engine.api.stream.StreamDescription;
 import io.partita.engine.api.stream.StreamRecord;
 import io.partita.engine.api.table.StreamView;
+import io.partita.faults.defect.Defect;
 import io.partita.faults.schedule.Group;
 import io.partita.faults.schedule.Scheduler;
 import java.math.BigInteger;
@@ -32,6 +33,7 @@ import java.util.function.Function;
 final class StreamClient {
     private final WorldCluster cluster;
     private final Scheduler scheduler;
+    private final Defect defect;
     private final Group activities = new Group("stream reader");
     private final ShardOrder order = new ShardOrder();
 
@@ -39,6 +41,7 @@ final class StreamClient {
     private final Map<String, String> iterators = new LinkedHashMap<>();
 
     private final Map<Item, StreamRecord> lastRecords = new HashMap<>();
+    private final List<String> ended = new ArrayList<>();
     private final List<String> faults = new ArrayList<>();
 
     /** Sends a request to a store. */
@@ -46,7 +49,8 @@ final class StreamClient {
         <T> T ask(Function<ItemStore, T> request);
     }
 
-    StreamClient(WorldCluster cluster) {
+    StreamClient(WorldCluster cluster, Defect defect) {
+        this.defect = defect;
         this.cluster = cluster;
         this.scheduler = cluster.network().scheduler();
     }
@@ -84,8 +88,12 @@ final class StreamClient {
 
     /** Reads a page of each shard whose parent has ended. Returns whether that has led further. */
     private boolean readRound(Requests requests) {
-        StreamDescription stream = requests.ask(store ->
-                store.streams().describe(store.streams().list(Schema.TABLE).get(0)));
+        StreamDescription stream = defect.stream(requests.ask(store ->
+                store.streams().describe(store.streams().list(Schema.TABLE).get(0))));
+        ended.stream()
+                .filter(parent -> stream.shards().stream().noneMatch(shard -> parent.equals(shard.parentId())))
+                .forEach(parent -> faults.add("lists no child of the ended shard " + parent));
+        ended.clear();
         order.next(stream).forEach(shard -> iterators.put(shard.id(), ""));
         boolean hasAdvanced = false;
         for (String shard : List.copyOf(iterators.keySet())) {
@@ -102,6 +110,7 @@ final class StreamClient {
             if (page.next() == null) {
                 iterators.remove(shard);
                 order.finish(shard);
+                ended.add(shard);
             } else {
                 iterators.put(shard, page.next());
             }

@@ -6,6 +6,7 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.faults.defect.Defect;
 import io.partita.faults.history.ListHistory;
 import io.partita.faults.history.SchemaHistory;
+import io.partita.faults.history.Teller;
 import io.partita.faults.schedule.Group;
 import io.partita.faults.schedule.Scheduler;
 import io.partita.faults.schedule.Trace;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** A cluster with its clients and faults, which all follow from a seed: it lives for some seconds, and is then looked at. */
 public final class World {
@@ -28,7 +30,7 @@ public final class World {
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final int ATTEMPTS = 300;
     private static final List<Focus> TURNS = List.of(
-            Focus.SCHEMAS, Focus.NONE, Focus.LOCKS, Focus.NONE, Focus.STREAMS, Focus.NONE, Focus.LOCKS, Focus.STREAMS);
+            Focus.SCHEMAS, Focus.NONE, Focus.LOCKS, Focus.NONE, Focus.STREAMS, Focus.NONE, Focus.LOCKS, Focus.BACKUPS);
 
     private final Scheduler scheduler;
     private final WorldCluster cluster;
@@ -39,6 +41,7 @@ public final class World {
     private final SchemaHistory schemaHistory = new SchemaHistory();
     private final Random random;
     private final Focus focus;
+    private final Defect defect;
 
     /**
      * What a world came to.
@@ -51,6 +54,7 @@ public final class World {
 
     private World(Scheduler scheduler, Defect defect, Focus focus) {
         this.focus = focus;
+        this.defect = defect;
         this.scheduler = scheduler;
         this.random = scheduler.random();
         this.cluster = new WorldCluster(scheduler, defect, focus);
@@ -100,10 +104,18 @@ public final class World {
             untilDone(store -> store.createTable(LockingClient.TABLE));
         }
         StreamClient reader = focus == Focus.STREAMS ? beginStream() : null;
+        BackupClient backups = focus == Focus.BACKUPS ? new BackupClient(cluster) : null;
+        if (backups != null) {
+            backups.begin();
+        }
         Faults faults = new Faults(cluster);
         scheduler.start(new Group("faults"), "faults", faults::happen);
-        use();
+        use(backups);
         faults.end();
+        if (backups != null) {
+            scheduler.pause(LATEST);
+            backups.check();
+        }
         Agreement agreement = new Agreement(cluster);
         scheduler.pause(LATEST);
         agreement.await();
@@ -133,13 +145,13 @@ public final class World {
 
     private StreamClient beginStream() {
         untilDone(StreamClient::switchOn);
-        StreamClient reader = new StreamClient(cluster);
+        StreamClient reader = new StreamClient(cluster, defect);
         scheduler.start(reader.activities(), "stream reader", reader::follow);
         return reader;
     }
 
     /** Clients come and go. */
-    private void use() {
+    private void use(@Nullable BackupClient backups) {
         int clients = 2 + random.nextInt(4);
         Group group = new Group("clients");
         List<CompletableFuture<Boolean>> done = new ArrayList<>();
@@ -162,11 +174,19 @@ public final class World {
         for (int i = focus == Focus.SCHEMAS ? 3 : 0; i > 0; i--) {
             scheduler.start(group, "schema " + i, () -> new SchemaClient(cluster, schemaHistory).use(30));
         }
+        if (backups != null) {
+            backups.start(group);
+            done.add(start(group, "time for backups", () -> scheduler.pause(Duration.ofSeconds(10))));
+            scheduler.start(
+                    group,
+                    "map maker of the bank",
+                    () -> new MapMaker(cluster, Teller.TABLE).use(5 + random.nextInt(20)));
+        }
         if (random.nextBoolean()) {
             scheduler.start(group, "index maker", () -> new IndexMaker(cluster).use(1 + random.nextInt(4)));
         }
         if (focus == Focus.PARTITIONS || focus == Focus.TIMES || focus == Focus.STREAMS || random.nextBoolean()) {
-            scheduler.start(group, "map maker", () -> new MapMaker(cluster).use(1 + random.nextInt(20)));
+            scheduler.start(group, "map maker", () -> new MapMaker(cluster, Schema.TABLE).use(1 + random.nextInt(20)));
         }
         if (focus == Focus.REMOVAL
                 || (focus != Focus.STREAMS && cluster.hasFewPartitions() && random.nextInt(3) == 0)) {

@@ -3,6 +3,7 @@ package io.partita.faults.world;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.cluster.node.NodeOptions;
 import io.partita.engine.messaging.MessagingOptions;
+import io.partita.engine.partitions.backup.ArchiveOptions;
 import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.metadata.PlacementPolicy;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
@@ -44,7 +45,11 @@ final class WorldCluster {
                 scheduler,
                 defect,
                 FEWEST_SITES + spareSites(scheduler.random(), focus),
-                randomOptions(scheduler.random(), focus));
+                randomOptions(scheduler.random(), focus)
+                        .withArchive(
+                                focus == Focus.BACKUPS
+                                        ? BackupClient.archive(scheduler, defect)
+                                        : ArchiveOptions.DEFAULT));
         Random random = scheduler.random();
         for (Site site : sites) {
             if (focus == Focus.TIMES || random.nextInt(4) == 0) {
@@ -70,7 +75,7 @@ final class WorldCluster {
 
     private static int spareSites(Random random, Focus focus) {
         return switch (focus) {
-            case NONE, SCHEMAS, LOCKS -> random.nextInt(3);
+            case NONE, SCHEMAS, LOCKS, BACKUPS -> random.nextInt(3);
             case REMOVAL -> 1;
             case TRANSACTIONS, PARTITIONS, TIMES, STREAMS -> 0;
         };

@@ -4,20 +4,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Rows of texts in columns of equal width, under their names. */
-final class TextTable {
+public final class TextTable {
     private static final String GAP = "  ";
 
     private final List<List<String>> rows = new ArrayList<>();
 
-    TextTable(String... names) {
+    public TextTable(String... names) {
         rows.add(List.of(names));
     }
 
-    void add(String... values) {
+    public void add(String... values) {
         rows.add(List.of(values));
     }
 
-    List<String> lines() {
+    public List<String> lines() {
         int columns = rows.get(0).size();
         int[] widths = new int[columns];
         for (List<String> row : rows) {

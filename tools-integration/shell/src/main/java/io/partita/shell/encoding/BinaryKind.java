@@ -15,7 +15,9 @@ enum BinaryKind {
     PARQUET("PAR1\u0015", "this is a Parquet file; convert it to CSV or JSON lines first"),
     SQLITE("SQLite format 3\0", "this is an SQLite database; export its tables as CSV first"),
     PDF("%PDF-", "this is a PDF document; save the table as CSV first"),
-    ION("\u00E0\1\0\u00EA", "this is Amazon Ion; export the table as DynamoDB JSON instead");
+    ION(
+            "\u00E0\1\0\u00EA",
+            "this is Amazon Ion; import the folder that has it, as a file that ends in .ion or .ion.gz");
 
     private static final String ZIP = "this is a ZIP archive; unpack it first";
 

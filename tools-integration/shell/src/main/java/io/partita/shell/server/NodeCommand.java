@@ -12,6 +12,7 @@ import io.partita.engine.cluster.node.NodeProcess;
 import io.partita.engine.consensus.ConsensusOptions;
 import io.partita.engine.consensus.LeaseReads;
 import io.partita.engine.messaging.MessagingOptions;
+import io.partita.engine.partitions.backup.ArchiveOptions;
 import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.NodeRegistration.Role;
 import io.partita.engine.server.protocol.RouterAddress;
@@ -277,7 +278,7 @@ public final class NodeCommand extends ServingCommand {
     }
 
     @Override
-    ItemStore openStore() {
+    ItemStore openStore(ArchiveOptions archive) {
         Network network =
                 new Network(MessagingOptions.of(cluster), listen, certificates.certificates(), (long) moveRate << 20);
         LeaseReads leases = leaseReads ? new LeaseReads(clockDrift) : null;
@@ -285,7 +286,8 @@ public final class NodeCommand extends ServingCommand {
                 .withConsensus(ConsensusOptions.DEFAULT.withLeaseReads(leases))
                 .withNetwork(network)
                 .withPart(new Part(roles, replaceAfter, splits(), scrubEvery, clients()))
-                .withPartitionsPerTable(partitions);
+                .withPartitionsPerTable(partitions)
+                .withArchive(archive);
         NodeProcess started = NodeProcess.start(identity(), data, join, options);
         process = started;
         new NodeMetrics(started, metrics()).register();

@@ -2,7 +2,9 @@ package io.partita.shell.server;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.StoreLocation;
+import io.partita.engine.partitions.backup.ArchiveOptions;
 import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
+import io.partita.engine.partitions.embedded.EmbeddedOptions;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -42,12 +44,12 @@ public final class ServerCommand extends ServingCommand {
     }
 
     @Override
-    ItemStore openStore() {
-        return new EmbeddedItemStoreProvider()
-                .open(
-                        place.memory || place.data == null
-                                ? new StoreLocation.Memory()
-                                : new StoreLocation.Directory(place.data));
+    ItemStore openStore(ArchiveOptions archive) {
+        return EmbeddedItemStoreProvider.open(
+                place.memory || place.data == null
+                        ? new StoreLocation.Memory()
+                        : new StoreLocation.Directory(place.data),
+                EmbeddedOptions.DEFAULT.withArchive(archive));
     }
 
     @Override

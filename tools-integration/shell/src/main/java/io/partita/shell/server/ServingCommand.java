@@ -5,6 +5,8 @@ import io.partita.engine.api.background.BackgroundLoop;
 import io.partita.engine.api.error.ControlCharacters;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
+import io.partita.engine.api.objects.Buckets;
+import io.partita.engine.partitions.backup.ArchiveOptions;
 import io.partita.engine.server.PartitaServer;
 import io.partita.engine.server.ServerOptions;
 import io.partita.engine.server.access.CredentialsRefresh;
@@ -13,6 +15,7 @@ import io.partita.engine.server.http.HttpLimits;
 import io.partita.engine.server.http.HttpListener;
 import io.partita.engine.server.identity.IdentityException;
 import io.partita.engine.server.identity.LiveIdentities;
+import io.partita.engine.server.metrics.ArchiveMetrics;
 import io.partita.engine.server.metrics.RequestMetrics;
 import io.partita.engine.server.observation.JsonLogLines;
 import io.partita.engine.server.observation.Management;
@@ -129,6 +132,9 @@ abstract class ServingCommand implements Callable<Integer> {
                     "How long after a change of a table's time to live the next is refused, such as PT1H at Amazon. Default: never.")
     private Duration timeToLiveDelay;
 
+    @Mixin
+    private ArchiveFlags archive = new ArchiveFlags();
+
     /** What was opened, closed in reverse. */
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
 
@@ -138,7 +144,7 @@ abstract class ServingCommand implements Callable<Integer> {
     private volatile @Nullable StoreException failure;
 
     /** The store whose requests are answered; closed when the process is stopped. */
-    abstract ItemStore openStore() throws IOException;
+    abstract ItemStore openStore(ArchiveOptions archive) throws IOException;
 
     /** The directory of the data, or null if they are in memory. */
     abstract @Nullable Path data();
@@ -154,6 +160,8 @@ abstract class ServingCommand implements Callable<Integer> {
                             + " such as 127.0.0.1");
         } else if (certificates.areHalf()) {
             throw wrongUsage("give both --tls-cert and --tls-key, or neither");
+        } else if (archive.fault() != null) {
+            throw wrongUsage(String.valueOf(archive.fault()));
         }
         try {
             users.originsOr(AllowedOrigins.LOCAL);
@@ -236,7 +244,9 @@ abstract class ServingCommand implements Callable<Integer> {
 
     private void start(PrintWriter output) throws IOException {
         CreationNotice notice = new CreationNotice(data());
-        ItemStore store = openStore();
+        Buckets buckets = archive.openBuckets();
+        opened.push(buckets);
+        ItemStore store = openStore(archive.openArchive());
         opened.push(store);
         notice.report(this::note);
         Observer observer = observer(output);
@@ -251,6 +261,7 @@ abstract class ServingCommand implements Callable<Integer> {
                 .limits(HttpLimits.DEFAULT.withConnections(maxConnections))
                 .delays(new Delays(tableDelay, tableDelay, tableDelay, timeToLiveDelay))
                 .observer(observer)
+                .buckets(buckets)
                 .routers(this::routers)
                 .origins(users.originsOr(ServerOptions.defaultOrigins(authentication)))
                 .build();
@@ -274,6 +285,7 @@ abstract class ServingCommand implements Callable<Integer> {
 
     /** Opened before the server and closed behind it, so that it says when the server is not ready. */
     private HttpListener manage(int port, ItemStore store) throws IOException {
+        ArchiveMetrics.register(metrics, store.archive());
         Management management = new Management(metrics, () -> obstacle(store));
         HttpListener listener = HttpListener.open(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), port),

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 record ExportFolder(List<Path> files, long size) {
     private static final String MANIFEST = "manifest-files.json";
-    private static final String ION = "the export is in Amazon Ion; export the table as DynamoDB JSON instead";
+
     /** An export lies in {@code AWSDynamoDB/ID}, below the prefix that it was given. */
     private static final int DEEPEST = 4;
 
@@ -33,10 +33,9 @@ record ExportFolder(List<Path> files, long size) {
         if (manifests.size() > 1) {
             throw new IOException("the folder has several exports; name one of " + manifests);
         }
-        List<Path> files = manifests.isEmpty() ? find(folder, 1, ".json.gz", ".json") : named(manifests.get(0));
-        if (files.isEmpty() && !find(folder, 1, ".ion.gz", ".ion").isEmpty()) {
-            throw new IOException(ION);
-        } else if (files.isEmpty()) {
+        List<Path> files =
+                manifests.isEmpty() ? find(folder, 1, ".json.gz", ".json", ".ion.gz", ".ion") : named(manifests.get(0));
+        if (files.isEmpty()) {
             throw new IOException("the folder " + folder + " has no " + MANIFEST
                     + " and no .json.gz files, so it is not an export of a table to S3");
         }
@@ -75,11 +74,7 @@ record ExportFolder(List<Path> files, long size) {
     private static String nameIn(String line, Path manifest) throws IOException {
         try {
             if (JsonValues.parse(line) instanceof Map<?, ?> entry && entry.get("dataFileS3Key") instanceof String key) {
-                String name = key.substring(key.lastIndexOf('/') + 1);
-                if (name.endsWith(".ion.gz")) {
-                    throw new IOException(ION);
-                }
-                return name;
+                return key.substring(key.lastIndexOf('/') + 1);
             }
         } catch (IllegalArgumentException e) {
             throw new IOException(manifest + ": " + e.getMessage(), e);

@@ -29,7 +29,8 @@ final class ForeignFormat {
     static void refuseText(Head head) throws IOException {
         String text = new String(head.bytes(), StandardCharsets.UTF_8);
         if (ION.matcher(text).lookingAt()) {
-            throw new IOException("this is Amazon Ion; export the table as DynamoDB JSON instead");
+            throw new IOException(
+                    "this is Amazon Ion; import the folder that has it, as a file that ends in .ion or .ion.gz");
         } else if (YAML.matcher(text).lookingAt() && YAML_TEMPLATE.matcher(text).find()) {
             throw new IOException(TEMPLATE);
         } else if (text.startsWith("<?xml")) {

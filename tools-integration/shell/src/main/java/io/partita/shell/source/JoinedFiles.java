@@ -61,7 +61,8 @@ final class JoinedFiles extends InputStream {
         next++;
         begun.put(lines + 1, file);
         counted = new CountingStream(Files.newInputStream(file));
-        current = SourceFile.unpacked(counted);
+        InputStream content = SourceFile.unpacked(counted);
+        current = SourceFile.uncompressedName(file.toString()).endsWith(".ion") ? new IonAsJson(content) : content;
         return true;
     }
 

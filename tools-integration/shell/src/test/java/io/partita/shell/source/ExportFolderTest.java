@@ -57,9 +57,20 @@ class ExportFolderTest {
         write(first, "data/one.json.gz", "{}");
         export("01800000000000-a1b2c3d4", "two.json.gz");
         assertThatThrownBy(this::open).hasMessageContaining("the folder has several exports");
-        Files.delete(first.resolve("manifest-files.json"));
-        export("01800000000000-a1b2c3d4", "two.ion.gz");
-        assertThatThrownBy(this::open).hasMessageContaining("Amazon Ion");
+    }
+
+    @Test
+    void readsAnExportInIon() throws IOException {
+        write(
+                export("01700000000000-a1b2c3d4", "one.ion.gz"),
+                "data/one.ion.gz",
+                "$ion_1_0 {Item:{id:\"a\",n:6d2}}\n$ion_1_0 {Item:{id:\"b\"}}");
+
+        try (SourceFile source = SourceFile.open(folder.toString(), InputStream.nullInputStream())) {
+            assertThat(all(source))
+                    .extracting(record -> ((Item) record).attributes().get("id"))
+                    .containsExactly("a", "b");
+        }
     }
 
     private void open() throws IOException {

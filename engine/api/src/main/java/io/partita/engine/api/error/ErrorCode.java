@@ -55,6 +55,14 @@ public enum ErrorCode {
     TRIMMED(Fault.CALLER, Retry.NEVER, Outcome.NOT_DONE),
     /** The iterator of a shard is older than 15 minutes. */
     ITERATOR_EXPIRED(Fault.CALLER, Retry.NEVER, Outcome.NOT_DONE),
+    /** The backup does not exist. */
+    BACKUP_NOT_FOUND(Fault.CALLER, Retry.NEVER, Outcome.NOT_DONE),
+    /** The backup is being made or restored. */
+    BACKUP_IN_USE(Fault.CALLER, Retry.NEVER, Outcome.NOT_DONE),
+    /** The table has no point-in-time recovery. */
+    RECOVERY_OFF(Fault.CALLER, Retry.NEVER, Outcome.NOT_DONE),
+    /** The history of the table does not have this time. */
+    OUTSIDE_WINDOW(Fault.CALLER, Retry.NEVER, Outcome.NOT_DONE),
     /** The write may or may not have happened. */
     UNKNOWN_OUTCOME(Fault.STORE, Retry.NEVER, Outcome.UNKNOWN),
     /** A defect of the store. */

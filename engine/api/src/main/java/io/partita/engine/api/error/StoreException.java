@@ -49,7 +49,11 @@ public final class StoreException extends RuntimeException {
                                 TRANSACTION_CANCELED,
                                 TOKEN_MISMATCH,
                                 TRIMMED,
-                                ITERATOR_EXPIRED -> "ValidationError";
+                                ITERATOR_EXPIRED,
+                                BACKUP_NOT_FOUND,
+                                BACKUP_IN_USE,
+                                RECOVERY_OFF,
+                                OUTSIDE_WINDOW -> "ValidationError";
                         case LOCKED,
                                 FOREIGN_DATA,
                                 STORAGE_FULL,

@@ -29,6 +29,7 @@ public abstract class ItemStoreContract
                 TransactionContract,
                 SnapshotContract,
                 StreamContract,
+                BackupContract,
                 TableContract,
                 SchemaContract,
                 LimitContract {

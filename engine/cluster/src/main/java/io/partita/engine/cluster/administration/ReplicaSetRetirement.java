@@ -3,7 +3,9 @@ package io.partita.engine.cluster.administration;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.catalog.PartitionPlace;
+import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.MetadataCommand;
+import io.partita.engine.partitions.keyspace.Journal;
 import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.metadata.FeatureLevel;
@@ -12,12 +14,16 @@ import io.partita.engine.partitions.metadata.ReplicaSetMembers;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers.State;
 import io.partita.engine.partitions.metadata.Task;
 import io.partita.engine.partitions.metadata.Work;
+import io.partita.engine.partitions.partition.journals.JournalBacklog;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,6 +116,8 @@ final class ReplicaSetRetirement implements Worker {
             return new TaskProgress.Waiting("the set is empty, and ends when all nodes know it");
         } else if (hosted.isEmpty() && hasShares(state, set.id())) {
             return new TaskProgress.Waiting("the set is empty, and ends when its transactions are finished");
+        } else if (hosted.isEmpty() && hasJournals(catalog, set.id())) {
+            return new TaskProgress.Waiting("the set is empty, and ends when its changes are in the archive");
         } else if (hosted.isEmpty()) {
             metadata.change(new MetadataCommand.ChangeSet(set.id(), set.nodes(), State.RETIRED, set.version()));
             return TaskProgress.Finished.FINISHED;
@@ -125,6 +133,17 @@ final class ReplicaSetRetirement implements Worker {
         return state.featureLevel() >= FeatureLevel.COMMIT_TIMES
                 && TokenSpreading.remains(sets, replicaSetId, state.tokenHomes())
                         .hasShares();
+    }
+
+    private boolean hasJournals(Catalog catalog, int replicaSetId) {
+        Set<Journal> kept = catalog.tables().stream()
+                .map(Table::journal)
+                .filter(Objects::nonNull)
+                .collect(Collectors.toSet());
+        return !kept.isEmpty()
+                && sets.set(replicaSetId).journals().stream()
+                        .map(JournalBacklog::journal)
+                        .anyMatch(kept::contains);
     }
 
     private boolean hasSaidFarewell(int replicaSetId) {

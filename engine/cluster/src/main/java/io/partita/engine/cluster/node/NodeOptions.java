@@ -6,6 +6,7 @@ import io.partita.engine.cluster.move.MoveRate;
 import io.partita.engine.consensus.ConsensusOptions;
 import io.partita.engine.messaging.MessagingOptions;
 import io.partita.engine.messaging.certificate.ClusterCertificates;
+import io.partita.engine.partitions.backup.ArchiveOptions;
 import io.partita.engine.partitions.metadata.NodeRegistration.Role;
 import io.partita.engine.storage.StoreBudget;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param indexes how long others wait for global indexes
  * @param budget the memory that the stores of the replicas of this process may take together, if there are not more than usual
  * @param part what the process does in the cluster
+ * @param archive has to be the same place at all nodes
  */
 public record NodeOptions(
         ConsensusOptions consensus,
@@ -26,7 +28,8 @@ public record NodeOptions(
         int partitionsPerTable,
         IndexWaits indexes,
         StoreBudget budget,
-        Part part) {
+        Part part,
+        ArchiveOptions archive) {
     /** A node is a member of about three sets beside the metadata set. */
     private static final int USUAL_REPLICAS = 4;
 
@@ -107,7 +110,8 @@ public record NodeOptions(
                 4,
                 IndexWaits.DEFAULT,
                 StoreBudget.DEFAULT,
-                Part.DEFAULT);
+                Part.DEFAULT,
+                ArchiveOptions.DEFAULT);
     }
 
     /** What one replica may take. */
@@ -129,7 +133,7 @@ public record NodeOptions(
     }
 
     public NodeOptions withConsensus(ConsensusOptions options) {
-        return new NodeOptions(options, network, partitionsPerTable, indexes, budget, part);
+        return new NodeOptions(options, network, partitionsPerTable, indexes, budget, part, archive);
     }
 
     public NodeOptions withMessaging(MessagingOptions options) {
@@ -138,22 +142,26 @@ public record NodeOptions(
     }
 
     public NodeOptions withNetwork(Network newNetwork) {
-        return new NodeOptions(consensus, newNetwork, partitionsPerTable, indexes, budget, part);
+        return new NodeOptions(consensus, newNetwork, partitionsPerTable, indexes, budget, part, archive);
     }
 
     public NodeOptions withPartitionsPerTable(int count) {
-        return new NodeOptions(consensus, network, count, indexes, budget, part);
+        return new NodeOptions(consensus, network, count, indexes, budget, part, archive);
     }
 
     public NodeOptions withIndexes(IndexWaits waits) {
-        return new NodeOptions(consensus, network, partitionsPerTable, waits, budget, part);
+        return new NodeOptions(consensus, network, partitionsPerTable, waits, budget, part, archive);
     }
 
     public NodeOptions withBudget(StoreBudget newBudget) {
-        return new NodeOptions(consensus, network, partitionsPerTable, indexes, newBudget, part);
+        return new NodeOptions(consensus, network, partitionsPerTable, indexes, newBudget, part, archive);
     }
 
     public NodeOptions withPart(Part newPart) {
-        return new NodeOptions(consensus, network, partitionsPerTable, indexes, budget, newPart);
+        return new NodeOptions(consensus, network, partitionsPerTable, indexes, budget, newPart, archive);
+    }
+
+    public NodeOptions withArchive(ArchiveOptions newArchive) {
+        return new NodeOptions(consensus, network, partitionsPerTable, indexes, budget, part, newArchive);
     }
 }

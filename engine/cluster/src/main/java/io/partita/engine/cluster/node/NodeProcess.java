@@ -21,6 +21,8 @@ import io.partita.engine.cluster.replicaset.RemoteReplicaSet;
 import io.partita.engine.cluster.replicaset.ReplicaLocation;
 import io.partita.engine.cluster.replicaset.ReplicaSetHandler;
 import io.partita.engine.messaging.MessageHandler;
+import io.partita.engine.partitions.backup.BackedUpStore;
+import io.partita.engine.partitions.backup.EngineParts;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.command.MetadataCommand;
@@ -31,6 +33,7 @@ import io.partita.engine.partitions.metadata.PlacementPolicy;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.routing.CatalogChanges;
+import io.partita.engine.partitions.routing.CatalogSource;
 import io.partita.engine.partitions.routing.RoutedStore;
 import io.partita.engine.partitions.routing.TableControl;
 import io.partita.engine.partitions.transaction.Coordinator;
@@ -88,7 +91,7 @@ public final class NodeProcess implements AutoCloseable {
     private final Supplier<List<HostAndPort>> others;
     private final ClusterView view;
     private final CatalogChanges changes;
-    private final ItemStore store;
+    private final BackedUpStore store;
     private final Scrubbing scrubbing;
     private final Administrator administrator;
 
@@ -152,6 +155,20 @@ public final class NodeProcess implements AutoCloseable {
                 new Enrollment(identity, directory, founders, options, view, environment.random(), refusal::complete),
                 keeper);
         LongSupplier millis = () -> TimeUnit.MICROSECONDS.toMillis(bounded.micros());
+        Coordinator coordinator =
+                new Coordinator(sets, clock, environment.random().ids(), view::awaitTransactions);
+        Function<CatalogSource, RoutedStore> routers = catalog -> new RoutedStore(
+                catalog,
+                sets,
+                !options.indexes().read().isZero(),
+                coordinator,
+                new TableControl(catalog, changes, sets, clock, options.partitionsPerTable()),
+                environment.random().ids()::nextLong);
+        NodeHost host = new NodeHost(environment, bounded, view);
+        this.store = new BackedUpStore(
+                new EngineParts(view, changes, sets, routers, host::replicaSetIds, options.partitionsPerTable(), host),
+                options.archive(),
+                opened::close);
         beginRecovery(
                 nanoTime,
                 new Upkeep(
@@ -159,15 +176,6 @@ public final class NodeProcess implements AutoCloseable {
                         hosted::ledReplicas,
                         new ExpirySweep(sets, millis),
                         new StreamTrimming(sets, view::catalog, millis)));
-
-        this.store = new RoutedStore(
-                view,
-                sets,
-                !options.indexes().read().isZero(),
-                new Coordinator(sets, clock, environment.random().ids(), view::awaitTransactions),
-                new TableControl(view, changes, sets, clock, options.partitionsPerTable()),
-                environment.random().ids()::nextLong,
-                opened::close);
     }
 
     /**
@@ -301,6 +309,7 @@ public final class NodeProcess implements AutoCloseable {
         scheduler.repeat("keeping the ledger", TENDING, () -> {
             List<Replica> led = hosted.ledReplicas();
             upkeep.beginIfNeeded(led);
+            store.beginIfNeeded();
             recovery.step(led);
         });
         ShareRecovery shares = new ShareRecovery(new Participants(sets, id -> state().isRetired(id)), nanoTime);

@@ -4,7 +4,10 @@ import io.partita.engine.cluster.environment.NodeScheduler;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.upkeep.ExpirySweep;
 import io.partita.engine.partitions.upkeep.StreamTrimming;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /** Deletes expired items and trims streams in the replicas that a node leads. A node that has neither runs no loop for them. */
@@ -18,6 +21,9 @@ final class Upkeep {
     private final StreamTrimming trimming;
     private boolean isBegun;
 
+    /** By replica set, the version of its catalog at the last look. Only a change of it can bring work. */
+    private final Map<Integer, Long> looked = new HashMap<>();
+
     Upkeep(NodeScheduler scheduler, Supplier<List<Replica>> led, ExpirySweep sweep, StreamTrimming trimming) {
         this.scheduler = scheduler;
         this.led = led;
@@ -29,12 +35,18 @@ final class Upkeep {
     void beginIfNeeded(List<Replica> replicas) {
         if (!isBegun
                 && replicas.stream()
+                        .filter(this::hasChanged)
                         .anyMatch(replica -> ExpirySweep.concerns(replica) || StreamTrimming.concerns(replica))) {
             isBegun = true;
             scheduler.repeat("deleting expired items", ExpirySweep.PAUSE, this::sweep);
             scheduler.repeat(
                     "trimming streams", StreamTrimming.PAUSE, () -> led.get().forEach(trimming::step));
         }
+    }
+
+    private boolean hasChanged(Replica replica) {
+        long version = replica.catalog().version();
+        return !Objects.equals(looked.put(replica.replicaSetId(), version), version);
     }
 
     private void sweep() {

@@ -11,6 +11,9 @@ import io.partita.engine.consensus.encoding.CommandEncoding;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.keyspace.HashRange;
+import io.partita.engine.partitions.keyspace.KeyRange;
+import io.partita.engine.partitions.partition.journals.JournalBacklog;
+import io.partita.engine.partitions.partition.journals.JournalPage;
 import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.pages.PartialPage;
 import io.partita.engine.partitions.partition.shards.ShardPage;
@@ -134,6 +137,16 @@ final class RemoteReplica implements ReplicaSet {
     @Override
     public ShardPage read(ShardRead read) {
         return ask(new ReplicaSetRequest.ReadShard(replicaSetId, read), ShardPage::decode);
+    }
+
+    @Override
+    public List<JournalBacklog> journals() {
+        return ask(new ReplicaSetRequest.Journals(replicaSetId), JournalBacklog::decode);
+    }
+
+    @Override
+    public JournalPage readJournal(KeyRange range) {
+        return ask(new ReplicaSetRequest.ReadJournal(replicaSetId, range), JournalPage::decode);
     }
 
     @Override

@@ -9,6 +9,9 @@ import io.partita.engine.api.table.TableDescription.Size;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.keyspace.HashRange;
+import io.partita.engine.partitions.keyspace.KeyRange;
+import io.partita.engine.partitions.partition.journals.JournalBacklog;
+import io.partita.engine.partitions.partition.journals.JournalPage;
 import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.pages.PartialPage;
 import io.partita.engine.partitions.partition.shards.ShardPage;
@@ -150,6 +153,16 @@ public final class RemoteReplicaSet implements ReplicaSet {
     @Override
     public ShardPage read(ShardRead read) {
         return read(true, asked -> members.replica(asked).read(read));
+    }
+
+    @Override
+    public List<JournalBacklog> journals() {
+        return read(true, asked -> members.replica(asked).journals());
+    }
+
+    @Override
+    public JournalPage readJournal(KeyRange range) {
+        return read(true, asked -> members.replica(asked).readJournal(range));
     }
 
     @Override

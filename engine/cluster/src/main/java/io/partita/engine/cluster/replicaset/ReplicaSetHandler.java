@@ -19,6 +19,7 @@ import io.partita.engine.consensus.encoding.ReadEncoding;
 import io.partita.engine.consensus.encoding.ResultEncoding;
 import io.partita.engine.messaging.MessageHandler;
 import io.partita.engine.partitions.command.Result;
+import io.partita.engine.partitions.partition.journals.JournalBacklog;
 import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.pages.PartialPage;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
@@ -147,6 +148,10 @@ public final class ReplicaSetHandler implements MessageHandler {
             return new byte[0];
         } else if (request instanceof ReplicaSetRequest.ReadShard shard) {
             return set.read(shard.read()).encode();
+        } else if (request instanceof ReplicaSetRequest.Journals) {
+            return JournalBacklog.encode(set.journals());
+        } else if (request instanceof ReplicaSetRequest.ReadJournal journal) {
+            return set.readJournal(journal.range()).encode();
         } else if (request instanceof Sizes sizes) {
             return SizeList.encode(set.sizes(sizes.table()));
         } else if (request instanceof Load load) {

@@ -2,6 +2,7 @@ package io.partita.engine.cluster.replicaset;
 
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.keyspace.HashRange;
+import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.shards.ShardRead;
 import io.partita.engine.partitions.replicaset.ViewStep;
@@ -51,6 +52,12 @@ sealed interface ReplicaSetRequest {
 
     /** For records of a stream. */
     record ReadShard(int replicaSetId, ShardRead read) implements ReplicaSetRequest {}
+
+    /** For the journals that have changes. */
+    record Journals(int replicaSetId) implements ReplicaSetRequest {}
+
+    /** For changes of a journal. */
+    record ReadJournal(int replicaSetId, KeyRange range) implements ReplicaSetRequest {}
 
     /** For sizes. */
     record Sizes(int replicaSetId, int table) implements ReplicaSetRequest {}

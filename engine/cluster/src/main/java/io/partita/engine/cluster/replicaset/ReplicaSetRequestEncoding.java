@@ -13,6 +13,7 @@ import io.partita.engine.cluster.replicaset.ReplicaSetRequest.Sizes;
 import io.partita.engine.consensus.encoding.CommandEncoding;
 import io.partita.engine.consensus.encoding.ReadEncoding;
 import io.partita.engine.partitions.keyspace.HashRange;
+import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.partition.shards.ShardRead;
 import io.partita.engine.storage.item.ByteReader;
 import io.partita.engine.storage.item.ByteWriter;
@@ -34,6 +35,8 @@ import java.util.List;
  * in a view       its id; length and bytes of the whole request
  * load            id of the partition
  * shard           as {@link ShardRead} has it
+ * journals        nothing
+ * journal         length and bytes of both ends of the range
  * leader          nothing
  * </pre>
  */
@@ -55,6 +58,8 @@ final class ReplicaSetRequestEncoding {
     private static final int IN_VIEW = FIRST_KIND + 11;
     private static final int END_TRANSACTIONS = FIRST_KIND + 12;
     private static final int READ_SHARD = FIRST_KIND + 13;
+    private static final int JOURNALS = FIRST_KIND + 14;
+    private static final int READ_JOURNAL = FIRST_KIND + 15;
     private static final int LAST_KIND = FIRST_KIND + 15;
 
     private static final int ROOM = 32;
@@ -102,6 +107,13 @@ final class ReplicaSetRequestEncoding {
         } else if (request instanceof ReplicaSetRequest.ReadShard shard) {
             ByteWriter writer = begin(READ_SHARD, shard.replicaSetId(), ROOM);
             shard.read().write(writer);
+            return writer.toByteArray();
+        } else if (request instanceof ReplicaSetRequest.Journals) {
+            return begin(JOURNALS, request.replicaSetId(), ROOM).toByteArray();
+        } else if (request instanceof ReplicaSetRequest.ReadJournal journal) {
+            ByteWriter writer = begin(READ_JOURNAL, journal.replicaSetId(), ROOM);
+            writer.writeBytes(journal.range().from());
+            writer.writeBytes(journal.range().to());
             return writer.toByteArray();
         } else if (request instanceof Sizes sizes) {
             return number(SIZES, request, sizes.table());
@@ -185,6 +197,9 @@ final class ReplicaSetRequestEncoding {
             case IN_VIEW -> new ReplicaSetRequest.InView(reader.readSignedLong(), readOfView(reader));
             case END_TRANSACTIONS -> new ReplicaSetRequest.EndTransactions(replicaSetId, reader.readVariableInt());
             case READ_SHARD -> new ReplicaSetRequest.ReadShard(replicaSetId, ShardRead.read(reader));
+            case JOURNALS -> new ReplicaSetRequest.Journals(replicaSetId);
+            case READ_JOURNAL ->
+                new ReplicaSetRequest.ReadJournal(replicaSetId, new KeyRange(reader.readBytes(), reader.readBytes()));
             case SIZES -> new Sizes(replicaSetId, reader.readVariableInt());
             case LOAD -> new Load(replicaSetId, reader.readVariableInt());
             case LEADER -> new Leader(replicaSetId);

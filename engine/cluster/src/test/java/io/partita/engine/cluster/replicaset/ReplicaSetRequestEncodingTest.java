@@ -19,6 +19,7 @@ import io.partita.engine.cluster.replicaset.ReplicaSetRequest.Sizes;
 import io.partita.engine.consensus.encoding.AnswerEncoding;
 import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.keyspace.HashRange;
+import io.partita.engine.partitions.keyspace.Journal;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.keyspace.Keyspace;
@@ -69,6 +70,8 @@ class ReplicaSetRequestEncodingTest {
             new ReplicaSetRequest.StepView(5, new ViewStep.Release(-7)),
             new ReplicaSetRequest.InView(-7, new ReadPage(4, PAGE, false)),
             new ReplicaSetRequest.ReadShard(6, new ShardRead(80, new ShardKeys(81, 1L << 40, -1), 9, 1L << 50, 100)),
+            new ReplicaSetRequest.Journals(6),
+            new ReplicaSetRequest.ReadJournal(6, new Journal(80, 1L << 40).between(1, 1L << 50)),
             new Sizes(6, 80),
             new ReplicaSetRequest.Load(6, 81),
             new Leader(0));

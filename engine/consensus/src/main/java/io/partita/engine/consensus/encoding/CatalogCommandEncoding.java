@@ -55,6 +55,7 @@ final class CatalogCommandEncoding {
     private static final int RECORD_FILLED = 29;
     private static final int REPORT_COPIES = 30;
     private static final int SPLIT_PARTITION = 31;
+    private static final int KEEP_HISTORY = 119;
     private static final int CREATE_WITH_RECORD = 120;
     private static final int ALTER_TABLE = 121;
     private static final int SWITCH_TIME_TO_LIVE = 122;
@@ -65,7 +66,7 @@ final class CatalogCommandEncoding {
     private CatalogCommandEncoding() {}
 
     static boolean hasKind(int kind) {
-        return (kind >= ADVANCE_MOVE && kind <= SPLIT_PARTITION) || (kind >= CREATE_WITH_RECORD && kind <= AGE_STREAMS);
+        return (kind >= ADVANCE_MOVE && kind <= SPLIT_PARTITION) || (kind >= KEEP_HISTORY && kind <= AGE_STREAMS);
     }
 
     static ByteWriter write(CatalogCommand command) {
@@ -106,6 +107,10 @@ final class CatalogCommandEncoding {
             writer.writeString(expiry.attribute());
             writer.writeByte(expiry.isEnabled() ? 1 : 0);
             writer.writeSigned(expiry.nowMillis());
+        } else if (command instanceof CatalogCommand.KeepHistory keep) {
+            writer.writeString(keep.table());
+            writer.writeVariable(keep.days());
+            writer.writeSigned(keep.nowMillis());
         } else if (command instanceof AgeStreams age) {
             writer.writeSigned(age.nowMillis());
         } else if (command instanceof RenewTable renew) {
@@ -173,6 +178,8 @@ final class CatalogCommandEncoding {
             return DROP_INDEX;
         } else if (command instanceof SwitchTimeToLive) {
             return SWITCH_TIME_TO_LIVE;
+        } else if (command instanceof CatalogCommand.KeepHistory) {
+            return KEEP_HISTORY;
         } else if (command instanceof AgeStreams) {
             return AGE_STREAMS;
         } else if (command instanceof RenewTable) {
@@ -230,6 +237,8 @@ final class CatalogCommandEncoding {
             case SWITCH_TIME_TO_LIVE ->
                 new SwitchTimeToLive(
                         reader.readString(), reader.readString(), reader.readFlag(), reader.readSignedLong());
+            case KEEP_HISTORY ->
+                new CatalogCommand.KeepHistory(reader.readString(), reader.readVariableInt(), reader.readSignedLong());
             case AGE_STREAMS -> new AgeStreams(reader.readSignedLong());
             case RENEW_TABLE -> new RenewTable(reader.readSignedInt());
             case ADOPT_TABLE -> new AdoptTable(TableEncoding.decode(ItemEncoding.decode(reader.readBytes())));

@@ -5,6 +5,7 @@ import io.partita.engine.partitions.command.UpkeepCommand.ExpireItems;
 import io.partita.engine.partitions.command.UpkeepCommand.RemoveShard;
 import io.partita.engine.partitions.command.UpkeepCommand.TrimShard;
 import io.partita.engine.partitions.command.encoding.Envelope;
+import io.partita.engine.partitions.keyspace.Journal;
 import io.partita.engine.partitions.keyspace.ShardKeys;
 import io.partita.engine.storage.item.ByteReader;
 import io.partita.engine.storage.item.ByteWriter;
@@ -14,12 +15,13 @@ final class UpkeepCommandEncoding {
     private static final int EXPIRE_ITEMS = 124;
     private static final int TRIM_SHARD = 125;
     private static final int REMOVE_SHARD = 126;
+    private static final int TRIM_JOURNAL = 127;
     private static final int ROOM = 64;
 
     private UpkeepCommandEncoding() {}
 
     static boolean hasKind(int kind) {
-        return kind >= EXPIRE_ITEMS && kind <= REMOVE_SHARD;
+        return kind >= EXPIRE_ITEMS && kind <= TRIM_JOURNAL;
     }
 
     static ByteWriter write(UpkeepCommand command) {
@@ -33,6 +35,10 @@ final class UpkeepCommandEncoding {
             writer = Envelope.begin(TRIM_SHARD, ROOM);
             trim.shard().write(writer);
             writer.writeSigned(trim.position());
+        } else if (command instanceof UpkeepCommand.TrimJournal trim) {
+            writer = Envelope.begin(TRIM_JOURNAL, ROOM);
+            trim.journal().write(writer);
+            writer.writeSigned(trim.time());
         } else {
             writer = Envelope.begin(REMOVE_SHARD, ROOM);
             ((RemoveShard) command).shard().write(writer);
@@ -44,6 +50,7 @@ final class UpkeepCommandEncoding {
         return switch (kind) {
             case EXPIRE_ITEMS -> new ExpireItems(reader.readList(), reader.readSignedLong());
             case TRIM_SHARD -> new TrimShard(ShardKeys.read(reader), reader.readSignedLong());
+            case TRIM_JOURNAL -> new UpkeepCommand.TrimJournal(Journal.read(reader), reader.readSignedLong());
             default -> new RemoveShard(ShardKeys.read(reader));
         };
     }

@@ -72,6 +72,7 @@ import io.partita.engine.partitions.command.TransactionCommand.WriteTogether;
 import io.partita.engine.partitions.command.TransactionId;
 import io.partita.engine.partitions.command.UpkeepCommand;
 import io.partita.engine.partitions.keyspace.HashRange;
+import io.partita.engine.partitions.keyspace.Journal;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.keyspace.Keyspace;
@@ -144,6 +145,8 @@ final class Examples {
                 new UpkeepCommand.ExpireItems(List.of(new byte[] {1}, new byte[] {2, 3}), 1_700_000_000_000L),
                 new UpkeepCommand.TrimShard(new ShardKeys(9, 1_700_000_000_000L, -1), 1_700_000_000_000_001L),
                 new UpkeepCommand.RemoveShard(new ShardKeys(9, 1_700_000_000_000L, -1)),
+                new CatalogCommand.KeepHistory("table", 35, 1_700_000_000_000L),
+                new UpkeepCommand.TrimJournal(new Journal(7, 1_700_000_000_000L), 1_700_000_000_000_001L),
                 new CatalogCommand.AdoptTable(table()),
                 new CatalogCommand.ForgetTable(7, 1_000),
                 new CatalogCommand.MovePartition(9, 2, 3),

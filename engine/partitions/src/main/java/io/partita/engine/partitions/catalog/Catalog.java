@@ -35,6 +35,9 @@ public final class Catalog {
     private final NavigableMap<Integer, PartitionPlace> places = new TreeMap<>();
     private final KeyspacePlaces byKey;
 
+    /** Computed at its first use. */
+    private volatile @Nullable Catalog visible;
+
     Catalog(Counters counters, Tombstones tombstones, Collection<Table> tables, TableStreams streams) {
         this.streams = streams;
         this.counters = counters;
@@ -145,7 +148,11 @@ public final class Catalog {
         }
         Counters next = new Counters(nextId, counters.version() + 1);
         Table.Revision revision = new Table.Revision(
-                created, next.version(), asRecord ? Table.SchemaRecord.of(definition) : null, TimeToLive.NONE);
+                created,
+                next.version(),
+                asRecord ? Table.SchemaRecord.of(definition) : null,
+                TimeToLive.NONE,
+                RecoveryPeriod.NONE);
         return with(next, new Table(id, definition, revision, partitions, indexes));
     }
 
@@ -215,6 +222,23 @@ public final class Catalog {
     public Catalog withTimeToLive(Table table, TimeToLive timeToLive) {
         Counters next = new Counters(counters.nextId(), counters.version() + 1);
         return with(next, table.with(timeToLive, next.version()));
+    }
+
+    public Catalog withRecovery(Table table, int days, long nowMillis) {
+        Counters next = new Counters(counters.nextId(), counters.version() + 1);
+        return with(next, table.with(table.recovery().changedTo(days, nowMillis), next.version()));
+    }
+
+    /** The catalog without its hidden tables. */
+    public Catalog visible() {
+        Catalog known = visible;
+        if (known == null) {
+            List<Table> shown =
+                    tables.stream().filter(table -> !table.isHidden()).toList();
+            known = shown.size() == tables.size() ? this : new Catalog(counters, tombstones, shown, streams);
+            visible = known;
+        }
+        return known;
     }
 
     /** With the streams and shards that its tables have now. This completes a change, and so keeps the version. */

@@ -5,6 +5,7 @@ import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.SchemaEncoding;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TimeToLive;
+import io.partita.engine.partitions.keyspace.Journal;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,11 +16,19 @@ import org.jspecify.annotations.Nullable;
 
 /** A table as it is, with its indexes and partitions. Immutable. */
 public final class Table {
+    /**
+     * Begins the names of hidden tables; no caller can choose such a name. A table that is being filled has it before its future name, and so reserves that
+     * name. The engine's own tables have it twice.
+     */
+    public static final String HIDDEN = "$";
+
     private final TableDefinition definition;
     private final long version;
     private final Instant created;
     private final @Nullable SchemaRecord record;
     private final TimeToLive timeToLive;
+    private final RecoveryPeriod recovery;
+    private final @Nullable Journal journal;
     private final Keyspace items;
     private final PartitionMap partitions;
     private final List<Index> indexes;
@@ -36,6 +45,8 @@ public final class Table {
         this.created = revision.created();
         this.record = revision.record();
         this.timeToLive = revision.timeToLive();
+        this.recovery = revision.recovery();
+        this.journal = recovery.days() == 0 ? null : new Journal(id, recovery.sinceMillis());
         this.items = Keyspace.ofTable(id, definition.key());
         this.partitions = partitions;
         this.indexes = List.copyOf(indexes);
@@ -49,7 +60,12 @@ public final class Table {
      * @param version of the catalog at the last change
      * @param record the schema as it is stored, or null if the table is stored as release 0.2.0 stores it
      */
-    record Revision(Instant created, long version, @Nullable SchemaRecord record, TimeToLive timeToLive) {}
+    record Revision(
+            Instant created,
+            long version,
+            @Nullable SchemaRecord record,
+            TimeToLive timeToLive,
+            RecoveryPeriod recovery) {}
 
     /**
      * A stored schema. A damaged one stays as it is until the table is altered, so that all replicas keep equal rows.
@@ -93,6 +109,20 @@ public final class Table {
         return timeToLive;
     }
 
+    public RecoveryPeriod recovery() {
+        return recovery;
+    }
+
+    /** Where its changes wait for the archive, or null if it has no point-in-time recovery. */
+    public @Nullable Journal journal() {
+        return journal;
+    }
+
+    /** Whether only the engine sees it. */
+    public boolean isHidden() {
+        return name().startsWith(HIDDEN);
+    }
+
     /** The version of the schema. Unlike {@link #version}, it survives splits, moves, new indexes and truncation. */
     public long schemaVersion() {
         long known = schemaVersion;
@@ -115,7 +145,7 @@ public final class Table {
 
     /** The same at another version. */
     Revision revision(long newVersion) {
-        return new Revision(created, newVersion, record, timeToLive);
+        return new Revision(created, newVersion, record, timeToLive, recovery);
     }
 
     /** Where the items lie. */
@@ -180,14 +210,27 @@ public final class Table {
     Table with(TableDefinition newDefinition, boolean asRecord, long newVersion) {
         boolean isRewritten =
                 asRecord || (record != null && !newDefinition.schema().equals(definition.schema()));
-        Revision next =
-                new Revision(created, newVersion, isRewritten ? SchemaRecord.of(newDefinition) : record, timeToLive);
+        Revision next = new Revision(
+                created, newVersion, isRewritten ? SchemaRecord.of(newDefinition) : record, timeToLive, recovery);
         return new Table(id(), newDefinition, next, partitions, indexes);
     }
 
     Table with(TimeToLive newTimeToLive, long newVersion) {
         return new Table(
-                id(), definition, new Revision(created, newVersion, record, newTimeToLive), partitions, indexes);
+                id(),
+                definition,
+                new Revision(created, newVersion, record, newTimeToLive, recovery),
+                partitions,
+                indexes);
+    }
+
+    Table with(RecoveryPeriod newRecovery, long newVersion) {
+        return new Table(
+                id(),
+                definition,
+                new Revision(created, newVersion, record, timeToLive, newRecovery),
+                partitions,
+                indexes);
     }
 
     Table with(Index added, long newVersion) {

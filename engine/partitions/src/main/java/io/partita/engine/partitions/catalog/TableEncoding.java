@@ -23,6 +23,7 @@ import java.util.TreeMap;
  */
 public final class TableEncoding {
     private static final String TIME_TO_LIVE = "timeToLive";
+    private static final String RECOVERY = "recovery";
 
     private TableEncoding() {}
 
@@ -37,6 +38,15 @@ public final class TableEncoding {
         document.put("indexes", DefinitionEncoding.list(table.indexes(), TableEncoding::encode));
         if (!table.timeToLive().equals(TimeToLive.NONE)) {
             document.put(TIME_TO_LIVE, encode(table.timeToLive()));
+        }
+        if (!table.recovery().equals(RecoveryPeriod.NONE)) {
+            document.put(
+                    RECOVERY,
+                    DefinitionEncoding.document(Map.of(
+                            "days",
+                            AttributeValue.of(table.recovery().days()),
+                            "since",
+                            AttributeValue.of(table.recovery().sinceMillis()))));
         }
         return Item.of(document);
     }
@@ -69,7 +79,8 @@ public final class TableEncoding {
                 Instant.parse(document.text("created")),
                 document.number("version"),
                 schema == null ? null : new Table.SchemaRecord(schema, fault),
-                document.has(TIME_TO_LIVE) ? decodeTimeToLive(document.document(TIME_TO_LIVE)) : TimeToLive.NONE);
+                document.has(TIME_TO_LIVE) ? decodeTimeToLive(document.document(TIME_TO_LIVE)) : TimeToLive.NONE,
+                document.has(RECOVERY) ? decodeRecovery(document.document(RECOVERY)) : RecoveryPeriod.NONE);
 
         PartitionMap partitions = decodePartitions(document);
         return new Table(
@@ -86,6 +97,10 @@ public final class TableEncoding {
         return DefinitionEncoding.document(Map.of(
                 "attribute", AttributeValue.of(Objects.requireNonNullElse(timeToLive.attribute(), "")),
                 "changed", AttributeValue.of(timeToLive.changed().toEpochMilli())));
+    }
+
+    private static RecoveryPeriod decodeRecovery(StoredMap document) {
+        return new RecoveryPeriod(document.integer("days"), document.number("since"));
     }
 
     private static TimeToLive decodeTimeToLive(StoredMap document) {

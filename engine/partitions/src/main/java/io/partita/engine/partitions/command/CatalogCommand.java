@@ -74,6 +74,9 @@ public sealed interface CatalogCommand extends Command {
     record SwitchTimeToLive(String table, String attribute, boolean isEnabled, long nowMillis)
             implements CatalogCommand {}
 
+    /** Keeps the history of a table for some days, or for 0 no longer. It needs feature level 3. */
+    record KeepHistory(String table, int days, long nowMillis) implements CatalogCommand {}
+
     /** Removes the closed shards whose records have all expired, and the streams that have no others. */
     record AgeStreams(long nowMillis) implements CatalogCommand {}
 

@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.command;
 
+import io.partita.engine.partitions.keyspace.Journal;
 import io.partita.engine.partitions.keyspace.ShardKeys;
 import java.util.List;
 
@@ -38,4 +39,7 @@ public sealed interface UpkeepCommand extends Command {
 
     /** Removes all that is left of a shard which the catalog no longer has. */
     record RemoveShard(ShardKeys shard) implements UpkeepCommand {}
+
+    /** Removes the changes of a journal up to a time. */
+    record TrimJournal(Journal journal, long time) implements UpkeepCommand {}
 }

@@ -4,6 +4,9 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.ItemStoreProvider;
 import io.partita.engine.api.StoreLocation;
 import io.partita.engine.api.file.OwnerAccess;
+import io.partita.engine.api.objects.DirectoryObjects;
+import io.partita.engine.api.objects.ObjectStore;
+import io.partita.engine.api.objects.ObjectStores;
 import io.partita.engine.storage.OrderedStore;
 import io.partita.engine.storage.open.OrderedStores;
 import java.time.InstantSource;
@@ -31,7 +34,12 @@ public final class EmbeddedItemStoreProvider implements ItemStoreProvider {
     public static ItemStore open(StoreLocation location, EmbeddedOptions options) {
         OrderedStore ordered = orderedStore(location, options);
         try {
-            return EmbeddedStore.open(ordered, options, InstantSource.system(), background(), committer(location));
+            return EmbeddedStore.open(
+                    ordered,
+                    withArchive(location, options),
+                    InstantSource.system(),
+                    background("indexes"),
+                    committer(location));
         } catch (RuntimeException e) {
             ordered.close();
             throw e;
@@ -42,17 +50,28 @@ public final class EmbeddedItemStoreProvider implements ItemStoreProvider {
     public ItemStore openReadOnly(StoreLocation.Directory location) {
         OrderedStore copy = OrderedStores.workingCopyOf(location.path(), EmbeddedOptions.DEFAULT.budget());
         try {
-            return EmbeddedStore.openReadOnly(copy, background());
+            return EmbeddedStore.openReadOnly(
+                    copy, withArchive(location, EmbeddedOptions.DEFAULT), background("indexes"));
         } catch (RuntimeException e) {
             copy.close();
             throw e;
         }
     }
 
+    private static EmbeddedOptions withArchive(StoreLocation location, EmbeddedOptions options) {
+        if (options.archive().objects() == null && location instanceof StoreLocation.Directory directory) {
+            ObjectStore objects = directory.archive() == null
+                    ? new DirectoryObjects(directory.path().resolve("archive"))
+                    : ObjectStores.at(directory.archive());
+            return options.withArchive(options.archive().in(objects));
+        }
+        return options;
+    }
+
     /** One thread, begun when there is something to do, which does not keep the process alive. */
-    private static ScheduledExecutorService background() {
+    static ScheduledExecutorService background(String name) {
         return Executors.newSingleThreadScheduledExecutor(task -> {
-            Thread thread = new Thread(task, "partita-indexes");
+            Thread thread = new Thread(task, "partita-" + name);
             thread.setDaemon(true);
             return thread;
         });

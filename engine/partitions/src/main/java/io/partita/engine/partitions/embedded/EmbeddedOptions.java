@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.embedded;
 
+import io.partita.engine.partitions.backup.ArchiveOptions;
 import io.partita.engine.partitions.index.maintenance.IndexMaintenance;
 import io.partita.engine.storage.StoreBudget;
 import java.time.Duration;
@@ -14,14 +15,20 @@ import java.time.Duration;
  *     held back
  * @param backlogWait how long a write is held back before it is refused with THROTTLED
  * @param budget the memory that a store on disk may take
+ * @param archive without an object store, that of a directory is its folder {@code archive}
  */
 public record EmbeddedOptions(
-        int partitionsPerTable, Duration indexWait, int maxIndexBacklog, Duration backlogWait, StoreBudget budget) {
+        int partitionsPerTable,
+        Duration indexWait,
+        int maxIndexBacklog,
+        Duration backlogWait,
+        StoreBudget budget,
+        ArchiveOptions archive) {
     private static final int MAX_PARTITIONS = 64;
 
     /** 4 partitions, 1 s for reads of global indexes, 10,000 changes of backlog, 1 s for writes held back. */
-    public static final EmbeddedOptions DEFAULT =
-            new EmbeddedOptions(4, Duration.ofSeconds(1), 10_000, Duration.ofSeconds(1), StoreBudget.DEFAULT);
+    public static final EmbeddedOptions DEFAULT = new EmbeddedOptions(
+            4, Duration.ofSeconds(1), 10_000, Duration.ofSeconds(1), StoreBudget.DEFAULT, ArchiveOptions.DEFAULT);
 
     public EmbeddedOptions {
         if (partitionsPerTable < 1 || partitionsPerTable > MAX_PARTITIONS) {
@@ -37,18 +44,22 @@ public record EmbeddedOptions(
     }
 
     public EmbeddedOptions withPartitionsPerTable(int count) {
-        return new EmbeddedOptions(count, indexWait, maxIndexBacklog, backlogWait, budget);
+        return new EmbeddedOptions(count, indexWait, maxIndexBacklog, backlogWait, budget, archive);
     }
 
     public EmbeddedOptions withIndexWait(Duration wait) {
-        return new EmbeddedOptions(partitionsPerTable, wait, maxIndexBacklog, backlogWait, budget);
+        return new EmbeddedOptions(partitionsPerTable, wait, maxIndexBacklog, backlogWait, budget, archive);
     }
 
     public EmbeddedOptions withBacklog(int maxChanges, Duration wait) {
-        return new EmbeddedOptions(partitionsPerTable, indexWait, maxChanges, wait, budget);
+        return new EmbeddedOptions(partitionsPerTable, indexWait, maxChanges, wait, budget, archive);
     }
 
     public EmbeddedOptions withBudget(StoreBudget newBudget) {
-        return new EmbeddedOptions(partitionsPerTable, indexWait, maxIndexBacklog, backlogWait, newBudget);
+        return new EmbeddedOptions(partitionsPerTable, indexWait, maxIndexBacklog, backlogWait, newBudget, archive);
+    }
+
+    public EmbeddedOptions withArchive(ArchiveOptions newArchive) {
+        return new EmbeddedOptions(partitionsPerTable, indexWait, maxIndexBacklog, backlogWait, budget, newArchive);
     }
 }

@@ -3,6 +3,9 @@ package io.partita.engine.partitions.embedded;
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.background.BackgroundLoop;
+import io.partita.engine.partitions.archive.TimedNames;
+import io.partita.engine.partitions.backup.BackedUpStore;
+import io.partita.engine.partitions.backup.EngineParts;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Placement;
@@ -41,6 +44,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,7 +86,7 @@ public final class EmbeddedStore implements CatalogChanges {
         this.background = background;
         this.group = new StampingGroup(
                 new SingleReplicaGroup(replica, GroupLimits.DEFAULT, committer),
-                () -> TimeUnit.MILLISECONDS.toMicros(clock.millis()));
+                () -> TimedNames.micros(clock.instant()));
         this.callers = readOnly ? new ReadOnlyGroup(group) : group;
         ReplicaSet unhindered = new LocalReplicaSet(group, () -> replica, IndexBacklog.IGNORED);
         this.maintenance = new IndexMaintenance(
@@ -134,7 +138,7 @@ public final class EmbeddedStore implements CatalogChanges {
     }
 
     /** Holds the generator, which takes some milliseconds to make. */
-    private static final class SnapshotIds {
+    private static final class RandomIds {
         private static final SecureRandom RANDOM = new SecureRandom();
     }
 
@@ -155,8 +159,8 @@ public final class EmbeddedStore implements CatalogChanges {
     }
 
     /** The same for a store that refuses writes. It still completes the index maintenance that the last writer left. */
-    static ItemStore openReadOnly(OrderedStore workingCopy, ScheduledExecutorService background) {
-        EmbeddedOptions options = EmbeddedOptions.DEFAULT;
+    static ItemStore openReadOnly(
+            OrderedStore workingCopy, EmbeddedOptions options, ScheduledExecutorService background) {
         return route(
                 new EmbeddedStore(workingCopy, options, InstantSource.system(), background, Runnable::run, true),
                 options,
@@ -171,14 +175,24 @@ public final class EmbeddedStore implements CatalogChanges {
         AtomicLong numbers = new AtomicLong(replica.appliedIndex());
         Coordinator coordinator =
                 Coordinator.embedded(set, LedgerState.read(parts.ordered), clock, numbers::incrementAndGet);
-        return new RoutedStore(
-                new OwnCatalog(replica),
+        Function<CatalogSource, RoutedStore> routers = catalog -> new RoutedStore(
+                catalog,
                 id -> set,
                 true,
                 coordinator,
-                new TableControl(replica::catalog, parts, id -> set, clock, options.partitionsPerTable()),
-                () -> SnapshotIds.RANDOM.nextLong(),
-                parts::close);
+                new TableControl(catalog, parts, id -> set, clock, options.partitionsPerTable()),
+                () -> RandomIds.RANDOM.nextLong());
+        EngineParts engine = new EngineParts(
+                new OwnCatalog(replica),
+                parts,
+                id -> set,
+                routers,
+                () -> List.of(SET),
+                options.partitionsPerTable(),
+                new LoneHost(clock, () -> RandomIds.RANDOM.nextLong(), !(parts.callers instanceof ReadOnlyGroup)));
+        BackedUpStore store = new BackedUpStore(engine, options.archive(), parts::close);
+        store.beginIfNeeded();
+        return store;
     }
 
     /** The catalog of the only replica. */

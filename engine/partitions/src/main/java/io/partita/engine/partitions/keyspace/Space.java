@@ -15,6 +15,7 @@ import io.partita.engine.storage.key.KeyBuffer;
  * DIRTY_KEYS   partition id, storage key     sequence number of the last write, while the partition is being moved
  * PREPARED     storage key                   what a transaction is going to make of the item
  * SHARDS       see {@link ShardKeys}         record of a stream
+ * JOURNAL      see {@link Journal}           item, or nothing if it was deleted
  * </pre>
  */
 public enum Space {
@@ -26,7 +27,8 @@ public enum Space {
     CHANGES(0x50),
     DIRTY_KEYS(0x60),
     PREPARED(0x70),
-    SHARDS(0x78);
+    SHARDS(0x78),
+    JOURNAL(0x7A);
 
     private final int code;
 

@@ -355,6 +355,9 @@ public final class Replica implements StateMachine {
             shardWriter.trim(trim.shard(), trim.position());
         } else if (command instanceof UpkeepCommand.RemoveShard remove) {
             shardWriter.remove(remove.shard());
+        } else if (command instanceof UpkeepCommand.TrimJournal trim) {
+            KeyRange archived = trim.journal().between(0, trim.time());
+            writes.batch().deleteRange(archived.from(), archived.to());
         }
         return Result.Done.DONE;
     }

@@ -21,6 +21,8 @@ import io.partita.engine.partitions.keyspace.Space;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.partition.SplitPoint;
 import io.partita.engine.partitions.partition.items.PreparedItem;
+import io.partita.engine.partitions.partition.journals.JournalBacklog;
+import io.partita.engine.partitions.partition.journals.JournalPage;
 import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.pages.PartialPage;
 import io.partita.engine.partitions.partition.pages.PartitionReader;
@@ -393,6 +395,18 @@ public final class LocalReplicaSet implements ReplicaSet {
         group.readBarrier();
         Replica now = replica.get();
         return read.of(now.store(), now.catalog(), now.time());
+    }
+
+    @Override
+    public List<JournalBacklog> journals() {
+        group.readBarrier();
+        return JournalBacklog.in(replica.get().store());
+    }
+
+    @Override
+    public JournalPage readJournal(KeyRange range) {
+        group.readBarrier();
+        return JournalPage.of(replica.get().store(), range);
     }
 
     @Override

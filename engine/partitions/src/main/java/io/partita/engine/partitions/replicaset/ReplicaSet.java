@@ -6,6 +6,9 @@ import io.partita.engine.api.table.TableDescription.Size;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.keyspace.HashRange;
+import io.partita.engine.partitions.keyspace.KeyRange;
+import io.partita.engine.partitions.partition.journals.JournalBacklog;
+import io.partita.engine.partitions.partition.journals.JournalPage;
 import io.partita.engine.partitions.partition.shards.ShardPage;
 import io.partita.engine.partitions.partition.shards.ShardRead;
 import java.util.List;
@@ -86,6 +89,12 @@ public interface ReplicaSet extends SetReads {
 
     /** Reads a shard of a stream, with every write that was acknowledged before the call. */
     ShardPage read(ShardRead read);
+
+    /** The journals that have changes here, with every write that was acknowledged before the call. */
+    List<JournalBacklog> journals();
+
+    /** Reads a range of a journal, with every write that was acknowledged before the call. */
+    JournalPage readJournal(KeyRange range);
 
     /** How much is hosted of a table and of its indexes, by the ids of the table and of the indexes. */
     Map<Integer, Size> sizes(int table);

@@ -29,9 +29,10 @@ import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TimeToLive;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import io.partita.engine.partitions.transaction.Coordinator;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -47,8 +48,6 @@ public final class RoutedStore implements ItemStore {
     private final Streams streams;
     private final Coordinator coordinator;
     private final TableControl tables;
-    private final Runnable onClose;
-    private final AtomicBoolean closed = new AtomicBoolean();
 
     /**
      * The store of some replica sets.
@@ -56,7 +55,7 @@ public final class RoutedStore implements ItemStore {
      * @param freshIndexes whether a read of a global index waits, for a while, until it has taken in the writes before it
      * @param coordinator commits transactions of the same replica sets
      * @param snapshotIds numbers that no client can guess
-     * @param onClose closes what is below; called once
+     *
      */
     public RoutedStore(
             CatalogSource catalog,
@@ -64,8 +63,7 @@ public final class RoutedStore implements ItemStore {
             boolean freshIndexes,
             Coordinator coordinator,
             TableControl tables,
-            LongSupplier snapshotIds,
-            Runnable onClose) {
+            LongSupplier snapshotIds) {
         Tables named = new Tables(catalog);
         WriteProposals proposals = new WriteProposals(sets);
         this.snapshots = new Snapshots(named, sets, snapshotIds);
@@ -79,7 +77,6 @@ public final class RoutedStore implements ItemStore {
         this.transactionReads = new TransactionReads(named, sets);
         this.streams = new StreamReads(named, sets);
         this.tables = tables;
-        this.onClose = onClose;
     }
 
     @Override
@@ -120,6 +117,11 @@ public final class RoutedStore implements ItemStore {
     @Override
     public Snapshot openSnapshot(SnapshotRequest request) {
         return snapshots.open(request);
+    }
+
+    /** Opens a snapshot of the items of some tables at a time or after it. The caller releases it. */
+    public Cut cut(Collection<Integer> tableIds, long earliest, Duration lease) {
+        return snapshots.cut(tableIds, earliest, lease);
     }
 
     @Override
@@ -232,9 +234,6 @@ public final class RoutedStore implements ItemStore {
 
     @Override
     public void close() {
-        if (closed.compareAndSet(false, true)) {
-            tables.close();
-            onClose.run();
-        }
+        tables.close();
     }
 }

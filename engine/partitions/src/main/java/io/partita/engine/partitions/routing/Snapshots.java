@@ -16,8 +16,10 @@ import io.partita.engine.partitions.replicaset.SetReads;
 import io.partita.engine.partitions.replicaset.ViewStep;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -99,6 +101,24 @@ final class Snapshots {
 
     /** @param scope asked again for each attempt, because partitions may have moved */
     Snapshot open(Supplier<Scope> scope, Duration maxAge, Duration lease) {
+        return open(scope, 0, maxAge, lease).snapshot();
+    }
+
+    /** Opens a snapshot of the items of some tables, as far as they still exist, whose time is at least the given one. */
+    Cut cut(Collection<Integer> tableIds, long earliest, Duration lease) {
+        Supplier<Scope> items = () -> {
+            Catalog catalog = tables.refreshed();
+            Scope scope = new Scope(new SetRanges(), List.of());
+            tableIds.stream()
+                    .map(catalog::table)
+                    .filter(Objects::nonNull)
+                    .forEach(table -> scope.ranges().addAll(table.items(), table.partitions()));
+            return scope;
+        };
+        return open(items, earliest, SnapshotRequest.LONGEST, lease);
+    }
+
+    private Cut open(Supplier<Scope> scope, long earliest, Duration maxAge, Duration lease) {
         if (!tables.hasCommitTimes()) {
             throw new StoreException(
                     ErrorCode.NOT_SUPPORTED,
@@ -110,10 +130,11 @@ final class Snapshots {
             SnapshotId id = new SnapshotId(ids.getAsLong() | 1, List.copyOf(ranges.keySet()));
             boolean isOpen = false;
             try {
-                long time = everywhere(id, set -> new ViewStep.Open(id.view(), ranges.get(set), maxAge, lease));
+                long time = Math.max(
+                        earliest, everywhere(id, set -> new ViewStep.Open(id.view(), ranges.get(set), maxAge, lease)));
                 isOpen = true;
                 complete(id, time, now.indexed());
-                return id.encode();
+                return new Cut(id.encode(), time);
             } catch (StoreException failure) {
                 tell(id, new ViewStep.Release(id.view()));
                 // A set that could not be opened has been searched for long enough.

@@ -16,8 +16,7 @@ public final class FixedTables implements CatalogChanges {
     public static ItemStore store(
             CatalogSource catalog, ReplicaSets sets, boolean freshIndexes, Coordinator coordinator) {
         TableControl tables = new TableControl(catalog, new FixedTables(), sets, InstantSource.system(), 1);
-        return new RoutedStore(
-                catalog, sets, freshIndexes, coordinator, tables, new SecureRandom()::nextLong, () -> {});
+        return new RoutedStore(catalog, sets, freshIndexes, coordinator, tables, new SecureRandom()::nextLong);
     }
 
     @Override

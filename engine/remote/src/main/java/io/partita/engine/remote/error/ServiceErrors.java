@@ -55,22 +55,22 @@ public final class ServiceErrors {
             Map.entry("MissingAuthenticationToken", ErrorCode.ACCESS_DENIED),
             Map.entry("ExpiredTokenException", ErrorCode.ACCESS_DENIED),
             Map.entry("UnknownOperationException", ErrorCode.NOT_SUPPORTED),
-            Map.entry("BackupNotFoundException", ErrorCode.RESOURCE_NOT_FOUND),
+            Map.entry("BackupNotFoundException", ErrorCode.BACKUP_NOT_FOUND),
             Map.entry("ExportNotFoundException", ErrorCode.RESOURCE_NOT_FOUND),
             Map.entry("ImportNotFoundException", ErrorCode.RESOURCE_NOT_FOUND),
             Map.entry("GlobalTableNotFoundException", ErrorCode.RESOURCE_NOT_FOUND),
             Map.entry("ReplicaNotFoundException", ErrorCode.RESOURCE_NOT_FOUND),
             Map.entry("PolicyNotFoundException", ErrorCode.RESOURCE_NOT_FOUND),
-            Map.entry("BackupInUseException", ErrorCode.RESOURCE_IN_USE),
+            Map.entry("BackupInUseException", ErrorCode.BACKUP_IN_USE),
             Map.entry("GlobalTableAlreadyExistsException", ErrorCode.RESOURCE_IN_USE),
             Map.entry("ReplicaAlreadyExistsException", ErrorCode.RESOURCE_IN_USE),
             Map.entry("ExportConflictException", ErrorCode.TOKEN_MISMATCH),
             Map.entry("ImportConflictException", ErrorCode.TOKEN_MISMATCH),
             Map.entry("ReplicatedWriteConflictException", ErrorCode.TRANSACTION_CONFLICT),
             Map.entry("ContinuousBackupsUnavailableException", ErrorCode.NOT_SUPPORTED),
-            Map.entry("PointInTimeRecoveryUnavailableException", ErrorCode.NOT_SUPPORTED),
-            Map.entry("InvalidExportTimeException", ErrorCode.VALIDATION),
-            Map.entry("InvalidRestoreTimeException", ErrorCode.VALIDATION),
+            Map.entry("PointInTimeRecoveryUnavailableException", ErrorCode.RECOVERY_OFF),
+            Map.entry("InvalidExportTimeException", ErrorCode.OUTSIDE_WINDOW),
+            Map.entry("InvalidRestoreTimeException", ErrorCode.OUTSIDE_WINDOW),
             Map.entry("ExpiredIteratorException", ErrorCode.ITERATOR_EXPIRED),
             Map.entry("TrimmedDataAccessException", ErrorCode.TRIMMED),
             Map.entry("RequestEntityTooLargeException", ErrorCode.VALIDATION),
@@ -156,7 +156,8 @@ public final class ServiceErrors {
                 .flatMap(response -> response.firstMatchingHeader(name));
     }
 
-    private static Optional<ErrorCode> named(String name) {
+    /** The code of a name, if this release knows it. */
+    public static Optional<ErrorCode> named(String name) {
         for (ErrorCode code : ErrorCode.values()) {
             if (code.name().equals(name)) {
                 return Optional.of(code);

@@ -35,7 +35,7 @@ import software.amazon.awssdk.services.dynamodb.model.StreamSpecification;
 import software.amazon.awssdk.services.dynamodb.model.TableClass;
 
 /** Tables as endpoints describe them. */
-final class Descriptions {
+public final class Descriptions {
     private Descriptions() {}
 
     /** @throws StoreException INTERNAL if the endpoint describes what cannot be */
@@ -181,5 +181,10 @@ final class Descriptions {
 
     private static StoreException unknown(String what) {
         return new StoreException(ErrorCode.INTERNAL, "the endpoint describes a table with " + what);
+    }
+
+    /** A table without its schema record and its tags. */
+    public static TableDescription ofKeys(software.amazon.awssdk.services.dynamodb.model.TableDescription wire) {
+        return of(wire, TableDeclarations.UNREAD);
     }
 }

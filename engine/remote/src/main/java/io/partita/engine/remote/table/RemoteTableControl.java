@@ -189,7 +189,7 @@ public final class RemoteTableControl {
 
     /** The table without its schema record and its tags. */
     public TableDescription describeKeys(String table) {
-        return Descriptions.of(describe(nodes, table), TableDeclarations.UNREAD);
+        return Descriptions.ofKeys(describe(nodes, table));
     }
 
     private TableDescription changed(String table) {

@@ -30,6 +30,11 @@ final class DynaliteStoreTest extends ItemStoreContract {
     }
 
     @Override
+    public boolean hasBackups() {
+        return false;
+    }
+
+    @Override
     public boolean hasStreams() {
         return false;
     }

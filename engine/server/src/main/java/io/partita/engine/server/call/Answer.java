@@ -13,4 +13,15 @@ public interface Answer {
     };
 
     void write(JsonGenerator json) throws IOException;
+
+    /** An answer with one member, an object whose members another answer writes. */
+    static Answer of(String member, Answer members) {
+        return json -> {
+            json.writeStartObject();
+            json.writeObjectFieldStart(member);
+            members.write(json);
+            json.writeEndObject();
+            json.writeEndObject();
+        };
+    }
 }

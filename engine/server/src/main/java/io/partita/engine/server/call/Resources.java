@@ -1,5 +1,6 @@
 package io.partita.engine.server.call;
 
+import io.partita.engine.api.backup.BackupId;
 import io.partita.engine.api.stream.StreamId;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,10 @@ public record Resources(String region, String account) {
 
     public String stream(StreamId stream) {
         return table(stream.table()) + "/stream/" + stream.label();
+    }
+
+    public String backup(BackupId backup) {
+        return table(backup.toString());
     }
 
     /** The table, or the index if there is one. */

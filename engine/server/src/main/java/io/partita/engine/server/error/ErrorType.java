@@ -30,6 +30,18 @@ public enum ErrorType {
     LIMIT_EXCEEDED(Namespace.DYNAMODB, "LimitExceededException", 400),
     RESOURCE_IN_USE(Namespace.DYNAMODB, "ResourceInUseException", 400),
     RESOURCE_NOT_FOUND(Namespace.DYNAMODB, "ResourceNotFoundException", 400),
+    TABLE_NOT_FOUND(Namespace.DYNAMODB, "TableNotFoundException", 400),
+    TABLE_ALREADY_EXISTS(Namespace.DYNAMODB, "TableAlreadyExistsException", 400),
+    TABLE_IN_USE(Namespace.DYNAMODB, "TableInUseException", 400),
+    BACKUP_NOT_FOUND(Namespace.DYNAMODB, "BackupNotFoundException", 400),
+    BACKUP_IN_USE(Namespace.DYNAMODB, "BackupInUseException", 400),
+    POINT_IN_TIME_RECOVERY_UNAVAILABLE(Namespace.DYNAMODB, "PointInTimeRecoveryUnavailableException", 400),
+    INVALID_RESTORE_TIME(Namespace.DYNAMODB, "InvalidRestoreTimeException", 400),
+    INVALID_EXPORT_TIME(Namespace.DYNAMODB, "InvalidExportTimeException", 400),
+    EXPORT_CONFLICT(Namespace.DYNAMODB, "ExportConflictException", 400),
+    EXPORT_NOT_FOUND(Namespace.DYNAMODB, "ExportNotFoundException", 400),
+    IMPORT_CONFLICT(Namespace.DYNAMODB, "ImportConflictException", 400),
+    IMPORT_NOT_FOUND(Namespace.DYNAMODB, "ImportNotFoundException", 400),
     INTERNAL(Namespace.DYNAMODB, "InternalServerError", 500);
 
     private final String namespace;

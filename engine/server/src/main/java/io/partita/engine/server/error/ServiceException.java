@@ -86,6 +86,10 @@ public final class ServiceException extends RuntimeException {
             case LIMIT_EXCEEDED -> ErrorType.LIMIT_EXCEEDED;
             case TRIMMED -> ErrorType.TRIMMED_DATA_ACCESS;
             case ITERATOR_EXPIRED -> ErrorType.EXPIRED_ITERATOR;
+            case BACKUP_NOT_FOUND -> ErrorType.BACKUP_NOT_FOUND;
+            case BACKUP_IN_USE -> ErrorType.BACKUP_IN_USE;
+            case RECOVERY_OFF -> ErrorType.POINT_IN_TIME_RECOVERY_UNAVAILABLE;
+            case OUTSIDE_WINDOW -> ErrorType.INVALID_RESTORE_TIME;
             case THROTTLED -> ErrorType.THROTTLING;
             case ACCESS_DENIED -> ErrorType.ACCESS_DENIED;
             case NOT_SUPPORTED -> ErrorType.UNKNOWN_OPERATION;
@@ -96,13 +100,18 @@ public final class ServiceException extends RuntimeException {
 
     private static ErrorCode code(ErrorType type) {
         return switch (type) {
-            case RESOURCE_NOT_FOUND -> ErrorCode.RESOURCE_NOT_FOUND;
-            case RESOURCE_IN_USE -> ErrorCode.RESOURCE_IN_USE;
+            case RESOURCE_NOT_FOUND, TABLE_NOT_FOUND, EXPORT_NOT_FOUND, IMPORT_NOT_FOUND ->
+                ErrorCode.RESOURCE_NOT_FOUND;
+            case RESOURCE_IN_USE, TABLE_ALREADY_EXISTS, TABLE_IN_USE -> ErrorCode.RESOURCE_IN_USE;
+            case BACKUP_NOT_FOUND -> ErrorCode.BACKUP_NOT_FOUND;
+            case BACKUP_IN_USE -> ErrorCode.BACKUP_IN_USE;
+            case POINT_IN_TIME_RECOVERY_UNAVAILABLE -> ErrorCode.RECOVERY_OFF;
+            case INVALID_RESTORE_TIME, INVALID_EXPORT_TIME -> ErrorCode.OUTSIDE_WINDOW;
             case CONDITIONAL_CHECK_FAILED -> ErrorCode.CONDITIONAL_CHECK_FAILED;
             case TRANSACTION_CONFLICT -> ErrorCode.TRANSACTION_CONFLICT;
             case TRANSACTION_CANCELED -> ErrorCode.TRANSACTION_CANCELED;
             case TRANSACTION_IN_PROGRESS -> ErrorCode.TRANSACTION_IN_PROGRESS;
-            case IDEMPOTENT_PARAMETER_MISMATCH -> ErrorCode.TOKEN_MISMATCH;
+            case IDEMPOTENT_PARAMETER_MISMATCH, EXPORT_CONFLICT, IMPORT_CONFLICT -> ErrorCode.TOKEN_MISMATCH;
             case DUPLICATE_ITEM -> ErrorCode.DUPLICATE_ITEM;
             case ITEM_COLLECTION_SIZE_LIMIT_EXCEEDED -> ErrorCode.ITEM_COLLECTION_SIZE_LIMIT_EXCEEDED;
             case LIMIT_EXCEEDED -> ErrorCode.LIMIT_EXCEEDED;

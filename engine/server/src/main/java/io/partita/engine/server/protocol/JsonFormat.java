@@ -6,10 +6,11 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 
 /** JSON as the protocol has it, within bounds: no deeper, longer or larger than the largest that makes sense. */
-final class JsonFormat {
+public final class JsonFormat {
     /** An attribute value 32 levels deep is 64 levels of JSON, in an item in a request in a batch. */
     private static final int MAX_DEPTH = 96;
 
@@ -34,7 +35,11 @@ final class JsonFormat {
         return FACTORY.createParser(body);
     }
 
-    static JsonGenerator generator(OutputStream stream) throws IOException {
+    public static JsonParser parser(InputStream stream) throws IOException {
+        return FACTORY.createParser(stream);
+    }
+
+    public static JsonGenerator generator(OutputStream stream) throws IOException {
         return FACTORY.createGenerator(stream);
     }
 }

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes a table with its indexes. */
 final class CreateTable implements Operation {
-    private static final Member<List<Parameters>> DEFINITIONS = ATTRIBUTE_DEFINITIONS.notNull();
-    private static final Structure REQUEST = Structure.of(
+    static final Member<List<Parameters>> DEFINITIONS = ATTRIBUTE_DEFINITIONS.notNull();
+    static final Structure REQUEST = Structure.of(
             "CreateTableInput",
             DEFINITIONS,
             TABLE_NAME,

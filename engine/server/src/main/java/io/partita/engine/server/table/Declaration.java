@@ -231,7 +231,7 @@ final class Declaration {
         return new KeyAttribute(name, type);
     }
 
-    private static IndexProjection projection(Parameters projection) {
+    static IndexProjection projection(Parameters projection) {
         String type = projection.get(TableMembers.PROJECTION_TYPE);
         List<String> included = projection.get(TableMembers.NON_KEY_ATTRIBUTES);
         if (type == null) {

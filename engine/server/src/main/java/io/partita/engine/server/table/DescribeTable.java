@@ -2,6 +2,9 @@ package io.partita.engine.server.table;
 
 import static io.partita.engine.server.table.TableMembers.TABLE_NAME;
 
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.backup.Job;
+import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.server.call.Answer;
 import io.partita.engine.server.call.Call;
 import io.partita.engine.server.call.Operation;
@@ -13,11 +16,13 @@ import java.io.IOException;
 final class DescribeTable implements Operation {
     private static final Structure REQUEST = Structure.of("DescribeTableInput", TABLE_NAME);
 
+    private final ItemStore store;
     private final TableStates states;
     private final DescriptionWriter writer;
     private final Resources resources;
 
-    DescribeTable(TableStates states, DescriptionWriter writer, Resources resources) {
+    DescribeTable(ItemStore store, TableStates states, DescriptionWriter writer, Resources resources) {
+        this.store = store;
         this.states = states;
         this.writer = writer;
         this.resources = resources;
@@ -32,6 +37,9 @@ final class DescribeTable implements Operation {
     public Answer answer(Call call) throws IOException {
         String table = call.read(REQUEST).require(TABLE_NAME);
         call.permission().require(name(), resources.table(table));
-        return writer.answer("Table", states.describe(table));
+        TableDescription description = states.describe(table);
+        boolean isFilled = description.status() == TableDescription.Status.CREATING && !states.isDelayed(table);
+        Job restore = isFilled ? store.archive().job(Job.Kind.RESTORE, table) : null;
+        return writer.answer("Table", description, restore != null && restore.end() == null ? restore : null);
     }
 }

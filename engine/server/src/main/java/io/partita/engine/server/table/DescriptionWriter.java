@@ -1,11 +1,14 @@
 package io.partita.engine.server.table;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.partita.engine.api.backup.BackupId;
+import io.partita.engine.api.backup.Job;
 import io.partita.engine.api.stream.StreamId;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.StreamSettings;
+import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableDescription.IndexDescription;
 import io.partita.engine.api.table.TableDescription.Status;
@@ -25,31 +28,40 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Tables as answers describe them. */
-final class DescriptionWriter {
+public final class DescriptionWriter {
     private static final Throughput NO_THROUGHPUT = new Throughput(0, 0);
 
     private final Resources resources;
     private final InstantSource clock;
 
-    DescriptionWriter(Resources resources, InstantSource clock) {
+    public DescriptionWriter(Resources resources, InstantSource clock) {
         this.resources = resources;
         this.clock = clock;
     }
 
     /** An answer that holds a table in one member. */
     Answer answer(String member, TableDescription table) {
+        return answer(member, table, null);
+    }
+
+    /**
+     * The same for a table that may be being restored.
+     *
+     * @param restore the job that fills it, or null
+     */
+    public Answer answer(String member, TableDescription table, @Nullable Job restore) {
         return json -> {
             json.writeStartObject();
             json.writeFieldName(member);
-            write(json, table);
+            write(json, table, restore);
             json.writeEndObject();
         };
     }
 
-    private void write(JsonGenerator json, TableDescription table) throws IOException {
+    private void write(JsonGenerator json, TableDescription table, @Nullable Job restore) throws IOException {
         TableSettings settings = table.definition().settings();
         json.writeStartObject();
-        writeAttributes(json, table);
+        writeAttributes(json, table.definition());
         json.writeStringField("TableName", table.name());
         KeySchemaWriter.write(json, table.definition().key());
         json.writeStringField("TableStatus", table.status().name());
@@ -59,7 +71,7 @@ final class DescriptionWriter {
         json.writeNumberField("TableSizeBytes", table.size().bytes());
         json.writeNumberField("ItemCount", table.size().items());
         json.writeStringField("TableArn", resources.table(table.name()));
-        json.writeStringField("TableId", identity(table).toString());
+        json.writeStringField("TableId", identity(table.name(), table.created()));
         writeBilling(json, table);
         writeIndexes(json, table, IndexDefinition.Scope.LOCAL, "LocalSecondaryIndexes");
         writeIndexes(json, table, IndexDefinition.Scope.GLOBAL, "GlobalSecondaryIndexes");
@@ -70,6 +82,21 @@ final class DescriptionWriter {
             json.writeEndObject();
         }
         json.writeBooleanField("DeletionProtectionEnabled", settings.deletionProtected());
+        if (restore != null) {
+            writeRestore(json, restore);
+        }
+        json.writeEndObject();
+    }
+
+    private void writeRestore(JsonGenerator json, Job restore) throws IOException {
+        String label = restore.request().get(Job.LABEL);
+        json.writeObjectFieldStart("RestoreSummary");
+        if (label != null) {
+            json.writeStringField("SourceBackupArn", resources.backup(new BackupId(restore.text(Job.SOURCE), label)));
+        }
+        json.writeStringField("SourceTableArn", resources.table(restore.text(Job.SOURCE)));
+        writeTime(json, "RestoreDateTime", Instant.parse(restore.text(Job.TIME)));
+        json.writeBooleanField("RestoreInProgress", true);
         json.writeEndObject();
     }
 
@@ -88,15 +115,15 @@ final class DescriptionWriter {
     }
 
     /** The same for the whole life of a table, and another for one of the same name that is made later. */
-    private UUID identity(TableDescription table) {
-        String source = resources.table(table.name()) + '@' + table.created();
-        return UUID.nameUUIDFromBytes(source.getBytes(StandardCharsets.UTF_8));
+    public String identity(String table, Instant created) {
+        String source = resources.table(table) + '@' + created;
+        return UUID.nameUUIDFromBytes(source.getBytes(StandardCharsets.UTF_8)).toString();
     }
 
-    private static void writeAttributes(JsonGenerator json, TableDescription table) throws IOException {
+    static void writeAttributes(JsonGenerator json, TableDefinition table) throws IOException {
         Map<String, KeyAttribute> attributes = new TreeMap<>();
-        table.definition().key().attributes().forEach(attribute -> attributes.put(attribute.name(), attribute));
-        for (IndexDefinition index : table.definition().indexes()) {
+        table.key().attributes().forEach(attribute -> attributes.put(attribute.name(), attribute));
+        for (IndexDefinition index : table.indexes()) {
             index.key().attributes().forEach(attribute -> attributes.put(attribute.name(), attribute));
         }
         json.writeArrayFieldStart("AttributeDefinitions");
@@ -171,7 +198,7 @@ final class DescriptionWriter {
         json.writeEndObject();
     }
 
-    private static void writeProjection(JsonGenerator json, IndexProjection projection) throws IOException {
+    static void writeProjection(JsonGenerator json, IndexProjection projection) throws IOException {
         json.writeObjectFieldStart("Projection");
         json.writeStringField("ProjectionType", projection.kind().name());
         if (projection.kind() == IndexProjection.Kind.INCLUDE) {
@@ -184,7 +211,8 @@ final class DescriptionWriter {
         json.writeEndObject();
     }
 
-    private static void writeTime(JsonGenerator json, String member, @Nullable Instant time) throws IOException {
+    /** Writes a time as seconds with milliseconds, if there is one. */
+    public static void writeTime(JsonGenerator json, String member, @Nullable Instant time) throws IOException {
         if (time != null) {
             json.writeNumberField(member, time.toEpochMilli() / 1000.0);
         }

@@ -15,7 +15,7 @@ public final class TableOperations {
         Tags tags = new Tags(store, resources);
         return List.of(
                 new CreateTable(states, writer, resources),
-                new DescribeTable(states, writer, resources),
+                new DescribeTable(store, states, writer, resources),
                 new UpdateTable(store, states, writer, resources, clock),
                 new DeleteTable(states, writer, resources),
                 new ListTables(states, resources),
@@ -24,7 +24,6 @@ public final class TableOperations {
                 new ListTagsOfResource(tags),
                 new DescribeTimeToLive(store, states, resources),
                 new UpdateTimeToLive(store, states, resources, clock),
-                new DescribeAbsent("ContinuousBackups", states, resources),
                 new DescribeLimits(resources),
                 new DescribeEndpoints(resources));
     }

@@ -72,6 +72,11 @@ public final class TableStates implements AutoCloseable {
         }
     }
 
+    /** Whether the state of a table is one that this server shows for a while, and not that in the store. */
+    boolean isDelayed(String table) {
+        return states.containsKey(table);
+    }
+
     /** What there is to say of a table, its state included. */
     public TableDescription describe(String table) {
         return withState(store.describeTable(table), states.get(table));

@@ -41,6 +41,18 @@ public final class Member<T> {
         return new Member<>(name, shape, null, false, null, List.of());
     }
 
+    /** A member of the service that is refused by its name. */
+    public static Member<Boolean> unsupported(String name) {
+        return of(name, json -> {
+            throw ServiceException.validation(name + " is not supported by this endpoint");
+        });
+    }
+
+    /** The same member under another name. */
+    public Member<T> named(String other) {
+        return new Member<>(other, shape, missing, notNull, first, constraints);
+    }
+
     /** It must be there, and nothing else is looked at if it is not. */
     public Member<T> required() {
         return required("The parameter '" + name + "' is required but was not present in the request");

@@ -5,7 +5,7 @@ import io.partita.engine.api.item.Numbers;
 import java.math.BigDecimal;
 
 /** A number as a request has it: text. */
-final class NumberText {
+public final class NumberText {
     /** More than any number that fits needs, leading zeros and an exponent included. */
     private static final int MAX_LENGTH = 500;
 
@@ -19,7 +19,7 @@ final class NumberText {
      *
      * @throws IllegalArgumentException in the words of the service if it is none, or none that fits
      */
-    static AttributeValue parse(String text) {
+    public static AttributeValue parse(String text) {
         if (text.isEmpty()) {
             throw new IllegalArgumentException("The parameter cannot be converted to a numeric value");
         } else if (text.length() > MAX_LENGTH || !isPlain(text)) {

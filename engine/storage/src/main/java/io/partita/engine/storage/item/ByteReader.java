@@ -41,7 +41,7 @@ public final class ByteReader {
         return position;
     }
 
-    boolean hasRemaining() {
+    public boolean hasRemaining() {
         return position < limit;
     }
 

@@ -65,7 +65,7 @@ class ConformanceTest {
             cases +=
                     CaseFile.read(file).stream().filter(each -> !each.isSetUp()).count();
         }
-        assertThat(cases).isGreaterThanOrEqualTo(1650);
+        assertThat(cases).isGreaterThanOrEqualTo(1800);
     }
 
     private static List<Path> files() throws IOException {

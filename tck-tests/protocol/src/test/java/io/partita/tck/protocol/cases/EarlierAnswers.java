@@ -16,10 +16,14 @@ final class EarlierAnswers {
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{([A-Z]\\w+)(?: ([1-9]))?}");
     private static final Pattern MEMBER = Pattern.compile("\"([A-Z]\\w+)\":\"([^\"\\\\]*+)\"");
 
+    private static final Pattern MADE_UP = Pattern.compile("/(backup|export|import)/<any>|\"NextToken\":\"<any>");
+
     private final Map<String, List<String>> members = new HashMap<>();
 
+    /** Whether a case refers to an earlier answer, or gets one that a later case may refer to. */
     static boolean areNeededBy(Case each) {
-        return REFERENCE.matcher(each.request() + each.answer()).find();
+        return REFERENCE.matcher(each.request() + each.answer()).find()
+                || MADE_UP.matcher(each.answer()).find();
     }
 
     void note(String answer) {

@@ -2,6 +2,7 @@ package io.partita.tck.protocol.server;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.StoreLocation;
+import io.partita.engine.api.objects.ObjectStores;
 import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
 import io.partita.engine.server.PartitaServer;
 import io.partita.engine.server.ServerOptions;
@@ -15,13 +16,14 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
 
-/** A server with one user, who may do everything and signs with a key of their own. */
+/** A server with one user, who may do everything and signs with a key of their own. It has one bucket, {@code bucket}. */
 public final class SignedServer implements AutoCloseable {
     private final ItemStore store;
     private final PartitaServer server;
@@ -38,10 +40,14 @@ public final class SignedServer implements AutoCloseable {
         store = new EmbeddedItemStoreProvider().open(new StoreLocation.Memory());
         server = PartitaServer.open(
                 store,
-                ServerOptions.of(
-                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                        new SignedAuthentication(
-                                LiveIdentities.open(file, "000000000000"), InstantSource.system(), null)));
+                ServerOptions.builder(
+                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                                new SignedAuthentication(
+                                        LiveIdentities.open(file, "000000000000"), InstantSource.system(), null))
+                        .buckets(ObjectStores.buckets(Files.createDirectories(directory.resolve("buckets/bucket"))
+                                .getParent()
+                                .toString()))
+                        .build());
     }
 
     public URI uri() {

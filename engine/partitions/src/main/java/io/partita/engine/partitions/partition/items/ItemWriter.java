@@ -13,6 +13,7 @@ import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.command.TransactionId;
 import io.partita.engine.partitions.index.IndexDifference;
 import io.partita.engine.partitions.index.IndexEntry;
+import io.partita.engine.partitions.keyspace.Journal;
 import io.partita.engine.partitions.partition.changes.ChangeLog;
 import io.partita.engine.partitions.partition.changes.ChangeRecord;
 import io.partita.engine.partitions.partition.changes.DirtyKeys;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stages a write to one item with everything that belongs to it: entries of local indexes, the size of its item
- * collection, its change record, the record of its stream, and the statistics. Whatever can fail is done before anything is staged.
+ * collection, its change record, the record of its stream, its change in the journal, and the statistics. Whatever can fail is done before anything is staged.
  */
 public final class ItemWriter {
     private final StagedCatalog catalog;
@@ -202,7 +203,11 @@ public final class ItemWriter {
             collections.check(growth);
         }
         versions.written(storageKey, change.sequence());
-        stage(new ItemLocation(table, partition, storageKey), change, local, growth);
+        byte[] encoded = stage(new ItemLocation(table, partition, storageKey), change, local, growth);
+        Journal journal = table.journal();
+        if (journal != null) {
+            writes.batch().put(journal.key(change.time(), storageKey), encoded == null ? new byte[0] : encoded);
+        }
         if (!table.globalIndexes().isEmpty()) {
             changes.append(writes.batch(), partition, change);
         }
@@ -219,7 +224,8 @@ public final class ItemWriter {
                 : collections.grow(table.id(), partitionKey(table, change), growth(change, local));
     }
 
-    private void stage(
+    /** Returns the item as it is stored, or null if it is deleted. */
+    private byte @Nullable [] stage(
             ItemLocation place,
             ChangeRecord change,
             List<IndexDifference> local,
@@ -241,6 +247,7 @@ public final class ItemWriter {
         if (growth != null) {
             collections.stage(growth);
         }
+        return encoded;
     }
 
     private static List<IndexDifference> localDifferences(Table table, ChangeRecord change) {

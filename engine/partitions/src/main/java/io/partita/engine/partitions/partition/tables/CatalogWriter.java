@@ -25,6 +25,8 @@ import io.partita.engine.partitions.partition.staging.StagedCatalog;
 import io.partita.engine.partitions.partition.staging.StagedCluster;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
 import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stages changes of the catalog, and with them the removal of what lies under it. The catalog is kept by set 0; other sets
@@ -105,6 +107,8 @@ public final class CatalogWriter {
             dropIndex(drop);
         } else if (command instanceof CatalogCommand.SwitchTimeToLive expiry) {
             switchTimeToLive(expiry);
+        } else if (command instanceof CatalogCommand.KeepHistory keep) {
+            catalog.stage(catalog.staged().withRecovery(table(keep.table()), keep.days(), keep.nowMillis()));
         } else if (command instanceof CatalogCommand.AgeStreams age) {
             catalog.stage(catalog.staged().withAgedStreams(age.nowMillis()));
         } else if (command instanceof CatalogCommand.RenewTable renew) {
@@ -123,10 +127,7 @@ public final class CatalogWriter {
     }
 
     private void createTable(CatalogCommand.CreateTable create) {
-        String name = create.definition().name();
-        if (catalog.staged().table(name) != null) {
-            throw CatalogRefusals.tableExists(name);
-        }
+        checkName(null, create.definition().name());
         create.placement().sets().forEach(this::checkTakesPartitions);
         catalog.stage(catalog.staged()
                 .withTable(
@@ -159,6 +160,10 @@ public final class CatalogWriter {
             throw StoreException.validation(
                     "Table " + table.name()
                             + " has a stream, which would not show a truncation; delete its items, or switch the stream off first");
+        } else if (table.journal() != null) {
+            throw StoreException.validation(
+                    "Table " + table.name()
+                            + " has point-in-time recovery, whose history would not show a truncation; delete its items, or switch it off first");
         }
         dropTable(table);
         catalog.stage(catalog.staged().withEmptied(table));
@@ -181,9 +186,14 @@ public final class CatalogWriter {
         catalog.stage(catalog.staged().withTimeToLive(table, next));
     }
 
-    private void checkName(Table table, String name) {
-        if (!name.equals(table.name()) && catalog.staged().table(name) != null) {
-            throw CatalogRefusals.tableExists(name);
+    /** @param table the one that is to have the name, or null for a new one */
+    private void checkName(@Nullable Table table, String name) {
+        String shown = name.startsWith(Table.HIDDEN) ? name.substring(Table.HIDDEN.length()) : name;
+        for (String taken : List.of(shown, Table.HIDDEN + shown)) {
+            Table other = catalog.staged().table(taken);
+            if (other != null && (table == null || other.id() != table.id())) {
+                throw CatalogRefusals.tableExists(shown);
+            }
         }
     }
 

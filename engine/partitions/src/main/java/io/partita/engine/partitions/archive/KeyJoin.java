@@ -1,0 +1,46 @@
+package io.partita.engine.partitions.archive;
+
+import io.partita.engine.api.item.Item;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/** Walks two cursors that are sorted by key, and stops at each key that one of them has. For one thread. */
+public final class KeyJoin {
+    private final ItemCursor leftCursor;
+    private final ItemCursor rightCursor;
+    private ItemCursor.@Nullable Version left;
+    private ItemCursor.@Nullable Version right;
+
+    /** Negative if only the left one has the current key, positive if only the right one has it. */
+    private int order;
+
+    public KeyJoin(ItemCursor left, ItemCursor right) {
+        this.leftCursor = left;
+        this.rightCursor = right;
+    }
+
+    /** Steps to the next key; false when there is none. */
+    public boolean next() {
+        if (order <= 0) {
+            left = leftCursor.next();
+        }
+        if (order >= 0) {
+            right = rightCursor.next();
+        }
+        order = left == null ? 1 : right == null ? -1 : Arrays.compareUnsigned(left.key(), right.key());
+        return left != null || right != null;
+    }
+
+    public ItemCursor.@Nullable Version left() {
+        return order <= 0 ? left : null;
+    }
+
+    public ItemCursor.@Nullable Version right() {
+        return order >= 0 ? right : null;
+    }
+
+    /** The item of a version, or null if there is none or it is a deletion. */
+    public static @Nullable Item item(ItemCursor.@Nullable Version version) {
+        return version == null ? null : version.item();
+    }
+}

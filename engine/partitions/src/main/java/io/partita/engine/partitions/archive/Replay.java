@@ -1,0 +1,84 @@
+package io.partita.engine.partitions.archive;
+
+import io.partita.engine.api.backup.Archive;
+import io.partita.engine.api.backup.SourceTable;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.partitions.keyspace.Keyspace;
+import io.partita.engine.storage.item.ItemEncoding;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A table at a time: a base, and the segments of the log with the changes since. */
+public record Replay(ArchiveFiles archive, Segment base, List<Segment> log, long time) {
+    /** The table as the last segment up to that time has it. */
+    public SourceTable table() {
+        return log.stream()
+                .filter(segment -> segment.to() <= time)
+                .reduce(base, (older, newer) -> newer)
+                .table();
+    }
+
+    /** How many bytes have to be read. */
+    public long bytes() {
+        return base.bytes() + log.stream().mapToLong(Segment::bytes).sum();
+    }
+
+    /**
+     * The items in the order of their keys. The caller closes the cursor.
+     *
+     * @param check throws if the work has to stop
+     */
+    public ItemCursor items(Runnable check) {
+        ItemCursor changes = LatestChanges.of(archive, log, base.to(), time, check);
+        KeyJoin both = new KeyJoin(new SegmentCursor(archive, base), changes);
+        return new ItemCursor() {
+            @Override
+            public @Nullable Version next() {
+                while (both.next()) {
+                    Version latest = both.right() == null ? both.left() : both.right();
+                    if (latest != null && latest.bytes().length > 0) {
+                        return latest;
+                    }
+                }
+                return null;
+            }
+
+            @Override
+            public void close() {
+                changes.close();
+            }
+        };
+    }
+
+    /** Reads the items in the order of their keys. */
+    public void read(Runnable check, Consumer<Item> reader) {
+        try (ItemCursor items = items(check)) {
+            for (ItemCursor.Version version = items.next(); version != null; version = items.next()) {
+                reader.accept(ItemEncoding.decode(version.bytes()));
+            }
+        }
+    }
+
+    /** Reads the items that are different at a later time of the same chain. */
+    public void compare(Chain chain, long later, Runnable check, Consumer<Archive.Difference> reader) {
+        Keyspace keys = Keyspace.ofTable(0, base.table().definition().key());
+        try (ItemCursor items = items(check);
+                ItemCursor changes =
+                        LatestChanges.of(archive, chain.between(archive, time, later), time, later, check)) {
+            for (KeyJoin both = new KeyJoin(items, changes); both.next(); check.run()) {
+                ItemCursor.Version change = both.right();
+                Item before = KeyJoin.item(both.left());
+                Item after = KeyJoin.item(change);
+                if (change != null && !Objects.equals(before, after)) {
+                    reader.accept(new Archive.Difference(
+                            keys.keyAttributes(Objects.requireNonNullElse(after, before)),
+                            before,
+                            after,
+                            TimedNames.instant(change.time())));
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,152 @@
+package io.partita.engine.partitions.backup;
+
+import io.partita.engine.api.ForwardingStore;
+import io.partita.engine.api.backup.Archive;
+import io.partita.engine.api.backup.Backups;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.objects.ObjectStore;
+import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.partition.staging.CatalogRefusals;
+import io.partita.engine.partitions.routing.VisibleTables;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/** A database with its backups. As long as it has never had one, it has neither threads nor tables for them. Safe for any number of threads. */
+public final class BackedUpStore extends ForwardingStore {
+    private final EngineParts engine;
+    private final ArchiveOptions options;
+    private final Runnable onClose;
+    private final AtomicBoolean closed = new AtomicBoolean();
+    private final AtomicBoolean isBegun = new AtomicBoolean();
+    private volatile @Nullable BackupService service;
+
+    /** @param onClose closes what is below; called once */
+    public BackedUpStore(EngineParts engine, ArchiveOptions options, Runnable onClose) {
+        super(engine.routers().apply(new VisibleTables(engine.catalog())));
+        this.engine = engine;
+        this.options = options;
+        this.onClose = onClose;
+    }
+
+    private synchronized BackupService service() {
+        if (closed.get()) {
+            throw new StoreException(ErrorCode.UNAVAILABLE, "The store is closed");
+        } else if (service == null) {
+            service = new BackupService(engine, options);
+        }
+        return service;
+    }
+
+    /** Starts the work in the background once the database has any. It is quick, and may be called often. */
+    public void beginIfNeeded() {
+        if (!isBegun.get()
+                && engine.catalog().catalog().table(BackupRecords.TABLE) != null
+                && isBegun.compareAndSet(false, true)) {
+            service().begin();
+        }
+    }
+
+    @Override
+    public Backups backups() {
+        return service();
+    }
+
+    @Override
+    public Archive archive() {
+        return service();
+    }
+
+    /** The table that is being filled for a name, or null. */
+    private @Nullable Table staged(String name) {
+        return name.startsWith(Table.HIDDEN)
+                ? null
+                : engine.catalog().refreshed().table(Table.HIDDEN + name);
+    }
+
+    @Override
+    public TableDescription describeTable(String table) {
+        try {
+            return super.describeTable(table);
+        } catch (StoreException failure) {
+            if (failure.code() != ErrorCode.RESOURCE_NOT_FOUND) {
+                throw failure;
+            }
+        }
+        try {
+            Table staged = staged(table);
+            if (staged != null) {
+                return service().describeStaged(staged);
+            }
+        } catch (StoreException failure) {
+            if (failure.code() != ErrorCode.RESOURCE_NOT_FOUND) {
+                throw failure;
+            }
+        }
+        // The table may have got its name meanwhile.
+        return super.describeTable(table);
+    }
+
+    @Override
+    public TableDescription describeKeys(String table) {
+        return describeTable(table);
+    }
+
+    @Override
+    public TableDescription updateTable(TableUpdate update) {
+        checkName(update.table());
+        TableDescription changed = super.updateTable(update);
+        Table table = engine.catalog().catalog().table(changed.name());
+        if (table != null
+                && table.journal() != null
+                && (update instanceof TableUpdate.Alter || update instanceof TableUpdate.Redefine)) {
+            service().afterChange(table);
+        }
+        return changed;
+    }
+
+    @Override
+    public void deleteTable(String name) {
+        checkName(name);
+        Table table = engine.catalog().refreshed().table(name);
+        if (table == null && staged(name) != null) {
+            throw new StoreException(
+                    ErrorCode.RESOURCE_IN_USE,
+                    "Attempt to change a resource which is still in use: Table is being created: " + name);
+        } else if (table != null
+                && table.journal() != null
+                && !table.definition().settings().deletionProtected()) {
+            service().beforeDrop(table);
+        }
+        super.deleteTable(name);
+    }
+
+    /** Changes go to the log by name, where the hidden tables are found too. */
+    private static void checkName(String table) {
+        if (table.startsWith(Table.HIDDEN)) {
+            throw CatalogRefusals.noTable(table);
+        }
+    }
+
+    @Override
+    public void close() {
+        if (!closed.compareAndSet(false, true)) {
+            return;
+        }
+        BackupService begun;
+        synchronized (this) {
+            begun = service;
+        }
+        ObjectStore objects = options.objects();
+        try (objects) {
+            if (begun != null) {
+                begun.close();
+            }
+        } finally {
+            super.close();
+            onClose.run();
+        }
+    }
+}

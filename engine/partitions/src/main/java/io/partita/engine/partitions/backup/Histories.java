@@ -1,0 +1,166 @@
+package io.partita.engine.partitions.backup;
+
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.partitions.archive.ArchiveFiles;
+import io.partita.engine.partitions.archive.Chain;
+import io.partita.engine.partitions.archive.Segment;
+import io.partita.engine.partitions.archive.SegmentWriter;
+import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.command.Command;
+import io.partita.engine.partitions.command.Result;
+import io.partita.engine.partitions.command.UpkeepCommand;
+import io.partita.engine.partitions.keyspace.Journal;
+import io.partita.engine.partitions.keyspace.KeyRange;
+import io.partita.engine.partitions.partition.journals.JournalBacklog;
+import io.partita.engine.partitions.partition.journals.JournalPage;
+import io.partita.engine.partitions.routing.Cut;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Moves changes from the journals into the archive, and makes the bases that they continue. Any process may do so at any time: a history changes by
+ * compare-and-set, and a journal is trimmed only up to what its history has. Safe for any number of threads.
+ */
+final class Histories {
+    /** A trimming costs a range tombstone, so small journals keep their archived changes for this long. */
+    private static final long TRIM_MICROS = TimeUnit.MINUTES.toMicros(1);
+
+    private static final long TRIM_BYTES = 1 << 20;
+
+    private final BackupContext context;
+    private final BackupRecords records;
+
+    Histories(BackupContext context, BackupRecords records) {
+        this.context = context;
+        this.records = records;
+    }
+
+    /** What a replica set has of a journal. */
+    record Held(int replicaSetId, JournalBacklog backlog) {}
+
+    /** What all replica sets have, by journal. */
+    Map<Journal, List<Held>> backlogs() {
+        Map<Journal, List<Held>> all = new LinkedHashMap<>();
+        for (int id : context.engine.replicaSetIds().get()) {
+            for (JournalBacklog backlog : context.engine.sets().set(id).journals()) {
+                all.computeIfAbsent(backlog.journal(), any -> new ArrayList<>()).add(new Held(id, backlog));
+            }
+        }
+        return all;
+    }
+
+    /** A time up to which all changes of some tables are in the journals, and no further ones will be. */
+    long close(List<Table> tables) {
+        Cut cut = context.cut(tables);
+        context.store.release(cut.snapshot());
+        return cut.time();
+    }
+
+    /** @throws StoreException RECOVERY_OFF */
+    static Journal journal(Table table) {
+        Journal journal = table.journal();
+        if (journal == null) {
+            throw new StoreException(
+                    ErrorCode.RECOVERY_OFF, "Point in time recovery is not enabled for table '" + table.name() + "'");
+        }
+        return journal;
+    }
+
+    /** Makes a base of a table. */
+    History copy(Table table) {
+        ArchiveFiles archive = records.checkedFiles();
+        History history = records.history(journal(table));
+        Cut cut = context.cut(List.of(table));
+        try {
+            SegmentWriter writer = SegmentWriter.ofBase(archive, history.folder(), cut.time(), context.host.random());
+            Segment base = TableScan.copy(context, table, cut, writer, archive, () -> {});
+            return records.change(history.journal(), now -> now.with(base, table));
+        } finally {
+            context.store.release(cut.snapshot());
+        }
+    }
+
+    /** Archives all acknowledged changes of a table, unless it waits for a base and is too large to be copied at once. */
+    History catchUp(Table table) {
+        History history = records.history(journal(table));
+        if (history.needsBase()) {
+            return context.bytes(table) <= BackupContext.SMALL_BYTES ? copy(table) : history;
+        }
+        ArchiveFiles archive = records.checkedFiles();
+        long time = close(List.of(table));
+        while (!history.needsBase() && history.complete() < time) {
+            history = archive(archive, table, history, time, backlogs().getOrDefault(history.journal(), List.of()));
+        }
+        return history;
+    }
+
+    /**
+     * Archives the changes up to a closed time, unless another process comes first.
+     *
+     * @param history as it was before the backlogs were listed
+     */
+    History archive(ArchiveFiles archive, Table table, History history, long time, List<Held> backlogs) {
+        Chain chain = history.chain();
+        if (chain == null || history.needsBase() || time <= history.archived()) {
+            return history;
+        }
+        SegmentWriter writer = SegmentWriter.ofLog(archive, history.folder(), time, context.host.random());
+        backlogs.forEach(held ->
+                drain(held.replicaSetId(), history.journal().between(history.archived() + 1, time), writer));
+        if (writer.count() == 0 && history.description() == History.description(table)) {
+            return records.change(history.journal(), now -> now.continues(history) ? now.unchangedUpTo(time) : now);
+        }
+        Segment log = writer.endLog(BackupContext.source(table, 0), chain, history.archived());
+        History current = records.history(history.journal());
+        if (!current.continues(history)) {
+            // The other process may have trimmed what this one had yet to read.
+            writer.discard();
+            return current;
+        }
+        log.write(archive);
+        return records.change(history.journal(), now -> now.continues(history) ? now.withLog(log, table) : now);
+    }
+
+    private void drain(int replicaSetId, KeyRange changes, SegmentWriter writer) {
+        for (KeyRange rest = changes; ; ) {
+            context.checkOpen();
+            JournalPage page = context.engine.sets().set(replicaSetId).readJournal(rest);
+            for (int i = 0; i < page.keys().size(); i++) {
+                byte[] key = page.keys().get(i);
+                writer.add(
+                        Journal.itemKeyOf(key),
+                        Journal.timeOf(key),
+                        page.items().get(i));
+            }
+            if (!page.hasMore()) {
+                return;
+            }
+            rest = rest.behind(page.keys().get(page.keys().size() - 1), false);
+        }
+    }
+
+    /** Removes archived changes from the replica sets, where that is worth a command. */
+    void trim(History history, List<Held> backlogs) {
+        for (Held held : backlogs) {
+            long oldest = held.backlog().oldest();
+            if (oldest <= history.archived()
+                    && (held.backlog().bytes() > TRIM_BYTES || oldest < context.micros() - TRIM_MICROS)) {
+                trim(held, history.archived());
+            }
+        }
+    }
+
+    void trim(Held held, long time) {
+        Command trim = new UpkeepCommand.TrimJournal(held.backlog().journal(), time);
+        Result unused = context.engine
+                .sets()
+                .set(held.replicaSetId())
+                .propose(List.of(trim))
+                .get(0)
+                .get();
+    }
+}

@@ -1,0 +1,173 @@
+package io.partita.engine.partitions.backup;
+
+import io.partita.engine.api.backup.Job;
+import io.partita.engine.api.backup.JobWork;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.Item;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** A job in the process that owns it. One thread runs it, and another shows that it lives. */
+final class JobRun implements JobWork.Run {
+    private static final int MOST_ATTEMPTS = 12;
+    private static final int LONGEST_MESSAGE = 2_000;
+
+    private final BackupContext context;
+    private final JobRecords records;
+    private final JobWork work;
+    private final Job job;
+    private final long owner;
+    private final @Nullable StagedTable target;
+    private final Map<String, AtomicLong> counts = new ConcurrentHashMap<>();
+    private final AtomicLong beats = new AtomicLong();
+    private @Nullable ItemLoader loader;
+    private int attempts;
+    private volatile Job.@Nullable End end;
+    private volatile boolean isOver;
+
+    JobRun(BackupContext context, JobRecords records, JobWork work, Job job) {
+        this.context = context;
+        this.records = records;
+        this.work = work;
+        this.job = job;
+        this.owner = context.host.random() | 1;
+        this.target = job.target() == null ? null : new StagedTable(context, job.target(), job.started());
+        job.counts().forEach(this::add);
+    }
+
+    /** Takes the job from another owner, or from none for 0. */
+    boolean take(long from) {
+        if (from == 0 && target != null) {
+            // A repeated request must not replace the job that has made the table, which a caller may be following.
+            target.checkFree();
+        }
+        return records.put(job, from, owner, 0);
+    }
+
+    /** Does what the caller has to find. If the request is at fault, the job is forgotten. */
+    void prepare() {
+        try {
+            if (target != null) {
+                target.reserve();
+            }
+            work.prepare(job);
+        } catch (StoreException failure) {
+            if (!ItemLoader.mayPass(failure)) {
+                isOver = true;
+                records.delete(job, owner);
+            }
+            throw failure;
+        }
+    }
+
+    @Override
+    public Job job() {
+        Map<String, Long> now = new HashMap<>();
+        counts.forEach((name, count) -> now.put(name, count.get()));
+        return job.with(now, isOver ? end : null);
+    }
+
+    @Override
+    public void count(String name, long more) {
+        context.checkOpen();
+        if (isOver) {
+            throw new StoreException(ErrorCode.UNAVAILABLE, "Another node has taken over the job");
+        }
+        add(name, more);
+    }
+
+    private void add(String name, long more) {
+        counts.computeIfAbsent(name, any -> new AtomicLong()).addAndGet(more);
+    }
+
+    @Override
+    public void put(Item item) {
+        Objects.requireNonNull(loader).accept(item);
+    }
+
+    /** Whether the job has ended, or belongs to another process now. */
+    boolean isOver() {
+        return isOver || context.isClosed();
+    }
+
+    /** Stores the counts, which shows that the owner lives, and returns whether this is still the owner. */
+    boolean beat() {
+        if (!isOver && !records.put(job(), owner, owner, beats.incrementAndGet())) {
+            isOver = true;
+        }
+        return !isOver;
+    }
+
+    /** How long to wait before the next attempt. All pauses together last about five minutes. */
+    Duration pause() {
+        return Duration.ofMillis(attempts == 0 ? 0 : Math.min(60_000, 250L << Math.min(attempts, 10)));
+    }
+
+    /** Makes one attempt at the work, or at recording its end. */
+    void attempt() {
+        attempts++;
+        if (end == null) {
+            end = outcome();
+        }
+        Job.End ended = end;
+        if (ended != null && !isOver()) {
+            if (ended.failure() != null && beat()) {
+                abandon();
+            }
+            if (!records.put(job.with(job().counts(), ended), owner, owner, 0)) {
+                end = null;
+            }
+            isOver = true;
+        }
+    }
+
+    /** Null if another attempt may succeed. */
+    private Job.@Nullable End outcome() {
+        try {
+            if (target == null || target.reserve()) {
+                counts.clear();
+                loader = target == null ? null : target.loader();
+                work.run(this);
+            }
+            if (loader != null) {
+                loader.flush();
+            }
+            if (target != null && beat()) {
+                target.publish();
+            }
+            return new Job.End(context.host.now(), null, "");
+        } catch (StoreException failure) {
+            if (ItemLoader.mayPass(failure) && attempts < MOST_ATTEMPTS) {
+                context.report(name(), failure);
+                return null;
+            }
+            return failed(failure.code(), String.valueOf(failure.getMessage()));
+        } catch (RuntimeException defect) {
+            context.report(name(), defect);
+            return failed(ErrorCode.INTERNAL, "The job failed unexpectedly; please report this: " + defect);
+        } finally {
+            loader = null;
+        }
+    }
+
+    private Job.End failed(ErrorCode code, String message) {
+        return new Job.End(context.host.now(), code, message.substring(0, Math.min(message.length(), LONGEST_MESSAGE)));
+    }
+
+    private void abandon() {
+        if (target != null) {
+            target.drop();
+        }
+        work.abandon(job);
+    }
+
+    String name() {
+        return "the job " + JobRecords.id(job.kind(), job.id());
+    }
+}

@@ -1,0 +1,180 @@
+package io.partita.engine.partitions.backup;
+
+import io.partita.engine.api.background.BackgroundLoop;
+import io.partita.engine.api.backup.Job;
+import io.partita.engine.api.backup.JobWork;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the jobs that this process has accepted. The leading process also takes over those whose owners are silent. Safe for any number of threads. */
+final class JobRunner {
+    static final Duration BEAT = Duration.ofSeconds(2);
+
+    private static final Duration SILENCE = Duration.ofSeconds(30);
+    private static final Duration KEPT = Duration.ofDays(90);
+    private static final int MOST_RUNNING = 50;
+
+    /** A job holds up to about 50 MB, so further ones wait. */
+    private static final int MOST_AT_ONCE = 4;
+
+    private final BackupContext context;
+    private final JobRecords records;
+    private final Map<Job.Kind, JobWork> works = new ConcurrentHashMap<>();
+    private final Map<String, JobRun> own = new ConcurrentSkipListMap<>();
+    private final Semaphore slots = new Semaphore(MOST_AT_ONCE);
+    private final BackgroundLoop tending;
+
+    /** When each job of another owner was first seen with its last beat. Only for the thread that tends. */
+    private Map<JobRecords.Owned, Long> seen = Map.of();
+
+    JobRunner(BackupContext context, JobRecords records) {
+        this.context = context;
+        this.records = records;
+        this.tending = context.loop("jobs", BEAT, this::tend);
+    }
+
+    void serve(Job.Kind kind, JobWork work) {
+        works.put(kind, work);
+    }
+
+    /** Looks for jobs to take over. */
+    void wake() {
+        tending.wakeAfter(Duration.ZERO);
+    }
+
+    /** See {@link Archive#start}. */
+    Job start(Job job, long bytes) {
+        makeRoom(job);
+        JobRun run = new JobRun(context, records, Objects.requireNonNull(works.get(job.kind())), job);
+        String id = JobRecords.id(job.kind(), job.id());
+        if (own.putIfAbsent(id, run) != null) {
+            throw runs(run);
+        }
+        boolean isTaken = false;
+        try {
+            isTaken = run.take(0);
+            if (!isTaken) {
+                throw runs(run);
+            }
+            prepare(run);
+            if (bytes <= BackupContext.SMALL_BYTES) {
+                context.attempt(run.name(), run::attempt);
+            }
+            return run.job();
+        } finally {
+            if (isTaken && !run.isOver()) {
+                goOn(id, run);
+            } else {
+                own.remove(id, run);
+            }
+        }
+    }
+
+    private void prepare(JobRun run) {
+        tending.wakeAfter(BEAT);
+        try {
+            run.prepare();
+        } catch (StoreException failure) {
+            throw run.isOver()
+                    ? failure
+                    : new StoreException(
+                            ErrorCode.UNKNOWN_OUTCOME,
+                            "The request is accepted and may yet be done: " + failure.getMessage(),
+                            failure);
+        }
+    }
+
+    private static StoreException runs(JobRun run) {
+        return new StoreException(
+                ErrorCode.RESOURCE_IN_USE, "The request is refused, because " + run.name() + " is still running");
+    }
+
+    private void makeRoom(Job job) {
+        List<Job> others = records.all(job.kind());
+        if (others.stream().filter(other -> other.end() == null).count() >= MOST_RUNNING) {
+            throw new StoreException(
+                    ErrorCode.LIMIT_EXCEEDED,
+                    "Subscriber limit exceeded: only " + MOST_RUNNING + " such requests can be in progress at once");
+        }
+        others.stream()
+                .filter(other ->
+                        other.end() != null && other.end().time().plus(KEPT).isBefore(job.started()))
+                .forEach(old -> records.delete(old, 0));
+    }
+
+    private void goOn(String id, JobRun run) {
+        context.inBackground("job", () -> {
+            try {
+                while (!run.isOver()) {
+                    context.pause(run.pause());
+                    attemptInTurn(run);
+                }
+            } finally {
+                own.remove(id, run);
+            }
+        });
+    }
+
+    private void attemptInTurn(JobRun run) {
+        while (!slots.tryAcquire()) {
+            context.pause(Duration.ofMillis(100));
+        }
+        try {
+            context.attempt(run.name(), run::attempt);
+        } finally {
+            slots.release();
+        }
+    }
+
+    @Nullable
+    Job find(Job.Kind kind, String id) {
+        JobRun run = own.get(JobRecords.id(kind, id));
+        return run == null || run.isOver() ? records.find(kind, id) : run.job();
+    }
+
+    List<Job> all(Job.Kind kind) {
+        return records.all(kind);
+    }
+
+    /** Whether the request of a running job has a part. */
+    boolean isRunningWith(String name, String value) {
+        return records.running().stream()
+                .anyMatch(owned -> value.equals(owned.job().request().get(name)));
+    }
+
+    private @Nullable Duration tend() {
+        own.values().forEach(JobRun::beat);
+        if (context.host.leads()) {
+            long now = context.host.nanoTime();
+            Map<JobRecords.Owned, Long> others = new HashMap<>();
+            for (JobRecords.Owned owned : records.running()) {
+                long since = seen.getOrDefault(owned, now);
+                others.put(owned, since);
+                if (context.host.isAlone() || now - since >= SILENCE.toNanos()) {
+                    takeOver(owned);
+                }
+            }
+            seen = others;
+        }
+        return own.isEmpty() && context.host.isAlone() ? null : BEAT;
+    }
+
+    private void takeOver(JobRecords.Owned owned) {
+        JobWork work = works.get(owned.job().kind());
+        String id = JobRecords.id(owned.job().kind(), owned.job().id());
+        JobRun run = work == null ? null : new JobRun(context, records, work, owned.job());
+        if (run != null && !own.containsKey(id) && run.take(owned.owner())) {
+            own.put(id, run);
+            goOn(id, run);
+        }
+    }
+}

@@ -1,0 +1,230 @@
+package io.partita.engine.partitions.backup;
+
+import io.partita.engine.api.backup.Backup;
+import io.partita.engine.api.backup.BackupId;
+import io.partita.engine.api.backup.DriverTables;
+import io.partita.engine.api.backup.Job;
+import io.partita.engine.api.backup.JobWork;
+import io.partita.engine.api.backup.Labels;
+import io.partita.engine.api.backup.RecoveryWindow;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.partitions.archive.ArchiveFiles;
+import io.partita.engine.partitions.archive.Chain;
+import io.partita.engine.partitions.archive.Segment;
+import io.partita.engine.partitions.archive.SegmentWriter;
+import io.partita.engine.partitions.archive.StoredBackup;
+import io.partita.engine.partitions.archive.TimedNames;
+import io.partita.engine.partitions.catalog.Catalog;
+import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.routing.Cut;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Makes, finds and deletes backups. A backup is a base of its own, so it depends on nothing else in the archive. Safe for any number of threads. */
+final class OnDemandBackups implements JobWork {
+    private static final String NAME = "name";
+    private static final String TABLES = "tables";
+
+    private final BackupContext context;
+    private final BackupRecords records;
+    private final JobRunner jobs;
+    private final Archiver archiver;
+    private final Labels labels;
+
+    /** By label, the snapshots that were opened before the callers got their answers. A further attempt opens a later one. */
+    private final Map<String, Cut> cuts = new ConcurrentHashMap<>();
+
+    OnDemandBackups(BackupContext context, BackupRecords records, JobRunner jobs, Archiver archiver) {
+        this.context = context;
+        this.records = records;
+        this.jobs = jobs;
+        this.archiver = archiver;
+        this.labels = new Labels(context.host::random);
+    }
+
+    List<Backup> create(@Nullable String table, String name) {
+        Backup.checkName(name);
+        List<Table> tables = table != null
+                ? List.of(context.table(table))
+                : context.catalog().visible().tables().stream()
+                        .filter(each -> !DriverTables.PASSING.contains(each.name()))
+                        .toList();
+        if (tables.isEmpty()) {
+            return List.of();
+        }
+        ArchiveFiles unused = records.checkedFiles();
+        Instant now = context.host.now();
+        String label = labels.next(now);
+        String ids = tables.stream().map(each -> Integer.toString(each.id())).collect(Collectors.joining(" "));
+        Job job = new Job(Job.Kind.BACKUP, label, now, Map.of(NAME, name, TABLES, ids), null);
+        jobs.start(job, tables.stream().mapToLong(context::bytes).sum()).unlessFailed();
+        List<Backup> begun =
+                records.backups(label).stream().map(StoredBackup::backup).toList();
+        // A job that has failed in the background has removed them already. The caller learns why when it follows the
+        // job.
+        return begun.isEmpty()
+                ? tables.stream()
+                        .map(each ->
+                                stored(job, each, TimedNames.micros(now), null).backup())
+                        .toList()
+                : begun;
+    }
+
+    private List<Table> tables(Job job) {
+        Catalog catalog = context.catalog();
+        List<Table> tables = Stream.of(job.text(TABLES).split(" "))
+                .map(id -> catalog.table(Integer.parseInt(id)))
+                .filter(Objects::nonNull)
+                .toList();
+        if (tables.size() < job.text(TABLES).split(" ").length) {
+            throw new StoreException(
+                    ErrorCode.RESOURCE_NOT_FOUND, "A table was dropped or truncated before its backup was complete");
+        }
+        return tables;
+    }
+
+    @Override
+    public void prepare(Job job) {
+        List<Table> tables = tables(job);
+        Cut cut = context.cut(tables);
+        cuts.put(job.id(), cut);
+        tables.forEach(table -> records.put(stored(job, table, cut.time(), null)));
+    }
+
+    /** @param base null while the backup is being made */
+    private StoredBackup stored(Job job, Table table, long time, @Nullable Segment base) {
+        Backup backup = new Backup(
+                new BackupId(table.name(), job.id()),
+                job.text(NAME),
+                base == null ? Backup.State.CREATING : Backup.State.AVAILABLE,
+                TimedNames.instant(time),
+                null,
+                context.bytes(table),
+                base == null ? BackupContext.source(table, 0) : base.table());
+        return new StoredBackup(backup, table.id(), base == null ? null : new Chain(base.name(), null));
+    }
+
+    @Override
+    public void run(Run run) {
+        Job job = run.job();
+        Cut first = cuts.remove(job.id());
+        List<StoredBackup> earlier = records.backups(job.id());
+        if (first == null && earlier.stream().anyMatch(stored -> stored.backup().state() != Backup.State.CREATING)) {
+            // An earlier attempt has copied all tables, and a caller may rely on that copy.
+            publish(StoredBackup.in(records.files(), job.id()));
+            return;
+        }
+        List<Table> tables = tables(job);
+        Cut cut = first == null ? context.cut(tables) : first;
+        try {
+            ArchiveFiles archive = records.checkedFiles();
+            earlier.forEach(stored -> archive.delete(stored.folder()));
+            List<StoredBackup> copies = new ArrayList<>();
+            for (Table table : tables) {
+                SegmentWriter base = SegmentWriter.ofBase(
+                        archive, stored(job, table, cut.time(), null).folder(), cut.time(), context.host.random());
+                copies.add(stored(
+                        job,
+                        table,
+                        cut.time(),
+                        TableScan.copy(context, table, cut, base, archive, () -> run.count(Job.ITEMS, 1))));
+            }
+            StoredBackup.write(archive, copies);
+            publish(copies);
+        } finally {
+            context.store.release(cut.snapshot());
+        }
+    }
+
+    private void publish(List<StoredBackup> copies) {
+        copies.forEach(records::put);
+        // A restore of the whole database finds the tables in an inventory.
+        archiver.round();
+    }
+
+    @Override
+    public void abandon(Job job) {
+        records.backups(job.id()).stream()
+                .filter(stored -> stored.backup().state() == Backup.State.CREATING)
+                .forEach(this::delete);
+    }
+
+    List<StoredBackup> list(@Nullable String table) {
+        return records.backups().stream()
+                .filter(this::isShown)
+                .filter(stored -> table == null || stored.backup().id().table().equals(table))
+                .toList();
+    }
+
+    private boolean isShown(StoredBackup stored) {
+        Instant expires = stored.backup().expires();
+        return stored.backup().state() != Backup.State.DELETED
+                && (expires == null || expires.isAfter(context.host.now()));
+    }
+
+    StoredBackup find(BackupId id) {
+        return records.backups(id.label()).stream()
+                .filter(this::isShown)
+                .filter(stored -> stored.backup().id().equals(id))
+                .findFirst()
+                .orElseThrow(() -> new StoreException(ErrorCode.BACKUP_NOT_FOUND, "Backup not found: " + id));
+    }
+
+    /** The same for a backup whose items are needed. */
+    StoredBackup complete(BackupId id) {
+        StoredBackup stored = find(id);
+        if (stored.chain() == null) {
+            throw new StoreException(ErrorCode.BACKUP_IN_USE, "Backup is being created: " + id);
+        }
+        return stored;
+    }
+
+    void delete(BackupId id) {
+        StoredBackup stored = complete(id);
+        if (stored.backup().expires() != null) {
+            throw StoreException.validation("Invalid Request: User is not allowed to delete the system backup with arn "
+                    + id + ". It will automatically expire on "
+                    + stored.backup().expires().truncatedTo(ChronoUnit.SECONDS));
+        } else if (jobs.isRunningWith(Job.LABEL, id.label())) {
+            throw new StoreException(ErrorCode.BACKUP_IN_USE, "Backup is being used to restore table: " + id);
+        }
+        delete(stored);
+    }
+
+    /** If the archive is away, {@link Housekeeping} deletes the files later. */
+    private void delete(StoredBackup stored) {
+        records.put(stored.with(Backup.State.DELETED));
+        context.attempt("deleting the files of a backup", () -> {
+            records.files().delete(stored.folder());
+            records.delete(stored);
+        });
+    }
+
+    /** Keeps the last state of a table that is about to be dropped. The backup refers to its history. */
+    void keepDropped(Table table, History history) {
+        Instant time = TimedNames.instant(history.complete());
+        TableDescription.Size size = context.store.describeTable(table.name()).size();
+        Backup backup = new Backup(
+                new BackupId(table.name(), labels.next(time)),
+                table.name() + "$DeletedTableBackup",
+                Backup.State.AVAILABLE,
+                time,
+                time.plus(Duration.ofDays(RecoveryWindow.MOST_DAYS)),
+                size.bytes(),
+                BackupContext.source(table, size.items()));
+        StoredBackup stored = new StoredBackup(backup, table.id(), history.chain());
+        StoredBackup.write(records.files(), List.of(stored));
+        records.put(stored);
+    }
+}

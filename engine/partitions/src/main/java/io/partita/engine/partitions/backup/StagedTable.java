@@ -1,0 +1,120 @@
+package io.partita.engine.partitions.backup;
+
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.partitions.catalog.Catalog;
+import io.partita.engine.partitions.catalog.Index;
+import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.command.CatalogCommand;
+import io.partita.engine.partitions.partition.staging.CatalogRefusals;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The table that a job fills. It is hidden until it has all items and indexes, and then gets its name in one step. It is known by the time at which
+ * its job has started, so every step can be repeated.
+ */
+final class StagedTable {
+    private final BackupContext context;
+    private final TableDefinition definition;
+    private final Instant created;
+    private final String hidden;
+
+    StagedTable(BackupContext context, TableDefinition definition, Instant created) {
+        this.context = context;
+        this.definition = definition;
+        this.created = created;
+        this.hidden = Table.HIDDEN + definition.name();
+    }
+
+    private @Nullable Table own(String name) {
+        Table table = context.catalog().table(name);
+        return table != null && table.created().equals(created) ? table : null;
+    }
+
+    /** @throws StoreException RESOURCE_IN_USE if a table has the name, or is going to have it */
+    void checkFree() {
+        Catalog catalog = context.catalog();
+        if (catalog.table(hidden) != null || catalog.table(definition.name()) != null) {
+            throw CatalogRefusals.tableExists(definition.name());
+        }
+    }
+
+    /**
+     * Takes the name, and returns whether the items have yet to be put. Global indexes are filled afterwards, which is faster, and admits items that are
+     * older than an index and do not fit it.
+     *
+     * @throws StoreException RESOURCE_IN_USE
+     */
+    boolean reserve() {
+        Table table = own(hidden);
+        if (table != null) {
+            return table.globalIndexes().isEmpty();
+        } else if (own(definition.name()) != null) {
+            return false;
+        }
+        checkFree();
+        context.create(
+                definition
+                        .withName(hidden)
+                        .withIndexes(definition.indexes().stream()
+                                .filter(index -> !index.isGlobal())
+                                .toList()),
+                created);
+        return true;
+    }
+
+    ItemLoader loader() {
+        return new ItemLoader(context.store, context.store.describeTable(hidden), context::pause);
+    }
+
+    void publish() {
+
+        for (Table table = own(hidden); table != null; table = own(hidden)) {
+            context.checkOpen();
+            Table now = table;
+            IndexDefinition missing = definition.indexes().stream()
+                    .filter(index -> !isActive(now.index(index.name())))
+                    .findFirst()
+                    .orElse(null);
+            if (missing == null) {
+                rename(table);
+            } else if (table.index(missing.name()) == null) {
+                context.place(placement -> new CatalogCommand.CreateIndex(hidden, missing, placement));
+            } else {
+                context.engine.changes().awaitFilled(hidden, missing.name());
+            }
+        }
+        if (own(definition.name()) == null) {
+            throw new StoreException(
+                    ErrorCode.RESOURCE_NOT_FOUND, "Table " + definition.name() + " was dropped before it was complete");
+        }
+    }
+
+    private static boolean isActive(@Nullable Index index) {
+        return index != null && index.status() == TableDescription.Status.ACTIVE;
+    }
+
+    private void rename(Table table) {
+        try {
+            context.engine
+                    .changes()
+                    .make(new CatalogCommand.AlterTable(
+                            hidden, table.version(), table.definition().withName(definition.name())));
+        } catch (StoreException failure) {
+            // After a split or a move, the caller looks again.
+            if (!failure.isSchemaChanged()) {
+                throw failure;
+            }
+        }
+    }
+
+    void drop() {
+        if (own(hidden) != null) {
+            context.engine.changes().make(new CatalogCommand.DropTable(hidden));
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package io.partita.engine.partitions.routing;
+
+import io.partita.engine.partitions.catalog.Catalog;
+
+/** A catalog as callers see it: without its hidden tables. */
+public record VisibleTables(CatalogSource all) implements CatalogSource {
+    @Override
+    public Catalog catalog() {
+        return all.catalog().visible();
+    }
+
+    @Override
+    public Catalog refreshed() {
+        return all.refreshed().visible();
+    }
+
+    @Override
+    public boolean follow(int attempts) {
+        return all.follow(attempts);
+    }
+
+    @Override
+    public boolean awaitCommit(int attempts) {
+        return all.awaitCommit(attempts);
+    }
+
+    @Override
+    public int featureLevel() {
+        return all.featureLevel();
+    }
+}

@@ -1,0 +1,252 @@
+package io.partita.engine.remote.backup;
+
+import io.partita.engine.api.backup.Backup;
+import io.partita.engine.api.backup.BackupId;
+import io.partita.engine.api.backup.Backups;
+import io.partita.engine.api.backup.Job;
+import io.partita.engine.api.backup.RecoveryWindow;
+import io.partita.engine.api.backup.RestoreRequest;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.remote.client.CallEffect;
+import io.partita.engine.remote.client.Nodes;
+import io.partita.engine.remote.client.OtherTarget;
+import io.partita.engine.remote.error.ServiceErrors;
+import io.partita.engine.remote.probe.EndpointProbe;
+import io.partita.engine.remote.table.Backoff;
+import io.partita.engine.remote.table.Descriptions;
+import io.partita.engine.remote.value.EngineValues;
+import io.partita.engine.remote.value.WireValues;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.services.dynamodb.model.BackupDetails;
+import software.amazon.awssdk.services.dynamodb.model.BackupSummary;
+import software.amazon.awssdk.services.dynamodb.model.BackupType;
+import software.amazon.awssdk.services.dynamodb.model.BackupTypeFilter;
+import software.amazon.awssdk.services.dynamodb.model.ListBackupsResponse;
+import software.amazon.awssdk.services.dynamodb.model.PointInTimeRecoveryDescription;
+import software.amazon.awssdk.services.dynamodb.model.PointInTimeRecoveryStatus;
+import software.amazon.awssdk.services.dynamodb.model.TableStatus;
+
+/** Backups and restores with the operations of the protocol, and with those that only a Partita server knows. Safe to share between threads. */
+public final class RemoteBackups implements Backups {
+    /** The pause before a job is looked at again grows up to that of this many looks at a table. */
+    private static final int LOOKS = 6;
+
+    private final Nodes nodes;
+    private final EndpointProbe probe;
+    private final Backoff backoff;
+
+    public RemoteBackups(Nodes nodes, EndpointProbe probe, Backoff backoff) {
+        this.nodes = nodes;
+        this.probe = probe;
+        this.backoff = backoff;
+    }
+
+    @Override
+    public @Nullable RecoveryWindow window(String table) {
+        PointInTimeRecoveryDescription wire = nodes.call(
+                        CallEffect.READ,
+                        client -> client.describeContinuousBackups(request -> request.tableName(table)))
+                .continuousBackupsDescription()
+                .pointInTimeRecoveryDescription();
+        return wire == null || wire.pointInTimeRecoveryStatus() != PointInTimeRecoveryStatus.ENABLED
+                ? null
+                : new RecoveryWindow(
+                        Objects.requireNonNullElse(wire.recoveryPeriodInDays(), RecoveryWindow.MOST_DAYS),
+                        wire.earliestRestorableDateTime(),
+                        wire.latestRestorableDateTime());
+    }
+
+    @Override
+    public void keepHistory(String table, int days) {
+        nodes.call(
+                CallEffect.WRITE,
+                client -> client.updateContinuousBackups(request -> request.tableName(table)
+                        .pointInTimeRecoverySpecification(wanted -> wanted.pointInTimeRecoveryEnabled(days != 0)
+                                .recoveryPeriodInDays(days == 0 ? null : days))));
+    }
+
+    @Override
+    public List<Backup> create(@Nullable String table, String name) {
+        if (table != null) {
+            return List.of(backup(nodes.call(
+                            CallEffect.WRITE,
+                            client -> client.createBackup(
+                                    request -> request.tableName(table).backupName(name)))
+                    .backupDetails()));
+        }
+        requirePartita("backs up all tables at one moment");
+        String label = text(own(CallEffect.WRITE, "BackupDatabase", null, Map.of("name", name)), "label");
+        return list(null).stream()
+                .filter(backup -> backup.id().label().equals(label))
+                .toList();
+    }
+
+    private static Backup backup(BackupDetails wire) {
+        BackupId id = BackupId.ofArn(wire.backupArn());
+        if (id == null) {
+            throw new StoreException(
+                    ErrorCode.NOT_SUPPORTED,
+                    "The endpoint has a backup whose ARN is not of DynamoDB: " + wire.backupArn());
+        }
+        return new Backup(
+                id,
+                wire.backupName(),
+                Backup.State.valueOf(wire.backupStatusAsString()),
+                wire.backupCreationDateTime(),
+                wire.backupExpiryDateTime(),
+                Objects.requireNonNullElse(wire.backupSizeBytes(), 0L),
+                null);
+    }
+
+    /** Those of AWS Backup are left out, because only that service restores them. */
+    private List<BackupSummary> summaries(@Nullable String table) {
+        List<BackupSummary> all = new ArrayList<>();
+        String last = null;
+        do {
+            String after = last;
+            ListBackupsResponse page = nodes.call(
+                    CallEffect.READ,
+                    client -> client.listBackups(request -> request.tableName(table)
+                            .backupType(BackupTypeFilter.ALL)
+                            .exclusiveStartBackupArn(after)));
+            page.backupSummaries().stream()
+                    .filter(summary -> summary.backupType() != BackupType.AWS_BACKUP)
+                    .forEach(all::add);
+            last = page.lastEvaluatedBackupArn();
+        } while (last != null);
+        return all;
+    }
+
+    private static Backup backup(BackupSummary wire) {
+        return backup(BackupDetails.builder()
+                .backupArn(wire.backupArn())
+                .backupName(wire.backupName())
+                .backupStatus(wire.backupStatus())
+                .backupCreationDateTime(wire.backupCreationDateTime())
+                .backupExpiryDateTime(wire.backupExpiryDateTime())
+                .backupSizeBytes(wire.backupSizeBytes())
+                .build());
+    }
+
+    @Override
+    public List<Backup> list(@Nullable String table) {
+        return summaries(table).stream()
+                .map(RemoteBackups::backup)
+                .sorted(Comparator.comparing(backup -> backup.id().label()))
+                .toList();
+    }
+
+    /** The table may be gone, so only the list knows the ARN. */
+    private BackupSummary find(BackupId id) {
+        return summaries(id.table()).stream()
+                .filter(summary -> id.equals(BackupId.ofArn(summary.backupArn())))
+                .findFirst()
+                .orElseThrow(() -> new StoreException(ErrorCode.BACKUP_NOT_FOUND, "Backup not found: " + id));
+    }
+
+    @Override
+    public Backup describe(BackupId id) {
+        return backup(find(id));
+    }
+
+    @Override
+    public void delete(BackupId id) {
+        String arn = find(id).backupArn();
+        nodes.call(CallEffect.WRITE, client -> client.deleteBackup(request -> request.backupArn(arn)));
+    }
+
+    @Override
+    public TableDescription restore(RestoreRequest restore) {
+        if (restore.overrides() != null) {
+            throw new StoreException(
+                    ErrorCode.NOT_SUPPORTED, "Only a store in this process takes overrides for a restore");
+        } else if (restore.label() != null) {
+            String arn = find(new BackupId(restore.source(), restore.label())).backupArn();
+            return Descriptions.ofKeys(nodes.call(
+                            CallEffect.WRITE,
+                            client -> client.restoreTableFromBackup(
+                                    request -> request.backupArn(arn).targetTableName(restore.target())))
+                    .tableDescription());
+        }
+        return Descriptions.ofKeys(nodes.call(
+                        CallEffect.WRITE,
+                        client -> client.restoreTableToPointInTime(request -> request.sourceTableName(restore.source())
+                                .targetTableName(restore.target())
+                                .restoreDateTime(restore.time())
+                                .useLatestRestorableTime(restore.time() == null ? true : null)))
+                .tableDescription());
+    }
+
+    @Override
+    public void verify(String table) {
+        requirePartita("verifies its archive");
+        Item unused = own(CallEffect.WRITE, "VerifyArchive", table, Map.of());
+    }
+
+    @Override
+    public Progress follow(Job.Kind kind, String table, String label) {
+        Progress progress = probe.isPartita() ? ofPartita(kind, table, label) : ofService(kind, table, label);
+        if (!progress.isDone()) {
+            backoff.pause(probe.isPartita() ? LOOKS : 2 * LOOKS);
+        }
+        return progress;
+    }
+
+    private Progress ofPartita(Job.Kind kind, String table, String label) {
+        Item job = own(CallEffect.READ, "FollowJob", table, Map.of("kind", kind.name(), "label", label));
+        if (job.get("items") instanceof AttributeValue.NumberValue items) {
+            return new Progress(
+                    AttributeValue.of(true).equals(job.get("done")),
+                    items.value().longValue());
+        }
+        throw new StoreException(
+                ServiceErrors.named(text(job, "failure")).orElse(ErrorCode.INTERNAL), text(job, "message"));
+    }
+
+    /** The service does not say how far it has come. */
+    private Progress ofService(Job.Kind kind, String table, String label) {
+        return new Progress(
+                kind == Job.Kind.BACKUP
+                        ? describe(new BackupId(table, label)).state() != Backup.State.CREATING
+                        : nodes.call(
+                                                CallEffect.READ,
+                                                client -> client.describeTable(request -> request.tableName(table)))
+                                        .table()
+                                        .tableStatus()
+                                != TableStatus.CREATING,
+                0);
+    }
+
+    private Item own(CallEffect effect, String operation, @Nullable String table, Map<String, String> parameters) {
+        Map<String, AttributeValue> key = new TreeMap<>();
+        parameters.forEach((name, text) -> key.put(name, AttributeValue.of(text)));
+        return EngineValues.item(nodes.call(
+                        effect,
+                        client -> client.getItem(request -> request.tableName(table)
+                                .key(WireValues.of(Item.of(key)))
+                                .overrideConfiguration(OtherTarget.own(operation))))
+                .item());
+    }
+
+    private static String text(Item item, String name) {
+        return item.get(name) instanceof AttributeValue.StringValue text ? text.value() : "";
+    }
+
+    private void requirePartita(String ability) {
+        if (!probe.isPartita()) {
+            throw new StoreException(
+                    ErrorCode.NOT_SUPPORTED,
+                    probe.get().endpoint() + " knows no request that " + ability + "; a Partita server does");
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package io.partita.planner.bind.definition;
+
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Statement;
+import io.partita.planner.model.catalog.Named;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.Execution.Warning;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Binds the statements about backups. Their tables may have been dropped. */
+public final class BackupBinder {
+    private final SqlCatalog catalog;
+    private final DefinedNames names;
+    private final Function<Expression, Scalar> times;
+
+    /** @param times binds a constant timestamp */
+    public BackupBinder(SqlCatalog catalog, Function<Expression, Scalar> times, Consumer<Warning> warnings) {
+        this.catalog = catalog;
+        this.names = new DefinedNames(catalog, warnings);
+        this.times = times;
+    }
+
+    /** The plan of such a statement; null for any other. */
+    public @Nullable Plan bind(Statement statement) {
+        if (statement instanceof Statement.CreateBackup backup) {
+            return new Plan.BackingUp(
+                    backup.table().map(table -> catalog.table(table).name()).orElse(null),
+                    backup.name().orElse(null));
+        } else if (statement instanceof Statement.DropBackup drop) {
+            return new Plan.DroppingBackup(drop.name(), drop.ifExists());
+        } else if (statement instanceof Statement.ShowBackups show) {
+            return new Plan.Showing(
+                    Plan.Subject.BACKUPS, show.table().map(this::source).orElse(null));
+        }
+        return statement instanceof Statement.Restore restore ? restore(restore) : null;
+    }
+
+    private String source(Identifier name) {
+        Named named = names.colliding(name);
+        if (named instanceof View view) {
+            throw view.isNoTable(name.position());
+        }
+        return named == null ? name.text() : named.name();
+    }
+
+    private Plan restore(Statement.Restore restore) {
+        Named taken = names.colliding(restore.target());
+        if (taken != null) {
+            throw new QueryException(
+                    QueryErrorCode.DUPLICATE_TABLE,
+                    "there is a " + (taken instanceof View ? "view" : "table") + " \"" + taken.name()
+                            + "\" already; a restore needs a new name",
+                    restore.target().position());
+        }
+        String source =
+                restore.time().isPresent() ? catalog.table(restore.source()).name() : source(restore.source());
+        return new Plan.Restoring(
+                source,
+                !restore.source().quoted(),
+                restore.target().text(),
+                restore.time().map(times).orElse(null),
+                restore.backup().orElse(null));
+    }
+}

@@ -1,0 +1,121 @@
+package io.partita.shell.backup;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.backup.SourceTable;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.StreamSettings;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.TableSettings;
+import io.partita.engine.partitions.archive.ArchivedDatabase.Restorable;
+import io.partita.engine.partitions.backup.ItemLoader;
+import io.partita.shell.progress.Progress;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Restores tables from an archive into another database, with their streams, times to live, tags and point-in-time recovery. All tables are filled under
+ * other names first, so a damaged file or a stopped process leaves none that looks whole.
+ */
+public final class DatabaseRestore {
+    private static final String FILLED = "partita_restoring_";
+    private static final int ITEMS_BETWEEN_REPORTS = 1_000;
+
+    private final ItemStore store;
+    private final Progress progress;
+    private long items;
+
+    public DatabaseRestore(ItemStore store, Progress progress) {
+        this.store = store;
+        this.progress = progress;
+    }
+
+    /**
+     * Restores the tables.
+     *
+     * @throws StoreException RESOURCE_IN_USE if one of them exists; CORRUPTION with the name of a file
+     */
+    public void run(List<Restorable> tables) {
+        if (!store.capabilities().tableChanges()) {
+            throw new StoreException(
+                    ErrorCode.NOT_SUPPORTED,
+                    "A database is restored into Partita, not into "
+                            + store.capabilities().endpoint());
+        }
+        List<String> existing = store.listTables();
+        tables.stream()
+                .map(Restorable::name)
+                .filter(existing::contains)
+                .findFirst()
+                .ifPresent(name -> {
+                    throw new StoreException(
+                            ErrorCode.RESOURCE_IN_USE,
+                            "The database has a table " + name + " already; restore into an empty one");
+                });
+        dropFilled();
+        try {
+            for (int i = 0; i < tables.size(); i++) {
+                fill(tables.get(i), FILLED + i);
+            }
+        } catch (StoreException failure) {
+            dropFilled();
+            throw failure;
+        }
+        progress.end(items);
+        for (int i = 0; i < tables.size(); i++) {
+            TableDescription filled = store.describeTable(FILLED + i);
+            store.updateTable(new TableUpdate.Alter(
+                    filled.name(),
+                    tables.get(i).name(),
+                    filled.definition().schema(),
+                    null,
+                    filled.schemaStatus().version()));
+        }
+        tables.forEach(table -> switchOn(table.name(), table.table()));
+    }
+
+    private void dropFilled() {
+        store.listTables().stream().filter(name -> name.startsWith(FILLED)).forEach(store::deleteTable);
+    }
+
+    private void fill(Restorable table, String name) {
+        TableDefinition source = table.table().definition();
+        TableDefinition plain = source.withName(name)
+                .withSettings(TableSettings.DEFAULT)
+                .withIndexes(source.indexes().stream()
+                        .filter(index -> !index.isGlobal())
+                        .toList());
+        ItemLoader loader =
+                new ItemLoader(store, store.createTable(plain), pause -> LockSupport.parkNanos(pause.toNanos()));
+        table.items().read(() -> {}, item -> {
+            loader.accept(item);
+            if (++items % ITEMS_BETWEEN_REPORTS == 0) {
+                progress.at(-1, items);
+            }
+        });
+        loader.flush();
+        source.indexes().stream()
+                .filter(IndexDefinition::isGlobal)
+                .forEach(index -> store.updateTable(new TableUpdate.AddIndex(name, index)));
+    }
+
+    private void switchOn(String name, SourceTable source) {
+        TableSettings settings = source.definition().settings();
+        if (!settings.withStream(StreamSettings.NONE).equals(TableSettings.DEFAULT)) {
+            store.updateTable(new TableUpdate.Configure(name, settings));
+        }
+        if (settings.stream().isOn()) {
+            store.updateTable(
+                    new TableUpdate.SwitchStream(name, settings.stream().view()));
+        }
+        if (source.expiry() != null) {
+            store.updateTable(new TableUpdate.SwitchTimeToLive(name, source.expiry(), true));
+        }
+        if (source.recoveryDays() > 0) {
+            store.backups().keepHistory(name, source.recoveryDays());
+        }
+    }
+}

@@ -1,0 +1,129 @@
+package io.partita.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.Comparator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Backups of a directory whose archive is elsewhere, and its restore when the directory is lost. */
+final class BackupCommandTest {
+    @TempDir
+    private Path directory;
+
+    private String data;
+    private Path archive;
+
+    @BeforeEach
+    void write() {
+        archive = directory.resolve("archive");
+        data = "jdbc:partita:file:" + directory.resolve("data") + "?archive=" + archive;
+        sql(data, """
+            CREATE TABLE orders (id BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY, customer VARCHAR(20) NOT NULL, expires BIGINT) WITH (pitr = 7, stream = 'keys', ttl = expires);
+            CREATE INDEX by_customer ON orders (customer);
+            CREATE VIEW customers AS SELECT customer FROM orders;
+            CREATE TABLE notes (id INT PRIMARY KEY);
+            INSERT INTO orders (customer) VALUES ('ann'), ('bob');
+            INSERT INTO notes VALUES (1)""");
+    }
+
+    private static String sql(Object url, String script) {
+        return done("sql", url, "-P", "scanPolicy=allow", "--format", "csv", "-e", script);
+    }
+
+    private static String done(Object... words) {
+        CommandRun run = CommandRun.of(words);
+        assertThat(run.code()).as(run.errors()).isZero();
+        return run.output();
+    }
+
+    private static String failed(int code, Object... words) {
+        CommandRun run = CommandRun.of(words);
+        assertThat(run.code()).as(run.errors()).isEqualTo(code);
+        return run.output() + run.errors();
+    }
+
+    @Test
+    void aTableIsRestoredFromABackupOrToATime() {
+        assertThat(done("backup", "create", "orders", "--name", "first", "--url", data))
+                .startsWith("Backup first (")
+                .contains("has orders");
+        sql(data, "DELETE FROM orders WHERE id = 1");
+        String time = OffsetDateTime.now(ZoneOffset.ofHours(2)).toString().replace('T', ' ');
+        sql(data, "TRUNCATE orders");
+
+        done("backup", "restore", "orders", "--as", "both", "--backup", "first", "--url", data);
+        done("backup", "restore", "orders", "--as", "one", "--at", time, "--url", data);
+        assertThat(sql(data, "SELECT (SELECT COUNT(*) FROM \"both\") AS a, (SELECT MAX(customer) FROM one) AS b"))
+                .contains("2,\"bob\"");
+        assertThat(done("backup", "list", "orders", "--url", data).lines())
+                .hasSize(3)
+                .anyMatch(line -> line.contains("(continuous)"))
+                .anyMatch(line -> line.contains(" first "));
+        assertThat(done("backup", "verify", "--url", data)).contains("orders: sound");
+        assertThat(directory.resolve("data/archive")).doesNotExist();
+    }
+
+    @Test
+    void aDatabaseIsRestoredFromItsArchiveAlone() {
+        Path restored = directory.resolve("restored");
+        assertThat(failed(1, "backup", "restore", "--archive", archive, "--url", restored))
+                .contains("neither a history nor a backup of notes; add --skip-missing");
+        assertThat(restored).doesNotExist();
+        done("backup", "create", "--url", data);
+        sql(data, "INSERT INTO orders (customer) VALUES ('cy'); INSERT INTO notes VALUES (2)");
+
+        assertThat(done("backup", "restore", "--archive", archive, "--url", restored))
+                .contains("notes: as at ", ", from backup ");
+        assertThat(sql(restored, "SHOW CREATE TABLE orders")).isEqualTo(sql(data, "SHOW CREATE TABLE orders"));
+        assertThat(sql(
+                        restored,
+                        "INSERT INTO orders (customer) VALUES ('dan'); SELECT (SELECT COUNT(*) FROM customers) AS a, (SELECT id FROM orders WHERE customer = 'dan') AS b,"
+                                + " (SELECT COUNT(*) FROM notes) AS c"))
+                .contains("4,4,1");
+        assertThat(failed(1, "backup", "restore", "--archive", archive, "--url", restored))
+                .contains("restore into an empty one");
+    }
+
+    @Test
+    void aDamagedFileIsNamedAndLeavesNoTable() throws IOException {
+        Path damaged;
+        try (Stream<Path> files = Files.walk(archive)) {
+            damaged = files.filter(file -> file.toString().endsWith(".0"))
+                    .max(Comparator.comparing(Path::getFileName))
+                    .orElseThrow();
+        }
+        Files.write(damaged, new byte[] {1}, StandardOpenOption.APPEND);
+        String finding = damaged.getFileName() + " of the archive " + archive + " is damaged";
+        Path restored = directory.resolve("restored");
+
+        assertThat(failed(1, "backup", "verify", "--archive", archive)).contains(finding);
+        assertThat(failed(1, "backup", "verify", "--url", data)).contains(finding);
+        assertThat(failed(1, "backup", "restore", "--archive", archive, "--skip-missing", "--url", restored))
+                .contains(finding);
+        assertThat(sql(restored, "SHOW TABLES").lines()).hasSize(1);
+    }
+
+    @Test
+    void wrongUsageNamesTheCure() {
+        assertThat(failed(2, "backup", "list")).contains("either --url of a database, or --archive");
+        assertThat(failed(2, "backup", "create", "--url", directory.resolve("typo")))
+                .contains("there is no database in");
+        assertThat(failed(2, "backup", "restore", "orders", "--url", data)).contains("--as");
+        assertThat(failed(2, "backup", "restore", "orders", "--as", "old", "--at", "yesterday", "--url", data))
+                .contains("such as 2026-05-17T09:30:00Z");
+        assertThat(failed(1, "backup", "restore", "orders", "--as", "old", "--at", "2020-01-01 00:00", "--url", data))
+                .contains("must be within");
+        assertThat(failed(1, "backup", "list", "--archive", directory)).contains("holds no archive");
+        assertThat(failed(1, "backup", "verify", "notes", "--url", data))
+                .contains("neither a backup nor point-in-time recovery");
+    }
+}
