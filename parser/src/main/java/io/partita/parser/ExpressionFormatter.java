@@ -126,6 +126,11 @@ final class ExpressionFormatter {
         enclosedIf(Strength.of(expression).compareTo(needed) < 0, expression);
     }
 
+    /** A subquery has parentheses of its own, and a second pair would be read as a part of it. */
+    void inParentheses(Expression expression) {
+        enclosedIf(!(expression instanceof ScalarSubquery), expression);
+    }
+
     private void enclosedIf(boolean parentheses, Expression expression) {
         sql.addIf(parentheses, "(");
         expression(expression);

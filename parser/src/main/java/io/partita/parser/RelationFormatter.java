@@ -56,9 +56,8 @@ final class RelationFormatter {
     private void changes(Relation.Changes changes) {
         sql.add("CHANGES(").name(changes.table()).add(")");
         changes.since().ifPresent(since -> {
-            sql.add(" SINCE (");
-            formatters.expressions().expression(since);
-            sql.add(")");
+            sql.add(" SINCE ");
+            formatters.expressions().inParentheses(since);
         });
         sql.addIf(changes.follows(), " FOLLOW");
         changes.alias().ifPresent(alias -> sql.add(" AS ").name(alias));

@@ -207,9 +207,8 @@ final class StatementDispatch {
     private void restore(Statement.Restore restore) {
         sql.add("RESTORE TABLE ").name(restore.source()).add(" AS ").name(restore.target());
         restore.time().ifPresent(time -> {
-            sql.add(" AT TIMESTAMP (");
-            formatters.expressions().expression(time);
-            sql.add(")");
+            sql.add(" AT TIMESTAMP ");
+            formatters.expressions().inParentheses(time);
         });
         sql.addIf(restore.backup().isPresent(), " FROM BACKUP");
         restore.backup()

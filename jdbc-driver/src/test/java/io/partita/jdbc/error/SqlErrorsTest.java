@@ -49,6 +49,10 @@ class SqlErrorsTest {
             expect(ErrorCode.SNAPSHOT_GONE, "72000", SQLTransientException.class),
             expect(ErrorCode.TRIMMED, "72000", SQLNonTransientException.class),
             expect(ErrorCode.ITERATOR_EXPIRED, "72000", SQLNonTransientException.class),
+            expect(ErrorCode.BACKUP_NOT_FOUND, "42704", SQLSyntaxErrorException.class),
+            expect(ErrorCode.BACKUP_IN_USE, "55006", SQLNonTransientException.class),
+            expect(ErrorCode.RECOVERY_OFF, "55000", SQLNonTransientException.class),
+            expect(ErrorCode.OUTSIDE_WINDOW, "22008", SQLDataException.class),
             expect(ErrorCode.UNKNOWN_OUTCOME, "08007", SQLNonTransientConnectionException.class),
             expect(ErrorCode.INTERNAL, "XX000", SQLNonTransientException.class)));
 
@@ -68,9 +72,12 @@ class SqlErrorsTest {
         assertIs(SqlErrors.of(QueryException.of(failure)), expected.state(), expected.type());
         assertThat((Throwable) SqlErrors.of(failure))
                 .hasMessage(
-                        code == ErrorCode.SNAPSHOT_GONE
-                                ? "what happened. Run the statement or its transaction again; if it takes longer than snapshotAge, raise that"
-                                : "what happened")
+                        switch (code) {
+                            case SNAPSHOT_GONE ->
+                                "what happened. Run the statement or its transaction again; if it takes longer than snapshotAge, raise that";
+                            case RECOVERY_OFF -> "what happened. Switch it on with ALTER TABLE ... SET (pitr = true)";
+                            default -> "what happened";
+                        })
                 .hasCause(failure);
     }
 

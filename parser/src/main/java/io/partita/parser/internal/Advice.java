@@ -115,7 +115,8 @@ final class Advice {
     /** What another database would have taken, or a word that is nearly one of ours. */
     private String onHabit(int at) {
         for (int i = at; i >= Math.max(0, at - 1); i--) {
-            if (tokens.type(i) == PartitaLexer.IDENTIFIER
+            boolean isDatabase = tokens.type(i) == PartitaLexer.DATABASE && tokens.type(i - 1) != PartitaLexer.BACKUP;
+            if ((tokens.type(i) == PartitaLexer.IDENTIFIER || isDatabase)
                     && !ForeignWords.within(word(i)).isEmpty()) {
                 return ForeignWords.within(word(i));
             }

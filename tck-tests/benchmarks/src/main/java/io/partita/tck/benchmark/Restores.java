@@ -1,5 +1,7 @@
 package io.partita.tck.benchmark;
 
+import com.sun.management.GarbageCollectorMXBean;
+import com.sun.management.GcInfo;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.backup.Archive;
 import io.partita.jdbc.open.ConnectionUrl;
@@ -137,13 +139,22 @@ final class Restores {
         }
     }
 
+    /** What the latest collection of each collector has left. */
     private static long heapAfterCollections() {
-        return ManagementFactory.getMemoryPoolMXBeans().stream()
+        List<String> heap = ManagementFactory.getMemoryPoolMXBeans().stream()
                 .filter(pool -> pool.getType() == MemoryType.HEAP)
-                .map(MemoryPoolMXBean::getCollectionUsage)
+                .map(MemoryPoolMXBean::getName)
+                .toList();
+        return ManagementFactory.getPlatformMXBeans(GarbageCollectorMXBean.class).stream()
+                .map(GarbageCollectorMXBean::getLastGcInfo)
                 .filter(Objects::nonNull)
-                .mapToLong(MemoryUsage::getUsed)
-                .sum();
+                .map(GcInfo::getMemoryUsageAfterGc)
+                .mapToLong(pools -> heap.stream()
+                        .map(pools::get)
+                        .mapToLong(MemoryUsage::getUsed)
+                        .sum())
+                .max()
+                .orElse(0);
     }
 
     private static void partita(String... arguments) {

@@ -88,8 +88,8 @@ public final class DatabaseRestore {
                 .withIndexes(source.indexes().stream()
                         .filter(index -> !index.isGlobal())
                         .toList());
-        ItemLoader loader =
-                new ItemLoader(store, store.createTable(plain), pause -> LockSupport.parkNanos(pause.toNanos()));
+        ItemLoader loader = new ItemLoader(
+                store, store.createTable(plain), pause -> LockSupport.parkNanos(pause.toNanos()), Runnable::run);
         table.items().read(() -> {}, item -> {
             loader.accept(item);
             if (++items % ITEMS_BETWEEN_REPORTS == 0) {

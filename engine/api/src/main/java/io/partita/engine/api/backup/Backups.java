@@ -1,6 +1,5 @@
 package io.partita.engine.api.backup;
 
-import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.table.TableDescription;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -61,7 +60,7 @@ public interface Backups {
     /** How many items a job has read or written. */
     record Progress(boolean isDone, long items) {}
 
-    /** Follows a job to its end, and returns its number of items. If the caller's {@link CallLimit} ends the wait, the job goes on. */
+    /** Follows a job to its end, and returns its number of items. If {@code onProgress} throws, the wait ends and the job goes on. */
     default long await(Job.Kind kind, String table, String label, LongConsumer onProgress) {
         while (true) {
             Progress progress = follow(kind, table, label);
@@ -69,7 +68,6 @@ public interface Backups {
             if (progress.isDone()) {
                 return progress.items();
             }
-            CallLimit.current().check();
         }
     }
 }

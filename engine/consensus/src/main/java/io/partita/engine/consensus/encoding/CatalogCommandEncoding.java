@@ -109,7 +109,7 @@ final class CatalogCommandEncoding {
             writer.writeSigned(expiry.nowMillis());
         } else if (command instanceof CatalogCommand.KeepHistory keep) {
             writer.writeString(keep.table());
-            writer.writeVariable(keep.days());
+            writer.writeSigned(keep.days());
             writer.writeSigned(keep.nowMillis());
         } else if (command instanceof AgeStreams age) {
             writer.writeSigned(age.nowMillis());
@@ -238,7 +238,7 @@ final class CatalogCommandEncoding {
                 new SwitchTimeToLive(
                         reader.readString(), reader.readString(), reader.readFlag(), reader.readSignedLong());
             case KEEP_HISTORY ->
-                new CatalogCommand.KeepHistory(reader.readString(), reader.readVariableInt(), reader.readSignedLong());
+                new CatalogCommand.KeepHistory(reader.readString(), reader.readSignedInt(), reader.readSignedLong());
             case AGE_STREAMS -> new AgeStreams(reader.readSignedLong());
             case RENEW_TABLE -> new RenewTable(reader.readSignedInt());
             case ADOPT_TABLE -> new AdoptTable(TableEncoding.decode(ItemEncoding.decode(reader.readBytes())));

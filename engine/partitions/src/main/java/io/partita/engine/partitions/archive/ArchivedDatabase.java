@@ -115,7 +115,7 @@ public record ArchivedDatabase(ArchiveFiles archive) {
         List<Segment> log = table.items().log();
         return ChainCheck.of(
                 archive,
-                new Chain(
+                new SegmentChain(
                         table.items().base().name(),
                         log.isEmpty() ? null : log.get(log.size() - 1).name()),
                 () -> {});

@@ -19,7 +19,7 @@ public final class ChainCheck {
      * @return the number of files
      * @throws StoreException CORRUPTION with the name of the first file that is missing, doubled or damaged
      */
-    public static long of(ArchiveFiles archive, Chain chain, Runnable check) {
+    public static long of(ArchiveFiles archive, SegmentChain chain, Runnable check) {
         Set<String> sound = new HashSet<>();
         archive.names(chain.folder(), "").forEach(name -> {
             check.run();
@@ -35,7 +35,7 @@ public final class ChainCheck {
         };
         require.accept(chain.base() + Segment.MANIFEST);
         List<String> bases =
-                Segment.listed(archive, chain.folder() + Chain.BASES, 0).toList();
+                Segment.listed(archive, chain.folder() + SegmentChain.BASES, 0).toList();
         long oldest = TimedNames.time(bases.isEmpty() ? chain.base() : bases.get(0));
         // What is older than the oldest base has been pruned.
         Consumer<@Nullable String> requireKept = name -> {
@@ -44,7 +44,7 @@ public final class ChainCheck {
             }
         };
         requireKept.accept(chain.head());
-        Stream.concat(bases.stream(), Segment.listed(archive, chain.folder() + Chain.LOG, oldest))
+        Stream.concat(bases.stream(), Segment.listed(archive, chain.folder() + SegmentChain.LOG, oldest))
                 .forEach(name -> {
                     check.run();
                     Segment segment = Segment.read(archive, name);

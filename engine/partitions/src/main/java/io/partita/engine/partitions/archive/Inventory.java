@@ -18,7 +18,7 @@ public record Inventory(long time, List<Entry> tables) {
      * @param chain null if it has no history that is complete up to that time
      */
     public record Entry(
-            String name, int id, Instant created, @Nullable Chain chain) {}
+            String name, int id, Instant created, @Nullable SegmentChain chain) {}
 
     public Inventory {
         tables = List.copyOf(tables);
@@ -51,7 +51,7 @@ public record Inventory(long time, List<Entry> tables) {
                                                 table.text("name"),
                                                 table.integer("id"),
                                                 Document.time(table, "created"),
-                                                Chain.in(table, "chain")))
+                                                SegmentChain.in(table, "chain")))
                                         .toList()));
     }
 

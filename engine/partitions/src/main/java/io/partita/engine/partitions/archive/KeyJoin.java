@@ -6,15 +6,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Walks two cursors that are sorted by key, and stops at each key that one of them has. For one thread. */
 public final class KeyJoin {
-    private final ItemCursor leftCursor;
-    private final ItemCursor rightCursor;
-    private ItemCursor.@Nullable Version left;
-    private ItemCursor.@Nullable Version right;
+    private final VersionCursor leftCursor;
+    private final VersionCursor rightCursor;
+    private VersionCursor.@Nullable Version left;
+    private VersionCursor.@Nullable Version right;
 
     /** Negative if only the left one has the current key, positive if only the right one has it. */
     private int order;
 
-    public KeyJoin(ItemCursor left, ItemCursor right) {
+    public KeyJoin(VersionCursor left, VersionCursor right) {
         this.leftCursor = left;
         this.rightCursor = right;
     }
@@ -31,16 +31,16 @@ public final class KeyJoin {
         return left != null || right != null;
     }
 
-    public ItemCursor.@Nullable Version left() {
+    public VersionCursor.@Nullable Version left() {
         return order <= 0 ? left : null;
     }
 
-    public ItemCursor.@Nullable Version right() {
+    public VersionCursor.@Nullable Version right() {
         return order >= 0 ? right : null;
     }
 
     /** The item of a version, or null if there is none or it is a deletion. */
-    public static @Nullable Item item(ItemCursor.@Nullable Version version) {
+    public static @Nullable Item item(VersionCursor.@Nullable Version version) {
         return version == null ? null : version.item();
     }
 }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The last change of each item between two times, in the order of the keys. A log is not sorted by key, so it goes through an ordered store: on the heap if
  * it is small, and otherwise in a temporary directory.
  */
-final class LatestChanges implements ItemCursor {
+final class LatestChanges implements VersionCursor {
     private static final long HEAP_BYTES = 16 << 20;
     private static final int BATCH_BYTES = 1 << 20;
     private static final StoreBudget BUDGET = new StoreBudget(8 << 20, 32 << 20, 0);
@@ -59,7 +59,7 @@ final class LatestChanges implements ItemCursor {
         }
     }
 
-    private void add(ItemCursor segment, long after, long upTo, Runnable check) {
+    private void add(VersionCursor segment, long after, long upTo, Runnable check) {
         for (boolean hasMore = true; hasMore; ) {
             check.run();
             WriteBatch batch = new WriteBatch();

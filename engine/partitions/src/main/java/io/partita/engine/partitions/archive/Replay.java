@@ -30,10 +30,10 @@ public record Replay(ArchiveFiles archive, Segment base, List<Segment> log, long
      *
      * @param check throws if the work has to stop
      */
-    public ItemCursor items(Runnable check) {
-        ItemCursor changes = LatestChanges.of(archive, log, base.to(), time, check);
+    public VersionCursor items(Runnable check) {
+        VersionCursor changes = LatestChanges.of(archive, log, base.to(), time, check);
         KeyJoin both = new KeyJoin(new SegmentCursor(archive, base), changes);
-        return new ItemCursor() {
+        return new VersionCursor() {
             @Override
             public @Nullable Version next() {
                 while (both.next()) {
@@ -54,21 +54,21 @@ public record Replay(ArchiveFiles archive, Segment base, List<Segment> log, long
 
     /** Reads the items in the order of their keys. */
     public void read(Runnable check, Consumer<Item> reader) {
-        try (ItemCursor items = items(check)) {
-            for (ItemCursor.Version version = items.next(); version != null; version = items.next()) {
+        try (VersionCursor items = items(check)) {
+            for (VersionCursor.Version version = items.next(); version != null; version = items.next()) {
                 reader.accept(ItemEncoding.decode(version.bytes()));
             }
         }
     }
 
     /** Reads the items that are different at a later time of the same chain. */
-    public void compare(Chain chain, long later, Runnable check, Consumer<Archive.Difference> reader) {
+    public void compare(SegmentChain chain, long later, Runnable check, Consumer<Archive.Difference> reader) {
         Keyspace keys = Keyspace.ofTable(0, base.table().definition().key());
-        try (ItemCursor items = items(check);
-                ItemCursor changes =
+        try (VersionCursor items = items(check);
+                VersionCursor changes =
                         LatestChanges.of(archive, chain.between(archive, time, later), time, later, check)) {
             for (KeyJoin both = new KeyJoin(items, changes); both.next(); check.run()) {
-                ItemCursor.Version change = both.right();
+                VersionCursor.Version change = both.right();
                 Item before = KeyJoin.item(both.left());
                 Item after = KeyJoin.item(change);
                 if (change != null && !Objects.equals(before, after)) {

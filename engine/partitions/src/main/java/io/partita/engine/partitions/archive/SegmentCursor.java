@@ -4,7 +4,7 @@ import io.partita.engine.storage.item.ByteReader;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the records of a segment, one file at a time. */
-final class SegmentCursor implements ItemCursor {
+final class SegmentCursor implements VersionCursor {
     private final ArchiveFiles archive;
     private final Segment segment;
     private ByteReader records = new ByteReader(new byte[0], 0, 0, "");

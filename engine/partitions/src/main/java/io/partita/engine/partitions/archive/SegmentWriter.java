@@ -23,11 +23,11 @@ public final class SegmentWriter {
     }
 
     public static SegmentWriter ofBase(ArchiveFiles archive, String folder, long time, long random) {
-        return new SegmentWriter(archive, TimedNames.unique(folder + Chain.BASES, time, random));
+        return new SegmentWriter(archive, TimedNames.unique(folder + SegmentChain.BASES, time, random));
     }
 
     public static SegmentWriter ofLog(ArchiveFiles archive, String folder, long to, long random) {
-        return new SegmentWriter(archive, TimedNames.unique(folder + Chain.LOG, to, random));
+        return new SegmentWriter(archive, TimedNames.unique(folder + SegmentChain.LOG, to, random));
     }
 
     public void add(byte[] key, long time, byte[] item) {
@@ -60,7 +60,7 @@ public final class SegmentWriter {
     }
 
     /** The same for the piece of a log that continues a chain from a time on. */
-    public Segment endLog(SourceTable table, Chain chain, long from) {
+    public Segment endLog(SourceTable table, SegmentChain chain, long from) {
         flush();
         return new Segment(name, from, chain.head(), chain.base(), table, files, bytes);
     }

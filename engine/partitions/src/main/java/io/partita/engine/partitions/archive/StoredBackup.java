@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param chain null until the items are copied. That of a dropped table's backup is its history
  */
 public record StoredBackup(
-        Backup backup, int table, @Nullable Chain chain) {
+        Backup backup, int table, @Nullable SegmentChain chain) {
     private static final String BACKUPS = "backups/";
     private static final String FILE = "backup";
 
@@ -86,6 +86,6 @@ public record StoredBackup(
                 document.has("expires") ? Document.time(document, "expires") : null,
                 document.number("bytes"),
                 source);
-        return new StoredBackup(backup, document.integer("table"), Chain.in(document, "chain"));
+        return new StoredBackup(backup, document.integer("table"), SegmentChain.in(document, "chain"));
     }
 }

@@ -3,8 +3,8 @@ package io.partita.engine.partitions.backup;
 import io.partita.engine.api.backup.Archive;
 import io.partita.engine.api.backup.DriverTables;
 import io.partita.engine.partitions.archive.ArchiveFiles;
-import io.partita.engine.partitions.archive.Chain;
 import io.partita.engine.partitions.archive.Inventory;
+import io.partita.engine.partitions.archive.SegmentChain;
 import io.partita.engine.partitions.archive.TimedNames;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Table;
@@ -77,7 +77,7 @@ final class Archiver {
         long time = histories.close(tables);
         Map<Journal, List<Histories.Held>> backlogs = tables.isEmpty() ? Map.of() : histories.backlogs();
         backlogBytes = bytes(backlogs);
-        Map<Integer, Chain> chains = new HashMap<>();
+        Map<Integer, SegmentChain> chains = new HashMap<>();
         List<Table> due = new ArrayList<>();
         for (Table table : tables) {
             Journal journal = Histories.journal(table);

@@ -10,7 +10,7 @@ import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
-import io.partita.engine.partitions.routing.VisibleTables;
+import io.partita.engine.partitions.routing.PublishedTables;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +25,7 @@ public final class BackedUpStore extends ForwardingStore {
 
     /** @param onClose closes what is below; called once */
     public BackedUpStore(EngineParts engine, ArchiveOptions options, Runnable onClose) {
-        super(engine.routers().apply(new VisibleTables(engine.catalog())));
+        super(engine.routers().apply(new PublishedTables(engine.catalog())));
         this.engine = engine;
         this.options = options;
         this.onClose = onClose;

@@ -75,7 +75,7 @@ final class BackupRecords {
             throw new StoreException(
                     ErrorCode.FOREIGN_DATA,
                     "The archive " + objects.location() + " lacks the files of database " + archive.database()
-                            + ". Name the same archive as before, at all nodes, or copy its files there. To begin anew, delete all backups and switch point-in-time recovery off");
+                            + ". Name the same archive as before, at all nodes, or copy its files there. To start over, delete all backups and switch point-in-time recovery off");
         }
         return archive;
     }

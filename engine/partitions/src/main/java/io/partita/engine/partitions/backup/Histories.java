@@ -3,8 +3,8 @@ package io.partita.engine.partitions.backup;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.partitions.archive.ArchiveFiles;
-import io.partita.engine.partitions.archive.Chain;
 import io.partita.engine.partitions.archive.Segment;
+import io.partita.engine.partitions.archive.SegmentChain;
 import io.partita.engine.partitions.archive.SegmentWriter;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.Command;
@@ -104,7 +104,7 @@ final class Histories {
      * @param history as it was before the backlogs were listed
      */
     History archive(ArchiveFiles archive, Table table, History history, long time, List<Held> backlogs) {
-        Chain chain = history.chain();
+        SegmentChain chain = history.chain();
         if (chain == null || history.needsBase() || time <= history.archived()) {
             return history;
         }

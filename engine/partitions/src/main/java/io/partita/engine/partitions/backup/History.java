@@ -1,9 +1,9 @@
 package io.partita.engine.partitions.backup;
 
 import io.partita.engine.api.digest.Digests;
-import io.partita.engine.partitions.archive.Chain;
 import io.partita.engine.partitions.archive.Document;
 import io.partita.engine.partitions.archive.Segment;
+import io.partita.engine.partitions.archive.SegmentChain;
 import io.partita.engine.partitions.archive.TimedNames;
 import io.partita.engine.partitions.catalog.StoredMap;
 import io.partita.engine.partitions.catalog.Table;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 record History(
         Journal journal,
-        @Nullable Chain chain,
+        @Nullable SegmentChain chain,
         long earliest,
         long archived,
         long complete,
@@ -81,7 +81,7 @@ record History(
                     ? this
                     : new History(
                             journal,
-                            new Chain(base.name(), null),
+                            new SegmentChain(base.name(), null),
                             chain == null ? time : earliest,
                             time,
                             time,
@@ -89,13 +89,13 @@ record History(
                             description(table),
                             false);
         }
-        Chain old = Objects.requireNonNull(chain);
+        SegmentChain old = Objects.requireNonNull(chain);
         // The first segment has to name the base at which it begins, also if two processes have made one each.
         return old.head() == null || time <= TimedNames.time(old.base())
                 ? this
                 : new History(
                         journal,
-                        new Chain(base.name(), old.head()),
+                        new SegmentChain(base.name(), old.head()),
                         earliest,
                         archived,
                         complete,
@@ -105,7 +105,7 @@ record History(
     }
 
     History withLog(Segment log, Table table) {
-        Chain longer = new Chain(Objects.requireNonNull(chain).base(), log.name());
+        SegmentChain longer = new SegmentChain(Objects.requireNonNull(chain).base(), log.name());
         return new History(
                 journal,
                 longer,
@@ -151,7 +151,7 @@ record History(
     static History of(StoredMap document) {
         return new History(
                 new Journal(document.integer("table"), document.number("since")),
-                Chain.in(document, "chain"),
+                SegmentChain.in(document, "chain"),
                 document.number("earliest"),
                 document.number("archived"),
                 document.number("complete"),

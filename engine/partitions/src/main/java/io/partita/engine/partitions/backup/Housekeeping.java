@@ -5,8 +5,8 @@ import io.partita.engine.api.backup.Backup;
 import io.partita.engine.api.backup.RecoveryWindow;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.partitions.archive.Chain;
 import io.partita.engine.partitions.archive.Inventory;
+import io.partita.engine.partitions.archive.SegmentChain;
 import io.partita.engine.partitions.archive.StoredBackup;
 import io.partita.engine.partitions.archive.TimedNames;
 import io.partita.engine.partitions.catalog.Table;
@@ -88,7 +88,7 @@ final class Housekeeping {
         long margin = TimeUnit.SECONDS.toMicros(MARGIN.toSeconds());
         // A history that has stopped keeps its last state.
         long horizon = Math.min(ago(days), history.complete()) - margin;
-        Chain chain = history.chain();
+        SegmentChain chain = history.chain();
         if (chain == null
                 || horizon <= history.earliest() - margin
                 || horizon <= TimeUnit.MILLISECONDS.toMicros(history.journal().sinceMillis())) {

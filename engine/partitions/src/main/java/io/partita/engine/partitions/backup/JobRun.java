@@ -152,6 +152,9 @@ final class JobRun implements JobWork.Run {
             context.report(name(), defect);
             return failed(ErrorCode.INTERNAL, "The job failed unexpectedly; please report this: " + defect);
         } finally {
+            if (loader != null) {
+                loader.settle();
+            }
             loader = null;
         }
     }

@@ -11,8 +11,8 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.partitions.archive.ArchiveFiles;
-import io.partita.engine.partitions.archive.Chain;
 import io.partita.engine.partitions.archive.Segment;
+import io.partita.engine.partitions.archive.SegmentChain;
 import io.partita.engine.partitions.archive.SegmentWriter;
 import io.partita.engine.partitions.archive.StoredBackup;
 import io.partita.engine.partitions.archive.TimedNames;
@@ -112,7 +112,7 @@ final class OnDemandBackups implements JobWork {
                 null,
                 context.bytes(table),
                 base == null ? BackupContext.source(table, 0) : base.table());
-        return new StoredBackup(backup, table.id(), base == null ? null : new Chain(base.name(), null));
+        return new StoredBackup(backup, table.id(), base == null ? null : new SegmentChain(base.name(), null));
     }
 
     @Override

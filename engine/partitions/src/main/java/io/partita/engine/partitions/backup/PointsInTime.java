@@ -6,8 +6,8 @@ import io.partita.engine.api.backup.RecoveryWindow;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.partitions.archive.ArchiveFiles;
-import io.partita.engine.partitions.archive.Chain;
 import io.partita.engine.partitions.archive.Replay;
+import io.partita.engine.partitions.archive.SegmentChain;
 import io.partita.engine.partitions.archive.TimedNames;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Table;
@@ -134,7 +134,7 @@ final class PointsInTime {
         return new Archive.Moment(history.id(), time, replay(history.id(), time).bytes());
     }
 
-    Chain chain(String id) {
+    SegmentChain chain(String id) {
         History history = records.history(id);
         if (history == null || history.chain() == null) {
             throw new StoreException(ErrorCode.RECOVERY_OFF, "Point in time recovery was switched off for the table");

@@ -68,7 +68,11 @@ final class StagedTable {
     }
 
     ItemLoader loader() {
-        return new ItemLoader(context.store, context.store.describeTable(hidden), context::pause);
+        return new ItemLoader(
+                context.store,
+                context.store.describeTable(hidden),
+                context::pause,
+                batch -> context.inBackground("load", batch));
     }
 
     void publish() {

@@ -7,9 +7,9 @@ import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.partitions.archive.ArchiveFiles;
-import io.partita.engine.partitions.archive.ItemCursor;
 import io.partita.engine.partitions.archive.Segment;
 import io.partita.engine.partitions.archive.SegmentWriter;
+import io.partita.engine.partitions.archive.VersionCursor;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.keyspace.Journal;
 import io.partita.engine.partitions.routing.Cut;
@@ -20,7 +20,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The items of a table in a snapshot, in the order of their keys. It follows the table if that is renamed. */
-final class TableScan implements ItemCursor {
+final class TableScan implements VersionCursor {
     private final BackupContext context;
     private final Table table;
     private final Cut cut;

@@ -6,11 +6,11 @@ import io.partita.engine.api.backup.JobWork;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.partitions.archive.ChainCheck;
-import io.partita.engine.partitions.archive.ItemCursor;
 import io.partita.engine.partitions.archive.KeyJoin;
 import io.partita.engine.partitions.archive.Replay;
 import io.partita.engine.partitions.archive.StoredBackup;
 import io.partita.engine.partitions.archive.TimedNames;
+import io.partita.engine.partitions.archive.VersionCursor;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.routing.Cut;
 import java.util.List;
@@ -74,7 +74,7 @@ final class Verification implements JobWork {
                         ErrorCode.OUTSIDE_WINDOW,
                         "The history of table " + table.name() + " has a gap until its next copy is in the archive");
             }
-            try (ItemCursor rebuilt =
+            try (VersionCursor rebuilt =
                     points.replay(history.id(), TimedNames.instant(cut.time())).items(context::checkOpen)) {
                 long different = 0;
                 for (KeyJoin both = new KeyJoin(rebuilt, new TableScan(context, table, cut));

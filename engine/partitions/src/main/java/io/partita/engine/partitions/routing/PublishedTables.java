@@ -3,7 +3,7 @@ package io.partita.engine.partitions.routing;
 import io.partita.engine.partitions.catalog.Catalog;
 
 /** A catalog as callers see it: without its hidden tables. */
-public record VisibleTables(CatalogSource all) implements CatalogSource {
+public record PublishedTables(CatalogSource all) implements CatalogSource {
     @Override
     public Catalog catalog() {
         return all.catalog().visible();

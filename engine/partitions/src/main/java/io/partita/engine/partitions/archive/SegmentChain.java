@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param base the newest base
  * @param head the newest segment of the log, or null if there is none since the first base or since a gap
  */
-public record Chain(String base, @Nullable String head) {
+public record SegmentChain(String base, @Nullable String head) {
     static final String BASES = "base/";
     static final String LOG = "log/";
 
@@ -102,9 +102,10 @@ public record Chain(String base, @Nullable String head) {
     }
 
     /** The chain in a part of a document, or null if it has no such part. */
-    public static @Nullable Chain in(StoredMap document, String name) {
+    public static @Nullable SegmentChain in(StoredMap document, String name) {
         return document.has(name)
-                ? new Chain(document.document(name).text("base"), Document.textOrNull(document.document(name), "head"))
+                ? new SegmentChain(
+                        document.document(name).text("base"), Document.textOrNull(document.document(name), "head"))
                 : null;
     }
 }

@@ -5,7 +5,7 @@ import io.partita.engine.storage.item.ItemEncoding;
 import org.jspecify.annotations.Nullable;
 
 /** Walks over versions of items. It starts before the first. For one thread. */
-public interface ItemCursor extends AutoCloseable {
+public interface VersionCursor extends AutoCloseable {
     /**
      * An item after a write.
      *
