@@ -6,6 +6,7 @@ import io.partita.jdbc.PartitaConnection;
 import io.partita.jdbc.error.Printable;
 import io.partita.jdbc.open.ConnectionProperty;
 import io.partita.jdbc.open.StoreLease;
+import io.partita.shell.server.DurationConverter;
 import io.partita.shell.session.DatabaseAddress;
 import io.partita.shell.trigger.Attempts;
 import io.partita.shell.trigger.CommandTarget;
@@ -142,6 +143,7 @@ final class TriggerCommand implements Callable<Integer> {
     @Option(
             names = "--window",
             paramLabel = "DURATION",
+            converter = DurationConverter.class,
             defaultValue = "PT0S",
             description = "How long a change waits for others, such as PT2S. Default: not at all.")
     private Duration window;
@@ -156,6 +158,7 @@ final class TriggerCommand implements Callable<Integer> {
     @Option(
             names = "--timeout",
             paramLabel = "DURATION",
+            converter = DurationConverter.class,
             defaultValue = "PT1M",
             description = "After this time a command or post has failed. Default: ${DEFAULT-VALUE}")
     private Duration timeout;
@@ -170,6 +173,7 @@ final class TriggerCommand implements Callable<Integer> {
     @Option(
             names = "--max-age",
             paramLabel = "DURATION",
+            converter = DurationConverter.class,
             defaultValue = "PT24H",
             description = "Give up changes that are older. Default: ${DEFAULT-VALUE}")
     private Duration maxAge;

@@ -23,6 +23,7 @@ final class ArchiveFlags {
     @Option(
             names = "--archive-every",
             paramLabel = "DURATION",
+            converter = DurationConverter.class,
             defaultValue = "PT10S",
             description = "How often changes go to the archive. Default: ${DEFAULT-VALUE}")
     private Duration every = ArchiveOptions.DEFAULT.every();

@@ -149,6 +149,7 @@ public final class NodeCommand extends ServingCommand {
     @Option(
             names = "--replace-after",
             paramLabel = "DURATION",
+            converter = DurationConverter.class,
             defaultValue = "PT5M",
             description = {
                 "How long a node may be silent before other nodes replace it for good, such as PT10M. Use"
@@ -200,6 +201,7 @@ public final class NodeCommand extends ServingCommand {
     @Option(
             names = "--scrub-every",
             paramLabel = "DURATION",
+            converter = DurationConverter.class,
             defaultValue = "PT24H",
             description = {
                 "How often a leader compares its replicas row by row, to find damaged ones and rebuild them.",

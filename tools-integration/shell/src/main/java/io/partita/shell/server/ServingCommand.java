@@ -119,6 +119,7 @@ abstract class ServingCommand implements Callable<Integer> {
     @Option(
             names = "--table-delay",
             paramLabel = "DURATION",
+            converter = DurationConverter.class,
             defaultValue = "PT0S",
             description =
                     "How long tables stay CREATING, UPDATING and DELETING at least, such as PT0.5S. Default: no extra time.")
@@ -127,6 +128,7 @@ abstract class ServingCommand implements Callable<Integer> {
     @Option(
             names = "--ttl-delay",
             paramLabel = "DURATION",
+            converter = DurationConverter.class,
             defaultValue = "PT0S",
             description =
                     "How long after a change of a table's time to live the next is refused, such as PT1H at Amazon. Default: never.")
