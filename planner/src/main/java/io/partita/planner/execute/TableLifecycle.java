@@ -19,7 +19,6 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -108,6 +107,10 @@ final class TableLifecycle {
     /** The sequence that the table has now, or null. */
     private @Nullable String sequenceOf(String table) {
         catalog.invalidate(table);
+        return cachedSequenceOf(table);
+    }
+
+    private @Nullable String cachedSequenceOf(String table) {
         IdentityColumn column = catalog.hasTable(table)
                 ? IdentityColumn.of(catalog.table(table).description().definition())
                 : null;
@@ -142,15 +145,26 @@ final class TableLifecycle {
         } finally {
             catalog.invalidate(plan.table());
         }
-        if (sequence != null && !isShared(sequence, plan.table())) {
+        if (sequence != null && !isShared(sequence)) {
             catalog.sequences().drop(sequence);
         }
     }
 
-    /** A table that was restored over the protocol draws from the sequence of its source, whose name begins that of the sequence. */
-    private boolean isShared(String sequence, String dropped) {
-        return catalog.tableNames().stream()
-                .filter(other -> !other.equals(dropped) && sequence.startsWith(other.toLowerCase(Locale.ROOT) + "_"))
-                .anyMatch(other -> sequence.equals(sequenceOf(other)));
+    /** A table that Partita has restored over the protocol draws from the sequence of its source. */
+    private boolean isShared(String sequence) {
+        return store.capabilities().tableChanges()
+                && catalog.tableNames().stream().anyMatch(other -> draws(other, sequence));
+    }
+
+    /** Only a table that does so in the cache is described again. */
+    private boolean draws(String table, String sequence) {
+        try {
+            return sequence.equals(cachedSequenceOf(table)) && sequence.equals(sequenceOf(table));
+        } catch (QueryException failure) {
+            if (failure.getCause() instanceof StoreException cause && cause.code() == ErrorCode.ACCESS_DENIED) {
+                return false;
+            }
+            throw failure;
+        }
     }
 }

@@ -76,7 +76,7 @@ final class BackupCommand extends CommandGroup {
             source.require(
                     source.archive == null,
                     "a database writes to its own archive: see --archive of the server, or -P archive=PLACE");
-            source.withDatabase(false, (connection, store) -> {
+            source.changing(false, (connection, store) -> {
                 List<Backup> begun = store.backups().create(table, name == null ? Backup.nameAt(Instant.now()) : name);
                 if (begun.isEmpty()) {
                     throw StoreException.validation("The database has no tables");

@@ -82,6 +82,14 @@ final class BackupSource {
         }
     }
 
+    /** The same for work that changes the database or its archive. */
+    void changing(boolean isNew, DatabaseWork work) throws ConnectionFailedException, SQLException {
+        withDatabase(isNew, (connection, store) -> {
+            require(!connection.isReadOnly(), "this command writes, and the connection is read-only");
+            work.run(connection, store);
+        });
+    }
+
     ObjectStore openArchive() {
         return ObjectStores.at(Objects.requireNonNull(archive));
     }

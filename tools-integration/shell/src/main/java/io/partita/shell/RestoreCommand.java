@@ -1,11 +1,14 @@
 package io.partita.shell;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.backup.DriverTables;
 import io.partita.engine.api.backup.Job;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.objects.ObjectStore;
 import io.partita.engine.partitions.archive.ArchivedDatabase;
 import io.partita.engine.partitions.archive.ArchivedDatabase.Restorable;
+import io.partita.planner.model.column.IdentityColumn;
 import io.partita.shell.backup.DatabaseRestore;
 import io.partita.shell.progress.Progress;
 import io.partita.shell.transfer.SqlName;
@@ -27,6 +30,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAccumulator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -77,7 +81,7 @@ final class RestoreCommand implements Callable<Integer> {
                     table != null && target != null,
                     "give the TABLE and --as with the name of the new one, or --archive for a whole database");
             source.require(!skipsMissing, "--skip-missing is for --archive only; leave it out");
-            source.withDatabase(false, (connection, store) -> restoreTable(connection, store, at));
+            source.changing(false, (connection, store) -> restoreTable(connection, store, at));
             return ExitCode.OK;
         }
         source.require(source.url != null, "give --url of the database to restore into");
@@ -88,9 +92,14 @@ final class RestoreCommand implements Callable<Integer> {
                     backup == null
                             ? database.at(Objects.requireNonNullElse(at, Instant.MAX))
                             : database.inBackup(backup));
-            source.withDatabase(
-                    true,
-                    (connection, store) -> new DatabaseRestore(store, Progress.onErrors("restoring")).run(tables));
+            source.changing(true, (connection, store) -> {
+                new DatabaseRestore(store, Progress.onErrors("restoring")).run(tables);
+                if (tables.stream().noneMatch(each -> DriverTables.DEFINITIONS.contains(each.name()))) {
+                    for (Restorable each : tables) {
+                        continueSequence(connection, each);
+                    }
+                }
+            });
             tables.forEach(
                     each -> source.print(each.name() + ": as at " + each.time().truncatedTo(ChronoUnit.MILLIS)
                             + (each.backup() == null
@@ -128,6 +137,24 @@ final class RestoreCommand implements Callable<Integer> {
         }
         contents.missing().forEach(name -> source.print(name + ": not in the archive"));
         return contents.tables();
+    }
+
+    /** A table that comes without the sequences of its database gets one that goes on after its highest number. */
+    private static void continueSequence(Connection connection, Restorable table) throws SQLException {
+        IdentityColumn column = IdentityColumn.of(table.table().definition());
+        if (column == null) {
+            return;
+        }
+        LongAccumulator highest = new LongAccumulator(Math::max, 0);
+        table.items().read(() -> {}, item -> {
+            if (item.get(column.name()) instanceof AttributeValue.NumberValue number) {
+                highest.accumulate(number.value().longValue());
+            }
+        });
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("CREATE SEQUENCE IF NOT EXISTS "
+                    + SqlName.quoted(column.identity().sequence()) + " START WITH " + (highest.get() + 1));
+        }
     }
 
     /** The statement also gives the new table a sequence of its own. */

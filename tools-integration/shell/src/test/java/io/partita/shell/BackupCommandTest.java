@@ -2,13 +2,19 @@ package io.partita.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.partita.engine.api.backup.RestoreRequest;
+import io.partita.jdbc.open.ConnectionUrl;
+import io.partita.jdbc.open.SharedStores;
+import io.partita.jdbc.open.StoreLease;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.sql.SQLException;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.Comparator;
+import java.util.Properties;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -94,6 +100,41 @@ final class BackupCommandTest {
     }
 
     @Test
+    void aTableThatIsRestoredAloneGoesOnWithItsNumbers() {
+        Path restored = directory.resolve("restored");
+        done("backup", "restore", "orders", "--archive", archive, "--url", restored);
+
+        assertThat(sql(restored, "INSERT INTO orders (customer) VALUES ('cy'); SELECT id, customer FROM orders"))
+                .contains("3,\"cy\"");
+    }
+
+    @Test
+    void aHistoryThatWasSwitchedOffLeavesTheBackupsOfTheArchiveUsable() {
+        done("backup", "create", "--url", data);
+        OffsetDateTime time = OffsetDateTime.now(ZoneOffset.UTC);
+        sql(data, "ALTER TABLE orders SET (pitr = false)");
+
+        done("backup", "verify", "--archive", archive);
+        done("backup", "restore", "--archive", archive, "--at", time, "--url", directory.resolve("restored"));
+        assertThat(sql(directory.resolve("restored"), "SELECT * FROM customers"))
+                .contains("ann", "bob");
+    }
+
+    @Test
+    void aTableThatTheStoreHasRestoredKeepsTheSequenceOfItsSource() throws SQLException {
+        try (StoreLease lease = SharedStores.OF_THIS_JVM.lease(
+                ConnectionUrl.parse(data, new Properties()).target())) {
+            lease.items().backups().restore(RestoreRequest.at("orders", null, "newer"));
+        }
+
+        assertThat(
+                        sql(
+                                data,
+                                "DROP TABLE orders CASCADE; INSERT INTO newer (customer) VALUES ('cy'); SELECT COUNT(*) AS n FROM newer"))
+                .contains("\n3");
+    }
+
+    @Test
     void aDamagedFileIsNamedAndLeavesNoTable() throws IOException {
         Path damaged;
         try (Stream<Path> files = Files.walk(archive)) {
@@ -114,6 +155,8 @@ final class BackupCommandTest {
 
     @Test
     void wrongUsageNamesTheCure() {
+        assertThat(failed(2, "backup", "create", "--url", data, "-P", "readOnly=true"))
+                .contains("read-only");
         assertThat(failed(2, "backup", "list")).contains("either --url of a database, or --archive");
         assertThat(failed(2, "backup", "create", "--url", directory.resolve("typo")))
                 .contains("there is no database in");

@@ -4,6 +4,7 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Placement;
+import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.metadata.PlacementPolicy;
@@ -56,6 +57,11 @@ public final class AdoptedChanges implements CatalogChanges {
     @Override
     public void awaitFilled(String table, String index) {
         metadata.awaitFilled(table, index);
+    }
+
+    @Override
+    public void awaitAdopted(Table table) {
+        adoption.spread(table);
     }
 
     @Override

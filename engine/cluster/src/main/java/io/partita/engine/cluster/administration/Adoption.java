@@ -59,6 +59,13 @@ public final class Adoption {
         sendAll(commands);
     }
 
+    /** The same for one table, which the sets may have already. */
+    public void spread(Table table) {
+        Map<Integer, List<Command>> commands = new LinkedHashMap<>();
+        concerned(null, table).forEach(replicaSetId -> commands.put(replicaSetId, List.of(new AdoptTable(table))));
+        sendAll(commands);
+    }
+
     private static Set<Integer> concerned(@Nullable Table old, @Nullable Table now) {
         Set<Integer> concerned = new TreeSet<>();
         for (Table table : new @Nullable Table[] {old, now}) {

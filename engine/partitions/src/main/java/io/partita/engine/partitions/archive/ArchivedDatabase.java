@@ -57,8 +57,10 @@ public record ArchivedDatabase(ArchiveFiles archive) {
                 .toList();
         List<Restorable> tables = new ArrayList<>();
         List<String> missing = new ArrayList<>();
+        // What the newest inventory names has to be there. An older one may name a history that was deleted since.
+        boolean isNewest = inventory.equals(Inventory.at(archive, Long.MAX_VALUE));
         for (Inventory.Entry table : inventory.tables()) {
-            if (table.chain() != null) {
+            if (table.chain() != null && (isNewest || table.chain().beginsBy(archive, inventory.time()))) {
                 tables.add(new Restorable(table.name(), table.chain().replay(archive, inventory.time()), null));
             } else {
                 backups.stream()

@@ -89,6 +89,14 @@ public record SegmentChain(String base, @Nullable String head) {
                         + ": the archive was away until the backlog passed its limit. Choose an earlier or a later time");
     }
 
+    /** Whether it still has a base up to a time. It has none after that time has left its window, or after it was switched off. */
+    boolean beginsBy(ArchiveFiles archive, long time) {
+        return Segment.listed(archive, folder() + BASES, 0)
+                .findFirst()
+                .filter(first -> TimedNames.time(first) <= time)
+                .isPresent();
+    }
+
     /** Deletes the files that are not needed for a time or any later one. */
     public void prune(ArchiveFiles archive, long time) {
         long kept = replay(archive, time).base().to();

@@ -36,6 +36,9 @@ final class Archiver {
     /** When the first of the rounds began that have failed since the last success, or null. */
     private volatile @Nullable Long failingSince;
 
+    /** The same for the copying of bases. */
+    private volatile @Nullable Long copyFailingSince;
+
     Archiver(BackupContext context, BackupRecords records, Histories histories) {
         this.context = context;
         this.records = records;
@@ -47,17 +50,21 @@ final class Archiver {
         if (!context.host.leads()
                 || withHistory(context.engine.catalog().catalog()).isEmpty()) {
             failingSince = null;
+            copyFailingSince = null;
             backlogBytes = 0;
             return;
         }
         long began = context.host.nanoTime();
         try {
             round();
-            failingSince = null;
+            failingSince = copyFailingSince;
         } catch (RuntimeException failure) {
             failingSince = Objects.requireNonNullElse(failingSince, began);
-            context.attempt("limiting the backlog of the archive", this::limitBacklog);
             throw failure;
+        } finally {
+            if (failingSince != null) {
+                context.attempt("limiting the backlog of the archive", this::limitBacklog);
+            }
         }
     }
 
@@ -106,6 +113,14 @@ final class Archiver {
         }
     }
 
+    /** Does a round that writes an inventory also if this process has written the same before, unless the archive is not that of the database. */
+    void relist() {
+        if (records.files().isMarked()) {
+            listed = List.of();
+            round();
+        }
+    }
+
     /** Gives the views and sequences as long a history as any table has. */
     void followWithDefinitions() {
         Catalog catalog = context.catalog();
@@ -132,16 +147,31 @@ final class Archiver {
 
     /** Bases are made one after the other, beside the rounds. */
     private void copyInBackground(List<Table> tables) {
-        if (!tables.isEmpty() && isCopying.compareAndSet(false, true)) {
+        if (tables.isEmpty()) {
+            copyFailingSince = null;
+        } else if (isCopying.compareAndSet(false, true)) {
             context.inBackground("bases", () -> {
                 try {
-                    tables.forEach(table -> context.attempt(
-                            "copying table " + table.name() + " into the archive", () -> histories.copy(table)));
+                    copy(tables);
                 } finally {
                     isCopying.set(false);
                 }
             });
         }
+    }
+
+    private void copy(List<Table> tables) {
+        Long since = Objects.requireNonNullElse(copyFailingSince, context.host.nanoTime());
+        boolean hasFailed = false;
+        for (Table table : tables) {
+            try {
+                History unused = histories.copy(table);
+            } catch (RuntimeException failure) {
+                hasFailed = true;
+                context.report("copying table " + table.name() + " into the archive", failure);
+            }
+        }
+        copyFailingSince = hasFailed ? since : null;
     }
 
     private static long bytes(Map<Journal, List<Histories.Held>> backlogs) {

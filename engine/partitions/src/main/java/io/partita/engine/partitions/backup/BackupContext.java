@@ -60,7 +60,9 @@ final class BackupContext {
     }
 
     long bytes(Table table) {
-        return store.describeTable(table.name()).size().bytes();
+        // The table may have been renamed or dropped.
+        Table current = catalog().table(table.id());
+        return current == null ? 0 : store.describeTable(current.name()).size().bytes();
     }
 
     static SourceTable source(Table table, long items) {

@@ -47,7 +47,7 @@ final class BackupService implements Backups, Archive {
         this.histories = new Histories(context, records);
         this.jobs = new JobRunner(context, new JobRecords(records.table));
         this.archiver = new Archiver(context, records, histories);
-        this.housekeeping = new Housekeeping(context, records, histories, jobs);
+        this.housekeeping = new Housekeeping(context, records, histories, archiver, jobs);
         this.backups = new OnDemandBackups(context, records, jobs, archiver);
         this.points = new PointsInTime(context, records, histories, archiver, housekeeping);
         this.restores = new Restores(context, records, jobs, backups, points);

@@ -74,11 +74,20 @@ final class Histories {
     History copy(Table table) {
         ArchiveFiles archive = records.checkedFiles();
         History history = records.history(journal(table));
+        if (history.chain() == null) {
+            // A replica set that has not heard of the journal yet would leave out its writes after the cut.
+            context.engine.changes().awaitAdopted(table);
+        }
         Cut cut = context.cut(List.of(table));
         try {
+            // The table may have been altered while it waited for its turn.
+            Table current = context.catalog().table(table.id());
+            if (current == null || !history.journal().equals(current.journal())) {
+                return history;
+            }
             SegmentWriter writer = SegmentWriter.ofBase(archive, history.folder(), cut.time(), context.host.random());
-            Segment base = TableScan.copy(context, table, cut, writer, archive, () -> {});
-            return records.change(history.journal(), now -> now.with(base, table));
+            Segment base = TableScan.copy(context, current, cut, writer, archive, () -> {});
+            return records.change(history.journal(), now -> now.with(base, current));
         } finally {
             context.store.release(cut.snapshot());
         }
@@ -109,12 +118,18 @@ final class Histories {
             return history;
         }
         SegmentWriter writer = SegmentWriter.ofLog(archive, history.folder(), time, context.host.random());
-        backlogs.forEach(held ->
-                drain(held.replicaSetId(), history.journal().between(history.archived() + 1, time), writer));
+        Segment log;
+        try {
+            backlogs.forEach(held ->
+                    drain(held.replicaSetId(), history.journal().between(history.archived() + 1, time), writer));
+            log = writer.endLog(BackupContext.source(table, 0), chain, history.archived());
+        } catch (RuntimeException failure) {
+            context.attempt("deleting an incomplete segment", writer::discard);
+            throw failure;
+        }
         if (writer.count() == 0 && history.description() == History.description(table)) {
             return records.change(history.journal(), now -> now.continues(history) ? now.unchangedUpTo(time) : now);
         }
-        Segment log = writer.endLog(BackupContext.source(table, 0), chain, history.archived());
         History current = records.history(history.journal());
         if (!current.continues(history)) {
             // The other process may have trimmed what this one had yet to read.

@@ -18,6 +18,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /** Deletes from the archive and the journals what nothing needs any more. Any process may do so at any time. */
@@ -30,12 +31,14 @@ final class Housekeeping {
     private final BackupContext context;
     private final BackupRecords records;
     private final Histories histories;
+    private final Archiver archiver;
     private final JobRunner jobs;
 
-    Housekeeping(BackupContext context, BackupRecords records, Histories histories, JobRunner jobs) {
+    Housekeeping(BackupContext context, BackupRecords records, Histories histories, Archiver archiver, JobRunner jobs) {
         this.context = context;
         this.records = records;
         this.histories = histories;
+        this.archiver = archiver;
         this.jobs = jobs;
     }
 
@@ -64,13 +67,17 @@ final class Housekeeping {
         for (History history : all) {
             Table table = tables.get(history.journal());
             boolean isRead = jobs.isRunningWith(Archive.HISTORY, history.id());
+            OptionalLong oldestBackup = kept.stream()
+                    .filter(stored ->
+                            stored.chain() != null && stored.chain().folder().equals(history.folder()))
+                    .mapToLong(stored -> TimedNames.micros(stored.backup().created()))
+                    .min();
             if (!isRead && table != null) {
-                prune(history, table.recovery().days());
-            } else if (!isRead
-                    && kept.stream()
-                            .map(StoredBackup::chain)
-                            .noneMatch(chain -> chain != null && chain.folder().equals(history.folder()))) {
+                prune(history, Math.min(ago(table.recovery().days()), oldestBackup.orElse(Long.MAX_VALUE)));
+            } else if (!isRead && oldestBackup.isEmpty()) {
                 records.files().delete(history.folder());
+                // The newest inventory must not name these files. It comes second, because the archive may be full.
+                archiver.relist();
                 records.delete(history);
             }
         }
@@ -84,10 +91,10 @@ final class Housekeeping {
         return TimedNames.micros(context.host.now().minus(Duration.ofDays(days)));
     }
 
-    private void prune(History history, int days) {
+    private void prune(History history, long needed) {
         long margin = TimeUnit.SECONDS.toMicros(MARGIN.toSeconds());
         // A history that has stopped keeps its last state.
-        long horizon = Math.min(ago(days), history.complete()) - margin;
+        long horizon = Math.min(needed, history.complete()) - margin;
         SegmentChain chain = history.chain();
         if (chain == null
                 || horizon <= history.earliest() - margin

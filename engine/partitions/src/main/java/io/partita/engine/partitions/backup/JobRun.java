@@ -77,9 +77,13 @@ final class JobRun implements JobWork.Run {
     public void count(String name, long more) {
         context.checkOpen();
         if (isOver) {
-            throw new StoreException(ErrorCode.UNAVAILABLE, "Another node has taken over the job");
+            throw takenOver();
         }
         add(name, more);
+    }
+
+    static StoreException takenOver() {
+        return new StoreException(ErrorCode.UNAVAILABLE, "Another node has taken over the job");
     }
 
     private void add(String name, long more) {
@@ -148,6 +152,9 @@ final class JobRun implements JobWork.Run {
                 return null;
             }
             return failed(failure.code(), String.valueOf(failure.getMessage()));
+        } catch (OutOfMemoryError exhausted) {
+            // Every later owner would fail in the same way.
+            return failed(ErrorCode.LIMIT_EXCEEDED, "The job needs more memory than the process has; raise -Xmx");
         } catch (RuntimeException defect) {
             context.report(name(), defect);
             return failed(ErrorCode.INTERNAL, "The job failed unexpectedly; please report this: " + defect);

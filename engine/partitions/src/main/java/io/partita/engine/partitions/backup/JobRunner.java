@@ -135,6 +135,14 @@ final class JobRunner {
         }
     }
 
+    /** @throws StoreException UNAVAILABLE unless this process still owns the job. It then does so for 30 seconds more */
+    void checkOwned(Job job) {
+        JobRun run = own.get(JobRecords.id(job.kind(), job.id()));
+        if (run == null || !run.beat()) {
+            throw JobRun.takenOver();
+        }
+    }
+
     @Nullable
     Job find(Job.Kind kind, String id) {
         JobRun run = own.get(JobRecords.id(kind, id));

@@ -122,13 +122,17 @@ final class OnDemandBackups implements JobWork {
         List<StoredBackup> earlier = records.backups(job.id());
         if (first == null && earlier.stream().anyMatch(stored -> stored.backup().state() != Backup.State.CREATING)) {
             // An earlier attempt has copied all tables, and a caller may rely on that copy.
-            publish(StoredBackup.in(records.files(), job.id()));
-            return;
+            List<StoredBackup> copies = StoredBackup.in(records.files(), job.id());
+            if (!copies.isEmpty()) {
+                publish(copies);
+                return;
+            }
         }
         List<Table> tables = tables(job);
         Cut cut = first == null ? context.cut(tables) : first;
         try {
             ArchiveFiles archive = records.checkedFiles();
+            jobs.checkOwned(job);
             earlier.forEach(stored -> archive.delete(stored.folder()));
             List<StoredBackup> copies = new ArrayList<>();
             for (Table table : tables) {
@@ -140,7 +144,9 @@ final class OnDemandBackups implements JobWork {
                         cut.time(),
                         TableScan.copy(context, table, cut, base, archive, () -> run.count(Job.ITEMS, 1))));
             }
+            jobs.checkOwned(job);
             StoredBackup.write(archive, copies);
+            jobs.checkOwned(job);
             publish(copies);
         } finally {
             context.store.release(cut.snapshot());

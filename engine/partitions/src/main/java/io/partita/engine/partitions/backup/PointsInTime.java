@@ -67,6 +67,8 @@ final class PointsInTime {
                     .filter(table -> table != null && table.journal() != null)
                     .forEach(table -> change(table.name(), 0));
         }
+        // The process may end while the files are being deleted.
+        context.attempt("writing an inventory", archiver::relist);
         context.inBackground("housekeeping", housekeeping::run);
     }
 

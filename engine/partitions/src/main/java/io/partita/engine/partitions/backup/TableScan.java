@@ -37,17 +37,18 @@ final class TableScan implements VersionCursor {
     /** Copies a table into a base, with its manifest. */
     static Segment copy(
             BackupContext context, Table table, Cut cut, SegmentWriter base, ArchiveFiles archive, Runnable afterItem) {
+        Segment segment;
         try {
             TableScan items = new TableScan(context, table, cut);
             for (Version item = items.next(); item != null; item = items.next()) {
                 base.add(item.key(), 0, item.bytes());
                 afterItem.run();
             }
+            segment = base.endBase(BackupContext.source(table, base.count()));
         } catch (RuntimeException failure) {
             context.attempt("deleting an incomplete copy", base::discard);
             throw failure;
         }
-        Segment segment = base.endBase(BackupContext.source(table, base.count()));
         segment.write(archive);
         return segment;
     }

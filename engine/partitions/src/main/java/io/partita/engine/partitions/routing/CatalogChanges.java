@@ -1,6 +1,7 @@
 package io.partita.engine.partitions.routing;
 
 import io.partita.engine.partitions.catalog.Placement;
+import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.CatalogCommand;
 
 /**
@@ -22,6 +23,9 @@ public interface CatalogChanges {
      *     nevertheless
      */
     void awaitFilled(String table, String index);
+
+    /** Returns when every replica set with a partition of the table has this version or a later one, whichever process has made it. */
+    default void awaitAdopted(Table table) {}
 
     /** The replica sets for the partitions of a new table or index. */
     Placement placement();

@@ -24,6 +24,8 @@ import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.partitions.archive.ArchiveFiles;
+import io.partita.engine.partitions.archive.ArchivedDatabase;
 import io.partita.engine.partitions.catalog.CatalogEncoding;
 import io.partita.engine.partitions.partition.journals.JournalBacklog;
 import io.partita.tck.fixtures.MemoryObjects;
@@ -185,6 +187,64 @@ final class HistoryTest {
         keep(35);
         assertThat(refusal(() -> bench.restoredAt(first)).code()).isEqualTo(ErrorCode.OUTSIDE_WINDOW);
         assertThat(bench.restoredAt(null)).hasSize(2);
+    }
+
+    @Test
+    void noInventoryLeadsToAHistoryThatWasSwitchedOff() {
+        keep(35);
+        bench.service().create(TABLE, "one");
+        Instant before = bench.archived(item("pk", "a"));
+        bench.service().archive();
+        Instant listed = bench.tick();
+        keep(0);
+        bench.service().tidy();
+
+        assertThat(bench.keys("/tables/", "")).isEmpty();
+        ArchivedDatabase database = new ArchivedDatabase(new ArchiveFiles(
+                bench.archive, ArchiveFiles.databases(bench.archive).get(0)));
+        for (Instant time : List.of(before, listed, Instant.MAX)) {
+            assertThat(database.at(time).tables())
+                    .extracting(table -> table.backup().name())
+                    .containsExactly("one");
+        }
+    }
+
+    @Test
+    void aBaseThatKeepsFailingRaisesTheAlarmAndBoundsTheJournal() {
+        for (int i = 0; i < 14; i++) {
+            bench.put(item("pk", "k" + i, "text", text(390_000)));
+        }
+        bench.archive.set((step, key) -> {
+            if (step == MemoryObjects.Step.PUT && key.contains("/base/")) {
+                throw MemoryObjects.away();
+            }
+            return true;
+        });
+        keep(35);
+        bench.put(item("pk", "a", "text", text(390_000)));
+
+        until(() -> {
+            bench.service().archive();
+            return bench.service().figures().gaps() > 0;
+        });
+        assertThat(bench.service().figures().failingFor()).isPositive();
+        assertThat(JournalBacklog.in(bench.disk)).isEmpty();
+    }
+
+    @Test
+    void aSegmentThatFailsLeavesNoFiles() {
+        keep(35);
+        bench.put(item("pk", "a"));
+        bench.tick();
+        bench.archive.set((step, key) -> {
+            if (step == MemoryObjects.Step.ANSWER_TO_PUT && key.contains("/log/")) {
+                throw MemoryObjects.away();
+            }
+            return true;
+        });
+
+        assertThat(refusal(bench.service()::archive).code()).isEqualTo(ErrorCode.UNAVAILABLE);
+        assertThat(bench.keys("/log/", "")).isEmpty();
     }
 
     @Test

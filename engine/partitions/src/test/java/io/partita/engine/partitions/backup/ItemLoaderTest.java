@@ -16,7 +16,7 @@ final class ItemLoaderTest {
     private final BackupBench bench = new BackupBench();
     private final ExecutorService writers = Executors.newCachedThreadPool();
     private final ItemLoader loader =
-            new ItemLoader(bench.store, bench.store.describeTable(TABLE), pause -> Thread.yield(), writers);
+            new ItemLoader(bench.store, bench.store.describeTable(TABLE), pause -> Thread.onSpinWait(), writers);
 
     @AfterEach
     void close() {

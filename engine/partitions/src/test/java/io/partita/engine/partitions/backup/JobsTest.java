@@ -86,6 +86,17 @@ final class JobsTest {
     }
 
     @Test
+    void aTableMayBeRenamedDuringItsBackup() {
+        CountDownLatch gate = hold(MemoryObjects.Step.PUT);
+        BackupId id = bench.service().create(TABLE, "one").get(0).id();
+        bench.store.updateTable(new TableUpdate.Redefine(TABLE, "renamed", List.of(), Map.of()));
+        gate.countDown();
+
+        assertThat(bench.service().await(Job.Kind.BACKUP, TABLE, id.label(), items -> {}))
+                .isEqualTo(ITEMS);
+    }
+
+    @Test
     void aTableIsNotSeenInPartAndItsRestoreGoesOnAfterARestart() {
         BackupId id = backUp();
         CountDownLatch gate = hold(MemoryObjects.Step.GET);

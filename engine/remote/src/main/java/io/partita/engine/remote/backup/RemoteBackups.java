@@ -86,9 +86,17 @@ public final class RemoteBackups implements Backups {
         }
         requirePartita("backs up all tables at one moment");
         String label = text(own(CallEffect.WRITE, "BackupDatabase", null, Map.of("name", name)), "label");
-        return list(null).stream()
+        List<Backup> begun = list(null).stream()
                 .filter(backup -> backup.id().label().equals(label))
                 .toList();
+        if (begun.isEmpty() && !label.isEmpty()) {
+            // A job that has failed has removed its backups, and this throws its failure. The label alone names the
+            // job.
+            Progress unused = ofPartita(Job.Kind.BACKUP, "any", label);
+            throw new StoreException(
+                    ErrorCode.UNAVAILABLE, "The backup " + label + " has failed; see the server's log");
+        }
+        return begun;
     }
 
     private static Backup backup(BackupDetails wire) {

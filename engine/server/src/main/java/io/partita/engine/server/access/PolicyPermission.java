@@ -24,7 +24,7 @@ record PolicyPermission(Permissions permissions, InetSocketAddress peer) impleme
 
     @Override
     public void checkWholeTable(String resource) {
-        permissions.checkWholeTable(resource);
+        permissions.checkWholeTable(new AccessFromAddress(Access.of(Action.GET_ITEM, resource), peer));
     }
 
     /** An access, and from where it comes. */

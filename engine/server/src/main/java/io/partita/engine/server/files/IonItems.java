@@ -34,6 +34,13 @@ import org.jspecify.annotations.Nullable;
 public final class IonItems implements ItemReader {
     private static final String SET = "$dynamodb_";
     private static final int DEEPEST = 2 * ItemValidation.MAX_LEVELS;
+    /** Each value takes at least a byte of an item. */
+    private static final int MOST_VALUES = 410_000;
+
+    /** More than the largest item in Base64. Reading a number takes a time that grows with the square of its length. */
+    private static final int LONGEST_WORD = 600_000;
+
+    private static final int MOST_NUMBER_BITS = 2_000;
     private static final IonTextWriterBuilder TEXT =
             IonTextWriterBuilder.standard().immutable();
 
@@ -42,13 +49,15 @@ public final class IonItems implements ItemReader {
     /** The first thing that is wrong with the current item. */
     private @Nullable String fault;
 
+    private int values;
+
     IonItems(InputStream bytes) {
         IonBufferConfiguration bounded = IonBufferConfiguration.Builder.standard()
                 .withMaximumBufferSize(ItemFile.MAX_ITEM_BYTES)
                 .onOversizedValue(IonItems::tooLarge)
                 .onOversizedSymbolTable(IonItems::tooLarge)
                 .build();
-        this.ion = IonReaderBuilder.standard().withBufferConfiguration(bounded).build(bytes);
+        this.ion = IonReaderBuilder.standard().withBufferConfiguration(bounded).build(new ShortWords(bytes));
     }
 
     private static void tooLarge() {
@@ -58,6 +67,7 @@ public final class IonItems implements ItemReader {
     @Override
     public @Nullable Item next() throws IOException {
         fault = null;
+        values = 0;
         AttributeValue line;
         try {
             if (ion.next() == null) {
@@ -87,6 +97,8 @@ public final class IonItems implements ItemReader {
     private AttributeValue value() throws IOException {
         if (ion.getDepth() > DEEPEST) {
             throw new IOException("A value is nested more deeply than any item");
+        } else if (++values > MOST_VALUES) {
+            throw new IOException("A struct has more values than any item");
         }
         try {
             return ion.isNullValue() ? AttributeValue.nullValue() : present();
@@ -99,8 +111,8 @@ public final class IonItems implements ItemReader {
     private AttributeValue present() throws IOException {
         return switch (ion.getType()) {
             case BOOL -> AttributeValue.of(ion.booleanValue());
-            case INT -> AttributeValue.of(new BigDecimal(ion.bigIntegerValue()));
-            case DECIMAL -> AttributeValue.of(ion.bigDecimalValue());
+            case INT -> number(new BigDecimal(ion.bigIntegerValue()));
+            case DECIMAL -> number(ion.bigDecimalValue());
             case FLOAT -> AttributeValue.of(BigDecimal.valueOf(ion.doubleValue()));
             case STRING, SYMBOL -> AttributeValue.of(ion.stringValue());
             case TIMESTAMP -> AttributeValue.of(ion.timestampValue().toString());
@@ -108,6 +120,13 @@ public final class IonItems implements ItemReader {
             case STRUCT -> struct();
             default -> list();
         };
+    }
+
+    private static AttributeValue number(BigDecimal number) throws IOException {
+        if (number.unscaledValue().bitLength() > MOST_NUMBER_BITS) {
+            throw new IOException("A number is far longer than any of an item");
+        }
+        return AttributeValue.of(number);
     }
 
     private AttributeValue struct() throws IOException {
@@ -207,5 +226,29 @@ public final class IonItems implements ItemReader {
         return value instanceof AttributeValue.BinarySetValue binaries
                 ? binaries.elements()
                 : ((AttributeValue.ListValue) value).elements();
+    }
+
+    /** Refuses a long run of the characters that numbers have, before the reader sees its end. */
+    private static final class ShortWords extends BlockStream {
+        private final InputStream bytes;
+        private int word;
+
+        private ShortWords(InputStream bytes) {
+            this.bytes = bytes;
+        }
+
+        @Override
+        public int read(byte[] buffer, int offset, int length) throws IOException {
+            int count = bytes.read(buffer, offset, length);
+            for (int i = offset; i < offset + count; i++) {
+                word = Character.digit(buffer[i] & 0xFF, 16) >= 0 || buffer[i] == '.' || buffer[i] == '_'
+                        ? word + 1
+                        : 0;
+                if (word > LONGEST_WORD) {
+                    throw new IOException("a value is larger than any item");
+                }
+            }
+            return count;
+        }
     }
 }

@@ -94,20 +94,9 @@ public final class ItemFile implements ItemReader {
         }
         return switch (form.compression()) {
             case "GZIP" -> new GZIPInputStream(stored, 1 << 16);
-            case "ZSTD" -> new ZstdInputStream(stored);
+            case "ZSTD" -> new ZstdInputStream(new ZstdFrames(stored));
             default -> stored;
         };
-    }
-
-    private abstract static class BlockStream extends InputStream {
-        @Override
-        public abstract int read(byte[] buffer, int offset, int length) throws IOException;
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
-        }
     }
 
     private final class Stored extends BlockStream {

@@ -33,9 +33,16 @@ public final class JsonLineItems implements ItemReader {
     @Override
     public @Nullable Item next() throws IOException {
         try {
-            if (json.nextToken() == null) {
-                return null;
-            }
+            return json.nextToken() == null ? null : item();
+        } catch (JsonProcessingException malformed) {
+            // The parser's own message would quote the data.
+            throw new IOException(
+                    "The file is not JSON in line " + json.currentLocation().getLineNr(), malformed);
+        }
+    }
+
+    private Item item() throws IOException {
+        try {
             Attributes item = json.currentToken() == JsonToken.START_OBJECT
                     ? LINE.read(json).get(ITEM)
                     : null;
@@ -49,10 +56,6 @@ public final class JsonLineItems implements ItemReader {
             }
             throw new IllegalArgumentException(
                     Objects.requireNonNullElse(refused.text(), "A value is not of DynamoDB JSON"), refused);
-        } catch (JsonProcessingException malformed) {
-            // The parser's own message would quote the data.
-            throw new IOException(
-                    "The file is not JSON in line " + json.currentLocation().getLineNr(), malformed);
         }
     }
 

@@ -114,13 +114,14 @@ public final class Permissions {
      * Lets a user see whole items of any key, unless the policies say that the user may read only some items or attributes of the table, or none.
      * A user whose policies do not speak of the table passes, because the permission for its stream is then all that the user has.
      *
+     * @param get a GetItem on the table, from the user's address
      * @throws ServiceException ACCESS_DENIED
      */
-    public void checkWholeTable(String resource) {
+    public void checkWholeTable(Access get) {
+        String resource = get.resource();
         List<Ruling> reads =
                 READS.stream().map(action -> ruling(action, resource)).toList();
-        boolean isLimited = ruling(Action.GET_ITEM, resource).otherwise() == Decision.DENIED
-                || reads.stream().anyMatch(Ruling::limitsItems);
+        boolean isLimited = decide(get) == Decision.DENIED || reads.stream().anyMatch(Ruling::limitsItems);
         if (isLimited) {
             throw new ServiceException(
                     ErrorType.ACCESS_DENIED,

@@ -39,7 +39,6 @@ final class ExportFiles {
     private final Job job;
     private final boolean isIon;
 
-    /** Begins the keys of the data files. Those of incremental exports share a folder. */
     private final String data;
 
     private final ByteArrayOutputStream list = new ByteArrayOutputStream();
@@ -53,11 +52,20 @@ final class ExportFiles {
         this.bucket = bucket;
         this.job = job;
         this.isIon = job.text(Exports.FORMAT.name()).equals("ION");
-        this.data = (job.request().containsKey(Exports.FROM) ? root(job) : folder(job)) + "data/"
-                + hex(job.id().getBytes(StandardCharsets.US_ASCII)).substring(0, 20);
-        bucket.deleteWhile(folder(job), key -> true);
-        bucket.deleteWhile(data, key -> true);
+        this.data = data(job);
+        delete(bucket, job);
         bucket.put(folder(job) + "_started", new byte[0]);
+    }
+
+    static void delete(ObjectStore bucket, Job job) {
+        bucket.deleteWhile(folder(job), key -> true);
+        bucket.deleteWhile(data(job), key -> true);
+    }
+
+    /** Begins the keys of the data files. Those of incremental exports share a folder. */
+    private static String data(Job job) {
+        return (job.request().containsKey(Exports.FROM) ? root(job) : folder(job)) + "data/"
+                + hex(job.id().getBytes(StandardCharsets.US_ASCII)).substring(0, 20);
     }
 
     private static String root(Job job) {

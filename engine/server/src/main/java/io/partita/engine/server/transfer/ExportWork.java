@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.partita.engine.api.backup.Archive;
 import io.partita.engine.api.backup.Job;
 import io.partita.engine.api.backup.JobWork;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.objects.Buckets;
@@ -49,6 +50,16 @@ record ExportWork(Archive archive, Buckets buckets, Resources resources, Instant
             archive.read(history, to, item -> lines.accept(Map.of("Item", item)));
         }
         files.end(json -> summary(json, run.job(), files.filesKey()));
+    }
+
+    /** An import of the data files would look whole. */
+    @Override
+    public void abandon(Job job) {
+        try {
+            ExportFiles.delete(Transfer.bucket(buckets, job.request()), job);
+        } catch (StoreException unreachable) {
+            // The job has to end also if its bucket is the cause of the failure.
+        }
     }
 
     private static Map<String, Item> line(Archive.Difference difference, boolean hasOld) {

@@ -75,11 +75,13 @@ record Imports(ItemStore store, TransferJobs jobs, Buckets buckets, DescriptionW
         }
         call.permission().require("ImportTable", resources.table(table.name()));
         // The server reads the bucket with its own rights, and the bucket may hold an export of any table.
-        Stream.concat(
-                        store.listTables().stream(),
-                        store.archive().jobs(Job.Kind.EXPORT).stream().map(job -> job.text(Transfer.TABLE)))
+        List<String> exported = store.archive().jobs(Job.Kind.EXPORT).stream()
+                .map(job -> job.text(Transfer.TABLE))
                 .distinct()
+                .toList();
+        Stream.concat(store.listTables().stream(), exported.stream())
                 .forEach(other -> call.permission().checkWholeTable(resources.table(other)));
+        exported.forEach(other -> call.permission().require("Scan", resources.table(other)));
         Job earlier = jobs.repeated(request);
         return described(earlier == null ? jobs.start(request, parts, table, bytes(parts)) : earlier);
     }

@@ -21,6 +21,7 @@ import java.io.SequenceInputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -207,6 +208,49 @@ final class ItemFileTest {
                 .singleElement()
                 .asString()
                 .startsWith("end: ");
+    }
+
+    @Test
+    void numbersAndValuesOfIonAreBounded() {
+        assertThat(outcomes("ION", "{Item:{id:1,a:[" + "{},".repeat(500_000) + "]}}"))
+                .containsExactly("end: A struct has more values than any item");
+        assertThat(outcomes("ION", "{Item:{id:1" + "0".repeat(1_000) + "}}"))
+                .containsExactly("end: A number is far longer than any of an item");
+        for (String start : List.of("1", "1.", "0x1", "2026-05-17T09:30:00.")) {
+            assertThat(outcomes("ION", "{Item:{id:" + start + "0".repeat(5_000_000) + "}}"))
+                    .containsExactly("end: The file is not Ion: a value is larger than any item");
+        }
+        assertThat(outcomes("ION", "{Item:{id:1,s:\"" + "0".repeat(400_000) + "\"}}"))
+                .containsExactly("1");
+    }
+
+    @Test
+    void aLargeWindowOfZstandardIsRefusedInAnyFrame() throws IOException {
+        ByteArrayOutputStream frames = new ByteArrayOutputStream();
+        for (int lines : List.of(1, 300_000)) {
+            try (OutputStream frame = new ZstdOutputStream(frames)) {
+                frame.write(LINE.formatted(1).repeat(lines).getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        assertThat(outcomes("DYNAMODB_JSON", "ZSTD", frames.toByteArray()))
+                .hasSize(300_001)
+                .containsOnly("1");
+
+        for (String header : List.of("28b52ffd00a0", "28b52ffda000000040", "28b52ffde0ffffffffffffffff")) {
+            ByteArrayOutputStream file = new ByteArrayOutputStream();
+            frames.writeTo(file);
+            file.write(HexFormat.of().parseHex(header + "02001041".repeat(100)));
+            assertThat(outcomes("DYNAMODB_JSON", "ZSTD", file.toByteArray()))
+                    .last()
+                    .asString()
+                    .contains("window of more than 8 MB");
+        }
+    }
+
+    @Test
+    void noMessageQuotesTheData() {
+        assertThat(outcomes("DYNAMODB_JSON", "{\"Item\":5,\"x\":secret}"))
+                .containsExactly("end: The file is not JSON in line 1");
     }
 
     @Test

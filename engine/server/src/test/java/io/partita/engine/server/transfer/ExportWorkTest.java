@@ -1,6 +1,7 @@
 package io.partita.engine.server.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.backup.Archive;
@@ -30,6 +31,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -169,5 +171,14 @@ final class ExportWorkTest {
         assertThat(directory.resolve("bucket/p/AWSDynamoDB/data").toFile().list())
                 .as("the files of the first attempt are gone")
                 .hasSize(1);
+    }
+
+    @Test
+    void aFailedExportLeavesNoFiles() throws IOException {
+        assertThatThrownBy(() -> export("ION", Map.of(Archive.HISTORY, "gone"))).hasMessageContaining("switched off");
+
+        try (Stream<Path> files = Files.walk(directory)) {
+            assertThat(files.filter(Files::isRegularFile)).isEmpty();
+        }
     }
 }
