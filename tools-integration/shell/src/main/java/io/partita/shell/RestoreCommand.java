@@ -6,9 +6,10 @@ import io.partita.engine.api.backup.Job;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.objects.ObjectStore;
+import io.partita.engine.api.table.ColumnDefault;
+import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.partitions.archive.ArchivedDatabase;
 import io.partita.engine.partitions.archive.ArchivedDatabase.Restorable;
-import io.partita.planner.model.column.IdentityColumn;
 import io.partita.shell.backup.DatabaseRestore;
 import io.partita.shell.progress.Progress;
 import io.partita.shell.transfer.SqlName;
@@ -141,20 +142,24 @@ final class RestoreCommand implements Callable<Integer> {
 
     /** A table that comes without the sequences of its database gets one that goes on after its highest number. */
     private static void continueSequence(Connection connection, Restorable table) throws SQLException {
-        IdentityColumn column = IdentityColumn.of(table.table().definition());
-        if (column == null) {
-            return;
+        for (ColumnDefinition column : table.table().definition().columns()) {
+            if (column.byDefault() instanceof ColumnDefault.Identity identity) {
+                try (Statement statement = connection.createStatement()) {
+                    statement.execute("CREATE SEQUENCE IF NOT EXISTS " + SqlName.quoted(identity.sequence())
+                            + " START WITH " + (highest(table, column.name()) + 1));
+                }
+            }
         }
+    }
+
+    private static long highest(Restorable table, String column) {
         LongAccumulator highest = new LongAccumulator(Math::max, 0);
         table.items().read(() -> {}, item -> {
-            if (item.get(column.name()) instanceof AttributeValue.NumberValue number) {
+            if (item.get(column) instanceof AttributeValue.NumberValue number) {
                 highest.accumulate(number.value().longValue());
             }
         });
-        try (Statement statement = connection.createStatement()) {
-            statement.execute("CREATE SEQUENCE IF NOT EXISTS "
-                    + SqlName.quoted(column.identity().sequence()) + " START WITH " + (highest.get() + 1));
-        }
+        return highest.get();
     }
 
     /** The statement also gives the new table a sequence of its own. */
