@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Creates, changes, drops and describes tables. Safe for any number of threads; every failure is a StoreException. */
@@ -114,14 +115,31 @@ public final class TableControl {
             replace(table, definition);
             if (catalog.hasCommitTimes()) {
                 // Prepared transactions have passed the old schema, so the backfill of a new column has to see them.
-                table.sets().forEach(id -> sets.set(id).endTransactions(table.id()));
+                afterChange(() -> {
+                    table.sets().forEach(id -> sets.set(id).endTransactions(table.id()));
+                    return table;
+                });
             }
             return true;
         });
         if (!isDone) {
             throw StoreException.schemaChanged(alter.table());
         }
-        return describe(alter.name());
+        return afterChange(() -> describe(alter.name()));
+    }
+
+    /** A caller repeats a call that was UNAVAILABLE, and would then take its own change for that of another. */
+    private static <T> T afterChange(Supplier<T> step) {
+        try {
+            return step.get();
+        } catch (StoreException failure) {
+            throw failure.code() == ErrorCode.UNAVAILABLE
+                    ? new StoreException(
+                            ErrorCode.UNKNOWN_OUTCOME,
+                            "The change has been made, but a replica set has not confirmed it: " + failure.getMessage(),
+                            failure)
+                    : failure;
+        }
     }
 
     private void configure(TableUpdate.Configure configure) {
