@@ -4,10 +4,7 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.backup.DriverTables;
 import io.partita.engine.api.backup.Job;
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.objects.ObjectStore;
-import io.partita.engine.api.table.ColumnDefault;
-import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.partitions.archive.ArchivedDatabase;
 import io.partita.engine.partitions.archive.ArchivedDatabase.Restorable;
 import io.partita.shell.backup.DatabaseRestore;
@@ -25,13 +22,13 @@ import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.TemporalAccessor;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.LongAccumulator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -94,11 +91,9 @@ final class RestoreCommand implements Callable<Integer> {
                             ? database.at(Objects.requireNonNullElse(at, Instant.MAX))
                             : database.inBackup(backup));
             source.changing(true, (connection, store) -> {
-                new DatabaseRestore(store, Progress.onErrors("restoring")).run(tables);
+                Map<String, Long> highest = new DatabaseRestore(store, Progress.onErrors("restoring")).run(tables);
                 if (tables.stream().noneMatch(each -> DriverTables.DEFINITIONS.contains(each.name()))) {
-                    for (Restorable each : tables) {
-                        continueSequence(connection, each);
-                    }
+                    continueSequences(connection, highest);
                 }
             });
             tables.forEach(
@@ -141,25 +136,13 @@ final class RestoreCommand implements Callable<Integer> {
     }
 
     /** A table that comes without the sequences of its database gets one that goes on after its highest number. */
-    private static void continueSequence(Connection connection, Restorable table) throws SQLException {
-        for (ColumnDefinition column : table.table().definition().columns()) {
-            if (column.byDefault() instanceof ColumnDefault.Identity identity) {
-                try (Statement statement = connection.createStatement()) {
-                    statement.execute("CREATE SEQUENCE IF NOT EXISTS " + SqlName.quoted(identity.sequence())
-                            + " START WITH " + (highest(table, column.name()) + 1));
-                }
+    private static void continueSequences(Connection connection, Map<String, Long> highest) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            for (Map.Entry<String, Long> sequence : highest.entrySet()) {
+                statement.execute("CREATE SEQUENCE IF NOT EXISTS " + SqlName.quoted(sequence.getKey()) + " START WITH "
+                        + (sequence.getValue() + 1));
             }
         }
-    }
-
-    private static long highest(Restorable table, String column) {
-        LongAccumulator highest = new LongAccumulator(Math::max, 0);
-        table.items().read(() -> {}, item -> {
-            if (item.get(column) instanceof AttributeValue.NumberValue number) {
-                highest.accumulate(number.value().longValue());
-            }
-        });
-        return highest.get();
     }
 
     /** The statement also gives the new table a sequence of its own. */

@@ -4,7 +4,10 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.backup.SourceTable;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.table.ColumnDefault;
+import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.StreamSettings;
 import io.partita.engine.api.table.TableDefinition;
@@ -13,7 +16,9 @@ import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.partitions.archive.ArchivedDatabase.Restorable;
 import io.partita.engine.partitions.backup.ItemLoader;
 import io.partita.shell.progress.Progress;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -26,6 +31,7 @@ public final class DatabaseRestore {
 
     private final ItemStore store;
     private final Progress progress;
+    private final Map<String, Long> highest = new HashMap<>();
     private long items;
 
     public DatabaseRestore(ItemStore store, Progress progress) {
@@ -36,9 +42,10 @@ public final class DatabaseRestore {
     /**
      * Restores the tables.
      *
+     * @return the highest number in each identity column, by the name of its sequence
      * @throws StoreException RESOURCE_IN_USE if one of them exists; CORRUPTION with the name of a file
      */
-    public void run(List<Restorable> tables) {
+    public Map<String, Long> run(List<Restorable> tables) {
         if (!store.capabilities().tableChanges()) {
             throw new StoreException(
                     ErrorCode.NOT_SUPPORTED,
@@ -75,6 +82,7 @@ public final class DatabaseRestore {
                     filled.schemaStatus().version()));
         }
         tables.forEach(table -> switchOn(table.name(), table.table()));
+        return highest;
     }
 
     private void dropFilled() {
@@ -90,7 +98,19 @@ public final class DatabaseRestore {
                         .toList());
         ItemLoader loader = new ItemLoader(
                 store, store.createTable(plain), pause -> LockSupport.parkNanos(pause.toNanos()), Runnable::run);
+        Map<String, String> sequences = new HashMap<>();
+        for (ColumnDefinition column : source.columns()) {
+            if (column.byDefault() instanceof ColumnDefault.Identity identity) {
+                sequences.put(column.name(), identity.sequence());
+                highest.putIfAbsent(identity.sequence(), 0L);
+            }
+        }
         table.items().read(() -> {}, item -> {
+            sequences.forEach((column, sequence) -> {
+                if (item.get(column) instanceof AttributeValue.NumberValue number) {
+                    highest.merge(sequence, number.value().longValue(), Math::max);
+                }
+            });
             loader.accept(item);
             if (++items % ITEMS_BETWEEN_REPORTS == 0) {
                 progress.at(-1, items);

@@ -43,7 +43,7 @@ public final class AdoptedChanges implements CatalogChanges {
             Catalog before = catalog.refreshed();
             try {
                 metadata.make(change);
-                adoption.spread(before, catalog.refreshed());
+                adoption.spread(before, CatalogChanges.afterChange(catalog::refreshed));
                 return;
             } catch (StoreException refused) {
                 // The partition is frozen at this moment, shortly before another set takes it over.

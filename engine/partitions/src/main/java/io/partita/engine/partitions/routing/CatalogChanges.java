@@ -1,8 +1,11 @@
 package io.partita.engine.partitions.routing;
 
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.partitions.catalog.Placement;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.CatalogCommand;
+import java.util.function.Supplier;
 
 /**
  * Changes the catalog, and spreads the change to the replica sets that it concerns. Safe for any number of threads.
@@ -29,4 +32,22 @@ public interface CatalogChanges {
 
     /** The replica sets for the partitions of a new table or index. */
     Placement placement();
+
+    /**
+     * Takes a step that follows a change. A caller repeats a call that was UNAVAILABLE, and would then take its own change for that of another.
+     *
+     * @throws StoreException UNKNOWN_OUTCOME in place of UNAVAILABLE
+     */
+    static <T> T afterChange(Supplier<T> step) {
+        try {
+            return step.get();
+        } catch (StoreException failure) {
+            throw failure.code() == ErrorCode.UNAVAILABLE
+                    ? new StoreException(
+                            ErrorCode.UNKNOWN_OUTCOME,
+                            "The change has been made, but a replica set has not confirmed it: " + failure.getMessage(),
+                            failure)
+                    : failure;
+        }
+    }
 }

@@ -33,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Creates, changes, drops and describes tables. Safe for any number of threads; every failure is a StoreException. */
@@ -75,7 +74,7 @@ public final class TableControl {
         changes.make(new CatalogCommand.CreateTable(
                 definition, clock.instant(), partitionsPerTable, placement, storesAsRecord(definition)));
 
-        return describe(definition.name());
+        return changed(definition.name());
     }
 
     public TableDescription update(TableUpdate update) {
@@ -96,7 +95,11 @@ public final class TableControl {
         } else if (update instanceof TableUpdate.SwitchTimeToLive expiry) {
             switchTimeToLive(expiry);
         }
-        return describe(update.table());
+        return changed(update.table());
+    }
+
+    private TableDescription changed(String table) {
+        return CatalogChanges.afterChange(() -> describe(table));
     }
 
     /** The log refuses after any change of the table, such as a split. Only a change of the schema concerns the caller. */
@@ -115,7 +118,7 @@ public final class TableControl {
             replace(table, definition);
             if (catalog.hasCommitTimes()) {
                 // Prepared transactions have passed the old schema, so the backfill of a new column has to see them.
-                afterChange(() -> {
+                CatalogChanges.afterChange(() -> {
                     table.sets().forEach(id -> sets.set(id).endTransactions(table.id()));
                     return table;
                 });
@@ -125,21 +128,7 @@ public final class TableControl {
         if (!isDone) {
             throw StoreException.schemaChanged(alter.table());
         }
-        return afterChange(() -> describe(alter.name()));
-    }
-
-    /** A caller repeats a call that was UNAVAILABLE, and would then take its own change for that of another. */
-    private static <T> T afterChange(Supplier<T> step) {
-        try {
-            return step.get();
-        } catch (StoreException failure) {
-            throw failure.code() == ErrorCode.UNAVAILABLE
-                    ? new StoreException(
-                            ErrorCode.UNKNOWN_OUTCOME,
-                            "The change has been made, but a replica set has not confirmed it: " + failure.getMessage(),
-                            failure)
-                    : failure;
-        }
+        return changed(alter.name());
     }
 
     private void configure(TableUpdate.Configure configure) {
@@ -219,7 +208,10 @@ public final class TableControl {
     private void addIndex(TableUpdate.AddIndex add) {
         check(add);
         changes.make(new CatalogCommand.CreateIndex(add.table(), add.index(), changes.placement()));
-        changes.awaitFilled(add.table(), add.index().name());
+        CatalogChanges.afterChange(() -> {
+            changes.awaitFilled(add.table(), add.index().name());
+            return add;
+        });
     }
 
     private void check(TableUpdate.AddIndex add) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.partita.engine.api.contract.Samples;
+import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
@@ -13,6 +14,7 @@ import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.engine.api.table.StreamView;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSchema;
@@ -53,10 +55,14 @@ final class SchemaVersionsTest {
     private final List<CatalogCommand> log = new ArrayList<>();
     private int level = FeatureLevel.COMMIT_TIMES;
     private Runnable beforeChange = () -> {};
+    private int changesUntilOutage = Integer.MAX_VALUE;
 
     private final CatalogSource source = new CatalogSource() {
         @Override
         public Catalog catalog() {
+            if (changesUntilOutage == 0) {
+                throw new StoreException(ErrorCode.UNAVAILABLE, "no leader");
+            }
             return replica.catalog();
         }
 
@@ -74,6 +80,7 @@ final class SchemaVersionsTest {
             other.run();
             log.add(change);
             group.apply(change);
+            changesUntilOutage--;
         }
 
         @Override
@@ -196,5 +203,23 @@ final class SchemaVersionsTest {
         Table damaged = TableEncoding.decode(Item.of(row));
         assertThat(damaged.schemaFault()).contains("damaged");
         assertThat(TableEncoding.encode(damaged).attributes()).isEqualTo(row);
+    }
+
+    @Test
+    void anOutageIsAnUnknownOutcomeOnlyAfterTheChange() {
+        List<Runnable> calls = List.of(
+                this::create,
+                () -> alter(SCHEMA),
+                () -> control.update(new TableUpdate.Truncate("notes")),
+                () -> control.update(new TableUpdate.SwitchStream("notes", StreamView.KEYS_ONLY)));
+        for (Runnable call : calls) {
+            changesUntilOutage = 1;
+            assertThat(catchThrowableOfType(StoreException.class, call::run).code())
+                    .isEqualTo(ErrorCode.UNKNOWN_OUTCOME);
+        }
+        assertThat(log).hasSameSizeAs(calls);
+        assertThat(catchThrowableOfType(StoreException.class, () -> alter(TableSchema.EMPTY))
+                        .code())
+                .isEqualTo(ErrorCode.UNAVAILABLE);
     }
 }
