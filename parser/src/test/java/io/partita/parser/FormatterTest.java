@@ -61,6 +61,7 @@ class FormatterTest {
                     select sum(a) over (w) from t window w as () | SELECT sum(a) OVER w FROM t WINDOW w AS ()
                     select substring(a from 1 for 2) from t      | SELECT substring(a, 1, 2) FROM t
                     select trim('x' from a), trim(both from a)   | SELECT TRIM(BOTH 'x' FROM a), TRIM(a)
+                    from t where k = 1 set a = 2                 | UPDATE t SET a = 2 WHERE k = 1
                     (select 1) union (select 2)                  | (SELECT 1) UNION (SELECT 2)
                     select 1 union (select 2 union select 3)     | SELECT 1 UNION (SELECT 2 UNION SELECT 3)
                     select value (value + 1) from t              | SELECT VALUE value + 1 FROM t

@@ -13,6 +13,7 @@ options {
 // to '{' where it begins JDBC's escape for LIMIT, and to INTERVAL before a text that names its units itself. LOCK_FOR is
 // the FOR of a locking clause, and SET_TRANSACTION the SET of SET TRANSACTION. CHANGES, SINCE and FOLLOW are names
 // except in CHANGES(table) SINCE time FOLLOW. RESTORE_TIME is the TIMESTAMP of RESTORE ... AT TIMESTAMP, unless a text follows.
+// UPDATE_FROM is the FROM that begins a statement with SET or REMOVE.
 tokens {
     QUERY_OPEN,
     SELECT_VALUE,
@@ -23,7 +24,8 @@ tokens {
     CHANGES,
     SINCE,
     FOLLOW,
-    RESTORE_TIME
+    RESTORE_TIME,
+    UPDATE_FROM
 }
 
 // ---- words that are never names, unless quoted ----

@@ -485,6 +485,7 @@ onConflict
 
 update
     : UPDATE hints? writtenTable tableAlias? updateClause+ where? returning?
+    | UPDATE_FROM writtenTable tableAlias? where? updateClause+ returning?
     ;
 
 updateClause

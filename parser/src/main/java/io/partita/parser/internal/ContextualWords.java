@@ -1,5 +1,6 @@
 package io.partita.parser.internal;
 
+import java.util.stream.IntStream;
 import org.antlr.v4.runtime.Token;
 
 /**
@@ -85,8 +86,19 @@ final class ContextualWords {
                     tokens.setType(at, PartitaLexer.SET_TRANSACTION);
                 }
             }
+            case PartitaLexer.FROM -> {
+                if (at == 0 && hasUpdateClause(tokens)) {
+                    tokens.setType(at, PartitaLexer.UPDATE_FROM);
+                }
+            }
             default -> {}
         }
+    }
+
+    private static boolean hasUpdateClause(TokenList tokens) {
+        return IntStream.range(1, tokens.size())
+                .map(tokens::type)
+                .anyMatch(type -> type == PartitaLexer.SET || type == PartitaLexer.REMOVE);
     }
 
     /** {@code WITH a AS (..), changes (c) AS (..)} names a common table instead. */

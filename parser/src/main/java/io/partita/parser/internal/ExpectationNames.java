@@ -94,6 +94,7 @@ final class ExpectationNames {
         rest.remove(PartitaLexer.RESTORE_TIME);
         rest.remove(PartitaLexer.LOCK_FOR);
         rest.remove(PartitaLexer.SET_TRANSACTION);
+        rest.remove(PartitaLexer.UPDATE_FROM);
         rest.remove(PartitaLexer.SEMICOLON);
     }
 
