@@ -72,7 +72,7 @@ final class StatementBatch {
         }
         try {
             BoundRequest bound = member.binder().bind(parsed, gate);
-            if (bound instanceof BoundRequest.Read read && !read.read().readsOneItem()) {
+            if (bound instanceof BoundRequest.Read read && !read.read().namesOnlyKey()) {
                 throw StoreException.validation(
                         "Select statements within BatchExecuteStatement must specify the primary key in the where clause.");
             }

@@ -98,7 +98,7 @@ final class StatementTransaction {
     }
 
     private static BoundRequest checked(BoundRequest bound) {
-        if (bound.key() == null) {
+        if (bound instanceof BoundRequest.Read read && !read.read().namesOnlyKey()) {
             throw StoreException.validation(
                     "Select statements within ExecuteTransaction must specify the primary key in the where clause.");
         }

@@ -6,6 +6,7 @@ import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -41,11 +42,21 @@ public record NamedTarget(TableDefinition table, @Nullable IndexDefinition index
     }
 
     /** Those of some attributes that an index does not hold. */
-    List<String> unprojected(Collection<String> attributes) {
+    public List<String> unprojected(Collection<String> attributes) {
         return attributes.stream()
                 .filter(attribute -> !projects(attribute))
                 .distinct()
                 .toList();
+    }
+
+    /** The attributes of an index that does not hold all of them. */
+    public List<String> projected() {
+        List<String> names = new ArrayList<>(table.indexKeyNames(indexName()));
+        table.key().attributes().forEach(attribute -> names.add(attribute.name()));
+        if (index != null) {
+            names.addAll(index.projection().included());
+        }
+        return names;
     }
 
     private boolean projects(String attribute) {

@@ -5,6 +5,7 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import java.util.Locale;
 
 /** What is said of statements that are not of the dialect, in the words of the service as far as they are known. */
 public final class PartiqlRefusals {
@@ -56,7 +57,7 @@ public final class PartiqlRefusals {
     }
 
     public static QueryException function(String name, Position position) {
-        return invalid("Unrecognized function: " + name + at(position));
+        return invalid("Unrecognized function: " + name.toLowerCase(Locale.ROOT) + at(position));
     }
 
     /** An operand of a type that an operator or a function does not take. */

@@ -78,7 +78,7 @@ public record ReadBinder(PartiqlBinding binding) {
         } else if (output.expression() instanceof Expression.PathExpression path) {
             return new PathBinder(binding).path(path);
         } else if (output.expression() instanceof Expression.FunctionCall call) {
-            throw PartiqlRefusals.function(call.name().text(), call.name().position());
+            throw PartiqlRefusals.pathComponent(call.name().position());
         }
         throw binding.variants().output(output.expression());
     }

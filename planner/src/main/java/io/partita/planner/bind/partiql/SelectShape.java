@@ -100,13 +100,6 @@ final class SelectShape {
         table.alias().ifPresent(alias -> {
             throw PartiqlRefusals.clause("AS", alias.position());
         });
-        table.index().ifPresent(index -> {
-            if (!index.quoted() || !table.table().quoted()) {
-                binding.extension(() -> PartiqlRefusals.invalid(
-                        "The names of a table and its index must be enclosed in double quotation marks",
-                        table.position()));
-            }
-        });
         return table;
     }
 }

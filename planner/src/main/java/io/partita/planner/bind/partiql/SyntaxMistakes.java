@@ -18,7 +18,9 @@ final class SyntaxMistakes {
     static QueryException translated(StatementText text, SyntaxException failure) {
         int offset = Math.min(failure.position().offset(), text.text().length());
         String first = text.word(text.skipped(0)).toUpperCase(Locale.ROOT);
-        if (!FIRST_WORDS.contains(first)) {
+        // The parser gets past a leading FROM only in an update.
+        boolean isUpdate = first.equals("FROM") && offset > text.skipped(0);
+        if (!FIRST_WORDS.contains(first) && !isUpdate) {
             return PartiqlRefusals.noDataManipulation();
         } else if (String.valueOf(failure.getMessage()).contains("This operation is not supported on an index")) {
             return PartiqlRefusals.invalid("This operation is not supported on an index");

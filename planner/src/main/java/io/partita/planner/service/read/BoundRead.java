@@ -11,6 +11,7 @@ import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.ReturnValues;
 import io.partita.engine.api.statement.StatementAccess;
 import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.planner.bind.partiql.NamedTarget;
 import io.partita.planner.bind.partiql.PartiqlRead;
 import java.util.ArrayList;
@@ -77,18 +78,20 @@ public record BoundRead(
         return target.key().hasSort() == (sort != null) ? new PrimaryKey(read.partition(), sort) : null;
     }
 
-    /** Whether no more than one item can be found: by its whole key, on an index too. */
-    public boolean readsOneItem() {
-        if (target.index() == null) {
-            return onlyKey() != null;
-        } else if (reads.size() != 1 || (target.key().hasSort() && reads.get(0).sortValue() == null)) {
+    /** Whether WHERE gives the whole key of one item and nothing else. On an index, that includes the key of the table. */
+    public boolean namesOnlyKey() {
+        if (reads.size() != 1 || (target.key().hasSort() && reads.get(0).sortValue() == null)) {
             return false;
         }
-        return target.table().key().attributes().stream()
+        List<KeyAttribute> others = target.table().key().attributes().stream()
                 .filter(attribute -> !target.key().contains(attribute.name()))
-                .allMatch(attribute -> reads.get(0).rest().stream()
-                        .anyMatch(term ->
-                                KeyConditionTerms.equalities(attribute, term).size() == 1));
+                .toList();
+        return Set.copyOf(rest()).size() == others.size()
+                && others.stream()
+                        .allMatch(attribute -> rest().stream()
+                                .anyMatch(term -> KeyConditionTerms.equalities(attribute, term)
+                                                .size()
+                                        == 1));
     }
 
     /** What else must hold for the only item. */
@@ -108,14 +111,19 @@ public record BoundRead(
 
     /** Whole attributes, of which the output takes what it needs, and those of what is tested here. */
     Projection projection(@Nullable Condition test) {
-        if (output.isEverything()) {
+        if (output.isEverything() && fetched(test).isEmpty()) {
             return Projection.ALL;
         }
-        Set<String> names = new LinkedHashSet<>(output.attributes());
+        Set<String> names = new LinkedHashSet<>(output.isEverything() ? target.projected() : output.attributes());
         if (test != null) {
             names.addAll(NamedAttributes.of(test));
         }
         return Projection.of(names.stream().map(Path::of).toList());
+    }
+
+    /** The attributes that a test reads and a local index lacks, which the store fetches from the table. */
+    List<String> fetched(@Nullable Condition test) {
+        return test == null ? List.of() : target.unprojected(NamedAttributes.of(test));
     }
 
     public StatementAccess access() {

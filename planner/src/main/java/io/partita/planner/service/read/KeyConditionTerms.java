@@ -60,6 +60,24 @@ record KeyConditionTerms(KeySchema key) {
         return List.of();
     }
 
+    /** Whether a part of the condition is one that the sort key can take, or the negation of one. */
+    boolean comparesSortKey(Condition condition) {
+        KeyAttribute attribute = key.sort();
+        if (attribute == null) {
+            return false;
+        } else if (condition instanceof Condition.And and) {
+            return and.conditions().stream().anyMatch(this::comparesSortKey);
+        } else if (condition instanceof Condition.Or or) {
+            return or.conditions().stream().anyMatch(this::comparesSortKey);
+        } else if (condition instanceof Condition.Not not) {
+            return comparesSortKey(not.condition());
+        } else if (condition instanceof Condition.Comparison comparison
+                && comparison.comparator() == Comparator.NOT_EQUAL) {
+            return isOf(attribute, comparison.left()) || isOf(attribute, comparison.right());
+        }
+        return !equalities(attribute, condition).isEmpty() || isSort(condition);
+    }
+
     /** Whether the condition is one on the sort key, other than an equality, that a key can take. */
     boolean isSort(Condition condition) {
         return key.sort() != null && sort(key.sort(), condition) != null;

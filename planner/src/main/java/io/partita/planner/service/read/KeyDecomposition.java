@@ -13,6 +13,7 @@ import io.partita.planner.bind.partiql.ReadBinder;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -33,7 +34,7 @@ final class KeyDecomposition {
      * The reads in the order of the text; none if the condition does not pin the partition key, so that everything has
      * to be read.
      *
-     * @throws StoreException VALIDATION if two can find the same item
+     * @throws StoreException VALIDATION if two can find the same item, and DynamoDB refuses that
      */
     List<KeyedRead> reads(Condition where) {
         if (!terms.pinsPartition(where)) {
@@ -47,7 +48,7 @@ final class KeyDecomposition {
             }
             reads.add(new KeyedRead(partition, alternative.sort(), alternative.rest()));
         }
-        return distinct(new ArrayList<>(reads));
+        return distinct(List.copyOf(reads), where);
     }
 
     private List<Alternative> expanded(Condition condition, List<Alternative> bases) {
@@ -93,24 +94,40 @@ final class KeyDecomposition {
         return Condition.equal(Path.of(attribute.name()), value);
     }
 
-    /** Without a sort key, what is asked of the one item of a key can be asked at once. */
-    private List<KeyedRead> distinct(List<KeyedRead> reads) {
-        for (int i = 0; i < reads.size(); i++) {
-            for (int j = reads.size() - 1; j > i; j--) {
-                KeyedRead left = reads.get(i);
-                KeyedRead right = reads.get(j);
-                if (!left.partition().equals(right.partition()) || !SortRange.overlap(left.sort(), right.sort())) {
-                    continue;
-                } else if (key.hasSort()) {
-                    throw StoreException.validation(
-                            "Overlapping conditions with range keys are not supported in where clause");
-                }
-                Condition either =
-                        new Condition.Or(List.of(new Condition.And(left.rest()), new Condition.And(right.rest())));
-                reads.set(i, new KeyedRead(left.partition(), null, List.of(either)));
-                reads.remove(j);
+    /** Replaces the reads of each item collection in which some overlap by one read that tests the whole condition. */
+    private List<KeyedRead> distinct(List<KeyedRead> reads, Condition where) {
+        Set<KeyedRead> distinct = new LinkedHashSet<>();
+        for (KeyedRead read : reads) {
+            List<KeyedRead> siblings = reads.stream()
+                    .filter(other -> other.partition().equals(read.partition()))
+                    .toList();
+            if (!overlap(siblings)) {
+                distinct.add(read);
+            } else if (mayOverlap(reads)) {
+                boolean sameRange = siblings.stream().allMatch(other -> Objects.equals(other.sort(), read.sort()));
+                distinct.add(new KeyedRead(read.partition(), sameRange ? read.sort() : null, List.of(where)));
+            } else {
+                throw StoreException.validation(
+                        "Overlapping conditions with range keys are not supported in where clause");
             }
         }
-        return reads;
+        return List.copyOf(distinct);
+    }
+
+    private static boolean overlap(List<KeyedRead> reads) {
+        for (int i = 0; i < reads.size(); i++) {
+            for (int j = 0; j < i; j++) {
+                if (SortRange.overlap(reads.get(i).sort(), reads.get(j).sort())) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** DynamoDB compares ranges only if each alternative is one range: with no negated or second condition on the sort key. */
+    private boolean mayOverlap(List<KeyedRead> reads) {
+        return !key.hasSort()
+                || reads.stream().flatMap(read -> read.rest().stream()).anyMatch(terms::comparesSortKey);
     }
 }

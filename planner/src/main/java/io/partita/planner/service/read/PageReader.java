@@ -3,6 +3,7 @@ package io.partita.planner.service.read;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.NamedAttributes;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.Consumed;
@@ -12,7 +13,9 @@ import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -115,12 +118,20 @@ public final class PageReader {
     }
 
     private void take(Page page, @Nullable Condition test) {
+        // SELECT * shows what the index holds, whatever the test had to read.
+        List<String> hidden = bound.output().isEverything() ? bound.fetched(test) : List.of();
         for (Item item : page.items()) {
             if (test == null || test.test(item)) {
-                items.add(bound.output().of(item));
+                items.add(bound.output().of(hidden.isEmpty() ? item : without(item, hidden)));
             }
         }
         consumed = consumed.plus(page.consumed());
+    }
+
+    private static Item without(Item item, List<String> names) {
+        Map<String, AttributeValue> attributes = new LinkedHashMap<>(item.attributes());
+        names.forEach(attributes::remove);
+        return Item.of(attributes);
     }
 
     private ReadOptions options(

@@ -76,6 +76,8 @@ class DriverAndServerTest {
             strings = {
                 "SELECT pk FROM Hash WHERE ss IS BAG OR m IS TUPLE",
                 "SELECT m.k[1], n FROM Hash WHERE NOT 2 < n",
+                "SELECT pk FROM Pair.ByL",
+                "FROM Hash WHERE pk = 'a' SET n = 7 RETURNING MODIFIED NEW *",
                 "SELECT pk FROM Hash WHERE contains(x, 'e') = FALSE",
                 "SELECT a FROM Pair WHERE pk IN ['a', 'b'] AND 1 < sk",
                 "UPDATE Hash SET n = 7 WHERE pk = 'a' AND 'a' = pk RETURNING MODIFIED NEW *"
@@ -125,7 +127,6 @@ class DriverAndServerTest {
                 "SELECT m['z'] FROM Hash | 4",
                 "SELECT Hash.* FROM Hash | 4",
                 "(SELECT pk FROM Hash) | 4",
-                "SELECT pk FROM Pair.ByL | 4",
                 "SELECT pk FROM Pair WHERE pk = 'a' AND (sk > 1 OR sk > 2) | 3",
                 "SELECT pk FROM Pair WHERE pk IN ['b', 'c'] ORDER BY sk, pk | 3",
                 "SELECT pk FROM Pair WHERE pk = 'b' ORDER BY sk NULLS LAST | 2",

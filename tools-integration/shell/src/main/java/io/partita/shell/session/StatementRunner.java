@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 /** Executes statements and shows what comes of them. For one thread; any thread may cancel. */
 final class StatementRunner {
     private static final Set<String> DESCRIPTIONS = Set.of("EXPLAIN", "SHOW");
-    private static final Set<String> WRITES = Set.of("INSERT", "UPSERT", "REPLACE", "UPDATE", "DELETE", "TRUNCATE");
+    private static final Set<String> WRITES =
+            Set.of("INSERT", "UPSERT", "REPLACE", "UPDATE", "DELETE", "TRUNCATE", "FROM");
     /** What EXPLAIN and SHOW CREATE TABLE call the column that holds lines of text. */
     private static final Set<String> TEXT_COLUMNS = Set.of("plan", "statement");
 
