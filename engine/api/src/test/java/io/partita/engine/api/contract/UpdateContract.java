@@ -106,6 +106,23 @@ interface UpdateContract extends StoreUnderTest {
                         "l",
                         List.of(0, 1, 2, 3),
                         set("l", new Update.ListAppend(constant(List.of(0)), at("l")))),
+                change(
+                        "SET nested list_append of constants",
+                        "l",
+                        List.of(1, 2, 3, 4, 5),
+                        set(
+                                "l",
+                                new Update.ListAppend(
+                                        new Update.ListAppend(at("l"), constant(List.of(4))), constant(List.of(5))))),
+                change(
+                        "SET nested list_append on both sides",
+                        "l",
+                        List.of(0, 1, 2, 3, 1, 2, 3, 4),
+                        set(
+                                "l",
+                                new Update.ListAppend(
+                                        new Update.ListAppend(constant(List.of(0)), at("l")),
+                                        new Update.ListAppend(at("l"), constant(List.of(4)))))),
                 change("REMOVE", "n", null, remove("n")),
                 change("REMOVE of what is not there", "none", null, remove("none")),
                 change("REMOVE in a map", "m", Map.of("x", 1), remove("m.y")),

@@ -138,6 +138,19 @@ final class ExpressionWriterTest {
         assertThat(new ExpressionWriter().update(new Update(List.of()))).isNull();
     }
 
+    @Test
+    void listAppendIsNeverAnOperandOfListAppend() {
+        Update.Value inner = new Update.ListAppend(new Update.At(path("l")), constantOf(List.of(1)));
+        assertThat(assigned(new Update.ListAppend(inner, constantOf(List.of(2)))))
+                .isEqualTo("SET #n0=list_append(#n0,:v0)");
+        assertThat(assigned(new Update.ListAppend(constantOf(List.of(2)), inner)))
+                .isEqualTo("SET #n0=list_append(if_not_exists(#n0[1000000],list_append(:v0,#n0)),:v1)");
+    }
+
+    private static String assigned(Update.Value value) {
+        return String.valueOf(new ExpressionWriter().update(new Update(List.of(new Update.SetTo(path("l"), value)))));
+    }
+
     private static Update.Value constantOf(Object value) {
         return new Update.Constant(value(value));
     }

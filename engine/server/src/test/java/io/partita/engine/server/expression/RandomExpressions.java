@@ -148,7 +148,11 @@ final class RandomExpressions {
         return switch (random.nextInt(depth == 0 ? 1 : 3)) {
             case 0 -> new Update.At(path());
             case 1 -> new Update.IfNotExists(path(), random.nextBoolean() ? computed(depth - 1) : elements());
-            default -> new Update.ListAppend(random.nextBoolean() ? elements() : computed(depth - 1), elements());
+            default -> {
+                Update.Value left = random.nextBoolean() ? elements() : computed(depth - 1);
+                yield new Update.ListAppend(
+                        left instanceof Update.ListAppend ? new Update.IfNotExists(path(), left) : left, elements());
+            }
         };
     }
 
