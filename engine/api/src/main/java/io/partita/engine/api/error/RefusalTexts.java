@@ -16,6 +16,9 @@ public final class RefusalTexts {
     public static final String SNAPSHOT_IN_TRANSACT_GET =
             "TransactGetItems reads the current state, and cannot use a snapshot";
 
+    public static final String TOO_DEEP =
+            "Nesting Levels have exceeded supported limits: Attributes in the item have nested levels beyond supported limit";
+
     private RefusalTexts() {}
 
     public static String keyUpdated(String attribute) {

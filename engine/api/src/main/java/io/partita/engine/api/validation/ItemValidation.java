@@ -142,8 +142,7 @@ public final class ItemValidation {
     /** Never goes deeper than the limit, however deep the value is. */
     private static void checkLevels(AttributeValue value, int level) {
         if (level > MAX_LEVELS) {
-            throw StoreException.validation(
-                    "Nesting Levels have exceeded supported limits: Attributes in the item have nested levels beyond supported limit");
+            throw StoreException.validation(RefusalTexts.TOO_DEEP);
         }
         if (value instanceof MapValue map) {
             for (Map.Entry<String, AttributeValue> entry : map.entries().entrySet()) {
@@ -162,6 +161,15 @@ public final class ItemValidation {
             throw StoreException.validation(
                     "One or more parameter values were invalid: Attribute name must not be empty");
         }
+        checkNameSize(name);
+    }
+
+    /**
+     * Checks that the name of an attribute has at most {@link #MAX_NAME_BYTES}.
+     *
+     * @throws StoreException VALIDATION
+     */
+    public static void checkNameSize(String name) {
         // A char takes three bytes at most.
         if (name.length() > MAX_NAME_BYTES / 3 && ItemSize.utf8Length(name) > MAX_NAME_BYTES) {
             throw StoreException.validation(

@@ -5,6 +5,7 @@ import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.expression.Update;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.request.WriteOptions;
+import io.partita.engine.api.validation.ItemValidation;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.expression.Expressions;
 import io.partita.engine.server.expression.KeyTerms;
@@ -60,6 +61,11 @@ final class ExpressionParameters {
         return new ExpressionParameters(request, !given.isEmpty());
     }
 
+    /** The parameters of a write in a transaction, which ignores names and values if it has no expression. */
+    static ExpressionParameters ofTransactedWrite(Parameters request, List<Member<String>> ofExpressions) {
+        return new ExpressionParameters(request, ofExpressions.stream().anyMatch(request::has));
+    }
+
     /** The names of the request, without the schema version that a write may carry among them; null if there are none. */
     private static @Nullable Map<String, String> placeholders(Parameters request) {
         Map<String, String> names = request.get(ItemMembers.NAMES);
@@ -110,6 +116,7 @@ final class ExpressionParameters {
             return Map.of();
         }
         Expressions.checkNames(names);
+        names.values().forEach(ItemValidation::checkNameSize);
         return names;
     }
 
@@ -186,8 +193,10 @@ final class ExpressionParameters {
      * Says that everything was read.
      *
      * @throws ServiceException VALIDATION if a name or value was given in vain
+     * @throws io.partita.engine.api.error.StoreException VALIDATION if the name of an attribute is too large
      */
     void finish() {
+        older.attributes().forEach(ItemValidation::checkNameSize);
         if (anyExpression) {
             expressions().finish();
         }

@@ -43,7 +43,7 @@ record TransactedWrite(
         boolean isUpdate = action == TransactAction.UPDATE;
         List<Member<String>> texts =
                 isUpdate ? List.of(ItemMembers.UPDATE, ItemMembers.CONDITION) : List.of(ItemMembers.CONDITION);
-        ExpressionParameters expressions = ExpressionParameters.of(request, texts, List.of());
+        ExpressionParameters expressions = ExpressionParameters.ofTransactedWrite(request, texts);
         Map<String, AttributeValue> item = request.require(action.item()).checked();
         Update update = isUpdate ? expressions.update() : null;
         Condition condition = expressions.condition();

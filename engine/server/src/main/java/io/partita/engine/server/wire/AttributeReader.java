@@ -2,9 +2,11 @@ package io.partita.engine.server.wire;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.BinaryValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
+import io.partita.engine.api.validation.ItemValidation;
 import io.partita.engine.server.error.ServiceException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,8 +19,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads one attribute value with all that it holds. A type that JSON does not have right is an error at once; a value
  * that the data model does not have is the {@link #fault}, of which the first counts, and null stands in its place.
- *
- * <p>How deep values nest is bounded by the parser.
  */
 final class AttributeReader {
     private static final String EMPTY =
@@ -26,7 +26,14 @@ final class AttributeReader {
 
     private static final String INVALID = "One or more parameter values were invalid: ";
 
+    /**
+     * A value that is deeper is refused at once, before the JSON parser reaches its own limit and calls the request
+     * malformed. One that is only a little too deep is refused later, in the order of the other checks.
+     */
+    private static final int MAX_LEVELS = ItemValidation.MAX_LEVELS + 8;
+
     private final JsonParser json;
+    private int level;
     private @Nullable String fault;
 
     AttributeReader(JsonParser json) {
@@ -61,6 +68,9 @@ final class AttributeReader {
             return faulty(EMPTY);
         }
         Beginning.ofObject(json, "class " + AttributeShape.TYPE, refusal);
+        if (++level > MAX_LEVELS) {
+            throw ServiceException.validation(RefusalTexts.TOO_DEEP);
+        }
         AttributeValue value = null;
         boolean several = false;
         while (json.nextToken() != JsonToken.END_OBJECT) {
@@ -71,6 +81,7 @@ final class AttributeReader {
                 value = read == null ? value : read;
             }
         }
+        level--;
         if (value == null) {
             return faulty(EMPTY);
         } else if (several) {

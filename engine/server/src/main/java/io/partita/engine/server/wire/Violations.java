@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 public final class Violations {
     private static final int MAX_NAMED = 10;
     private static final int MAX_SHOWN = 1000;
+    private static final int MAX_CLOSING = 100;
 
     private final boolean showsValues;
     private @Nullable List<String> texts;
@@ -64,10 +65,18 @@ public final class Violations {
         return "1 validation error detected: " + sentence("Value", location, constraint.text());
     }
 
-    /** A request may be large, and its refusal need not be. */
+    /** A request may be large, and its refusal need not be. A shortened list or map keeps its closing brackets. */
     private static String text(Object value) {
         String text = value.toString();
-        return text.length() > MAX_SHOWN ? text.substring(0, MAX_SHOWN) + "..." : text;
+        if (text.length() <= MAX_SHOWN) {
+            return text;
+        }
+        int closing = text.length();
+        int earliest = Math.max(MAX_SHOWN, text.length() - MAX_CLOSING);
+        while (closing > earliest && ")]}".indexOf(text.charAt(closing - 1)) >= 0) {
+            closing--;
+        }
+        return text.substring(0, MAX_SHOWN) + "..." + text.substring(closing);
     }
 
     /**
