@@ -155,6 +155,22 @@ public class PartitaDataSource extends Unwrappable implements DataSource {
         return Boolean.parseBoolean(get(ConnectionProperty.HIDE_EXPIRED));
     }
 
+    public void setThrottle(boolean value) {
+        put(properties, ConnectionProperty.THROTTLE, String.valueOf(value));
+    }
+
+    public boolean isThrottle() {
+        return Boolean.parseBoolean(get(ConnectionProperty.THROTTLE));
+    }
+
+    public void setThrottleTimeout(int value) {
+        put(properties, ConnectionProperty.THROTTLE_TIMEOUT, String.valueOf(value));
+    }
+
+    public int getThrottleTimeout() {
+        return Integer.parseInt(get(ConnectionProperty.THROTTLE_TIMEOUT));
+    }
+
     public void setArchive(@Nullable String value) {
         put(properties, ConnectionProperty.ARCHIVE, value);
     }

@@ -17,6 +17,7 @@ import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.session.Isolation;
+import io.partita.planner.model.session.SessionOptions;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
@@ -39,6 +40,9 @@ final class SessionTransactions {
     private volatile BooleanSupplier isConnectionReadOnly = () -> false;
     private volatile Isolation isolation = Isolation.READ_COMMITTED;
     private volatile @Nullable Current current;
+
+    /** Those of the last statement, by which a commit waits for capacity. */
+    private volatile SessionOptions options = SessionOptions.DEFAULT;
     /** Guarded by the lock: whether the connection was closed. */
     private boolean isClosed;
 
@@ -64,6 +68,7 @@ final class SessionTransactions {
     /** Executes a statement in the transaction, or by itself if there is none. */
     Outcome execute(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution)
             throws SQLException {
+        options = execution.options();
         // A definition that no longer binds must fail before it commits the transaction.
         Plan plan = isDefinition(query.lastPlan()) ? query.plan() : query.lastPlan();
         if (plan instanceof Plan.Transacting step) {
@@ -83,6 +88,7 @@ final class SessionTransactions {
     List<BatchResult> executeEach(
             PreparedQuery query, List<List<@Nullable AttributeValue>> parameters, Execution execution)
             throws SQLException {
+        options = execution.options();
         if (isDefinition(query.plan())) {
             commitBefore(execution);
             return query.executeEach(parameters, execution);
@@ -246,7 +252,7 @@ final class SessionTransactions {
     private void send(Commit commit) throws SQLException {
         long sent = nanoClock.getAsLong();
         try {
-            engine.send(commit);
+            engine.send(commit, options);
         } catch (QueryException failure) {
             // Most often the answer was lost, and not the request: then the store knows the token.
             if (failure.code() != QueryErrorCode.OUTCOME_UNKNOWN) {

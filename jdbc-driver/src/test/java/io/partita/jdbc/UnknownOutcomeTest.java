@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** What is said of a commit whose answer was lost, and how it is found out what became of it. */
 final class UnknownOutcomeTest {
-    private static final StoreTarget TARGET = new StoreTarget.NamedMemory("lost answers");
+    private static final StoreTarget TARGET = new StoreTarget.NamedMemory("lost answers", false);
 
     private final LostAnswers store = new LostAnswers();
     private final QueryEngine engine = new QueryEngine(store);
@@ -146,7 +146,7 @@ final class UnknownOutcomeTest {
         store.lose(0, 2);
         String token = unknownCommit();
         SessionTransactions elsewhere =
-                new SessionTransactions(engine, new StoreTarget.NamedMemory("elsewhere"), nanos::get);
+                new SessionTransactions(engine, new StoreTarget.NamedMemory("elsewhere", false), nanos::get);
         assertThat(elsewhere.resolve(token)).isEqualTo(TransactionOutcome.UNKNOWN);
         assertThat(other.resolve("no token")).isEqualTo(TransactionOutcome.UNKNOWN);
         assertThat(store.received()).isEqualTo(2);

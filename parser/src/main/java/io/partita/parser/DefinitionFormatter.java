@@ -48,6 +48,10 @@ final class DefinitionFormatter {
                         f.sql.add("SET ");
                         f.options(set.options());
                     })
+                    .on(Statement.SetIndexOptions.class, (f, set) -> {
+                        f.sql.add("ALTER INDEX ").name(set.index()).add(" SET ");
+                        f.options(set.options());
+                    })
                     .on(RenameTo.class, (f, rename) -> f.sql.add("RENAME TO ").name(rename.name()))
                     .on(
                             KeyConstraint.class,

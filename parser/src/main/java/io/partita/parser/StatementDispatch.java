@@ -107,6 +107,7 @@ final class StatementDispatch {
                 .on(ShowIndexes.class, StatementDispatch::showIndexes)
                 .on(ShowSequences.class, (f, show) -> f.sql.add("SHOW SEQUENCES"))
                 .on(Statement.ShowBackups.class, StatementDispatch::showBackups)
+                .on(Statement.ShowCapacity.class, StatementDispatch::showCapacity)
                 .on(Statement.CreateBackup.class, StatementDispatch::backup)
                 .on(
                         Statement.DropBackup.class,
@@ -196,6 +197,11 @@ final class StatementDispatch {
 
     private void showBackups(Statement.ShowBackups show) {
         sql.add("SHOW BACKUPS");
+        show.table().ifPresent(table -> sql.add(" FROM ").name(table));
+    }
+
+    private void showCapacity(Statement.ShowCapacity show) {
+        sql.add("SHOW " + show.view().name().replace('_', ' '));
         show.table().ifPresent(table -> sql.add(" FROM ").name(table));
     }
 

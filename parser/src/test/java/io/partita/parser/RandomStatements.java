@@ -122,7 +122,11 @@ final class RandomStatements {
         return switch (dice.number(5)) {
             case 0 -> new Statement.CreateBackup(dice.maybe(70, dice::name), dice.maybe(50, () -> "it's"), NONE);
             case 1 -> new Statement.DropBackup(dice.chance(50), "it's", NONE);
-            case 2 -> new Statement.ShowBackups(dice.maybe(50, dice::name), NONE);
+            case 2 ->
+                dice.chance(50)
+                        ? new Statement.ShowBackups(dice.maybe(50, dice::name), NONE)
+                        : new Statement.ShowCapacity(
+                                Statement.CapacityView.values()[dice.number(3)], dice.maybe(50, dice::name), NONE);
             case 3 ->
                 new Statement.Restore(
                         dice.name(),
@@ -297,7 +301,8 @@ final class RandomStatements {
     }
 
     private Alteration alteration() {
-        return switch (dice.number(9)) {
+        return switch (dice.number(10)) {
+            case 8 -> new Statement.SetIndexOptions(dice.name(), dice.list(1, 3, this::option), NONE);
             case 0 -> new AddColumn(column(), NONE);
             case 1 -> new DropColumn(dice.name(), NONE);
             case 2 -> new AddIndex(index(), NONE);

@@ -6,6 +6,7 @@ import io.partita.planner.bind.ViewDefinitionBinder;
 import io.partita.planner.compile.StatementCompiler;
 import io.partita.planner.execute.PlanExecutor;
 import io.partita.planner.execute.lock.RowLocks;
+import io.partita.planner.execute.read.PatientStore;
 import io.partita.planner.execute.read.Workers;
 import io.partita.planner.execute.transaction.Commit;
 import io.partita.planner.execute.transaction.Resolution;
@@ -55,12 +56,13 @@ public final class QueryEngine implements AutoCloseable {
     }
 
     private QueryEngine(
-            ItemStore store,
+            ItemStore impatient,
             InstantSource clock,
             Workers workers,
             BiConsumer<Duration, Runnable> timer,
             Runnable stopWorkers) {
-        this.store = store;
+        this.store = impatient;
+        ItemStore store = new PatientStore(impatient, workers.pause());
         this.catalog = new SqlCatalog(store, clock, workers.executor());
         this.compiler = new StatementCompiler(catalog);
         this.transactions = new Transactions(
@@ -86,9 +88,9 @@ public final class QueryEngine implements AutoCloseable {
     }
 
     /** Sends what a transaction has come down to, as {@link Commit#send} says. */
-    public void send(Commit commit) {
+    public void send(Commit commit, SessionOptions options) {
         try {
-            commit.send(store);
+            commit.send(new PatientStore(store, pause, () -> Execution.of(options)));
         } catch (QueryException failure) {
             if (!OutdatedPlans.isRefusal(failure)) {
                 throw failure;

@@ -92,6 +92,12 @@ public enum ConnectionProperty {
             0,
             86_400,
             "Seconds for which a statement waits for the lock of a row, or is repeated after conflicts."),
+    THROTTLE_TIMEOUT(
+            "throttleTimeout",
+            "300",
+            0,
+            86_400,
+            "Seconds for which a scan, a batch or a write of several rows waits for capacity without progress."),
     SNAPSHOT_AGE(
             "snapshotAge",
             "3600",
@@ -128,6 +134,11 @@ public enum ConnectionProperty {
             "",
             Allowed.ANY_TEXT,
             "The directory for the backups of a database in a directory; without it, its folder archive."),
+    THROTTLE(
+            "throttle",
+            "false",
+            "false|true",
+            "Whether a database in this process limits requests to the capacity of its tables, as Amazon DynamoDB does."),
     TIME_ZONE(
             "timeZone",
             "",
@@ -280,7 +291,9 @@ public enum ConnectionProperty {
 
     /** Whether it says how a store is reached, so that it cannot be changed once it is open. */
     public boolean reachesStore() {
-        return this == ARCHIVE || EnumSet.range(USER, RETRIES).contains(this);
+        return this == ARCHIVE
+                || this == THROTTLE
+                || EnumSet.range(USER, RETRIES).contains(this);
     }
 
     /**

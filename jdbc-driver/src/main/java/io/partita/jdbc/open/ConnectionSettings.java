@@ -3,6 +3,7 @@ package io.partita.jdbc.open;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.SessionOptions.Dialect;
 import io.partita.planner.model.session.SessionOptions.ScanPolicy;
+import io.partita.planner.model.session.ThrottleOptions;
 import io.partita.planner.model.session.TransactionOptions;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -90,6 +91,16 @@ public final class ConnectionSettings {
                                 text(ConnectionProperty.ATOMIC_STATEMENTS).toUpperCase(Locale.ROOT)),
                         Duration.ofSeconds(number(ConnectionProperty.LOCK_TIMEOUT)),
                         Duration.ofSeconds(number(ConnectionProperty.SNAPSHOT_AGE))),
-                is(ConnectionProperty.HIDE_EXPIRED));
+                is(ConnectionProperty.HIDE_EXPIRED),
+                new ThrottleOptions(
+                        is(ConnectionProperty.THROTTLE) ? retryPauses() : Duration.ZERO,
+                        Duration.ofSeconds(number(ConnectionProperty.THROTTLE_TIMEOUT))));
+    }
+
+    /** About as long as the retries of a throttled request to an endpoint take. */
+    private Duration retryPauses() {
+        return Duration.ofMillis(Math.min(
+                300 * ((1L << number(ConnectionProperty.RETRIES)) - 1),
+                1000 * number(ConnectionProperty.REQUEST_TIMEOUT)));
     }
 }

@@ -108,16 +108,21 @@ public record ConnectionUrl(String address, StoreTarget target, ConnectionSettin
 
     private static StoreTarget target(String rest, ConnectionSettings settings) throws SQLException {
         String archive = settings.text(ConnectionProperty.ARCHIVE);
+        boolean throttles = settings.is(ConnectionProperty.THROTTLE);
         if (!archive.isEmpty() && !rest.startsWith("file:")) {
             throw refused("the property archive is for a database in a directory; a server takes the option --archive");
+        } else if (throttles && (rest.startsWith("//") || rest.startsWith("dynamodb://"))) {
+            throw refused(
+                    "the property throttle is for a database in this process; a server takes the option --throttle");
         } else if (rest.startsWith("mem:")) {
             String name = rest.substring("mem:".length());
-            return name.isEmpty() ? new PrivateMemory() : new NamedMemory(name);
+            return name.isEmpty() ? new PrivateMemory(throttles) : new NamedMemory(name, throttles);
         } else if (rest.startsWith("file:")) {
             return directory(
                     rest.substring("file:".length()),
                     settings.is(ConnectionProperty.READ_ONLY),
-                    archive.isEmpty() ? null : archive);
+                    archive.isEmpty() ? null : archive,
+                    throttles);
         } else if (rest.startsWith("//")) {
             return EndpointTargets.cluster(rest.substring("//".length()), settings);
         } else if (rest.startsWith("dynamodb://")) {
@@ -126,7 +131,8 @@ public record ConnectionUrl(String address, StoreTarget target, ConnectionSettin
         throw refused("the URL '" + PREFIX + rest + "' names no kind of store; " + FORMS);
     }
 
-    private static StoreTarget directory(String path, boolean readOnly, @Nullable String archive) throws SQLException {
+    private static StoreTarget directory(String path, boolean readOnly, @Nullable String archive, boolean throttles)
+            throws SQLException {
         if (path.isBlank()) {
             throw refused("the URL names no directory behind file:; " + FORMS);
         }
@@ -137,7 +143,8 @@ public record ConnectionUrl(String address, StoreTarget target, ConnectionSettin
             return new Directory(
                     directory.toAbsolutePath().normalize(),
                     readOnly && Files.isDirectory(directory) && !Files.isWritable(directory),
-                    archive);
+                    archive,
+                    throttles);
         } catch (InvalidPathException invalid) {
             throw refused("'" + path + "' is no path: " + invalid.getReason());
         }

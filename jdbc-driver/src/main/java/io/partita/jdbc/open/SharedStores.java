@@ -40,7 +40,10 @@ public final class SharedStores {
      *     ACCESS_DENIED if an endpoint does not answer, or not to this caller
      */
     public StoreLease lease(StoreTarget target) {
-        if (target instanceof NamedMemory) {
+        if (target instanceof NamedMemory memory) {
+            if (stores.containsKey(new NamedMemory(memory.name(), !memory.throttles()))) {
+                throw openOtherwise("The database " + memory.name(), "throttle");
+            }
             OpenStore store = stores.computeIfAbsent(target, absent -> new Shared(open(absent), 0))
                     .store();
             return new StoreLease(store, () -> {});
@@ -50,7 +53,7 @@ public final class SharedStores {
         }
         StoreTarget one = target instanceof Directory directory ? canonical(directory) : target;
         if (one instanceof Directory directory) {
-            checkArchive(directory);
+            checkProperties(directory);
         }
         Shared shared = stores.compute(
                 one, (key, open) -> open == null ? new Shared(open(key), 1) : new Shared(open.store, open.leases + 1));
@@ -66,16 +69,23 @@ public final class SharedStores {
         }
     }
 
-    private void checkArchive(Directory wanted) {
-        if (stores.keySet().stream()
-                .anyMatch(target -> target instanceof Directory open
-                        && open.path().equals(wanted.path())
-                        && !Objects.equals(open.archive(), wanted.archive()))) {
-            throw new StoreException(
-                    ErrorCode.LOCKED,
-                    "The data directory " + wanted.path()
-                            + " is open with another archive; give all connections the same property archive");
+    private void checkProperties(Directory wanted) {
+        for (StoreTarget target : stores.keySet()) {
+            if (target instanceof Directory open && open.path().equals(wanted.path())) {
+                if (!Objects.equals(open.archive(), wanted.archive())) {
+                    throw openOtherwise("The data directory " + wanted.path(), "archive");
+                } else if (open.throttles() != wanted.throttles()) {
+                    throw openOtherwise("The data directory " + wanted.path(), "throttle");
+                }
+            }
         }
+    }
+
+    private static StoreException openOtherwise(String database, String property) {
+        return new StoreException(
+                ErrorCode.LOCKED,
+                database + " is open with another " + property + "; give all connections the same property "
+                        + property);
     }
 
     private void release(StoreTarget target) {
@@ -108,7 +118,8 @@ public final class SharedStores {
                                     .resolve(known.relativize(directory.path()))
                                     .normalize(),
                             directory.readOnly(),
-                            directory.archive());
+                            directory.archive(),
+                            directory.throttles());
                 } catch (IOException unreadable) {
                     // Opening it says what is wrong.
                     return directory;
@@ -125,8 +136,7 @@ public final class SharedStores {
                 ServiceLoader.load(ItemStoreProvider.class, SharedStores.class.getClassLoader())) {
             if (provider.accepts(location)) {
                 if (target instanceof Directory directory && directory.readOnly()) {
-                    return over(
-                            provider.openReadOnly(new StoreLocation.Directory(directory.path(), directory.archive())));
+                    return over(provider.openReadOnly((StoreLocation.Directory) location));
                 }
                 return over(provider.open(location));
             }
@@ -140,9 +150,13 @@ public final class SharedStores {
 
     private static StoreLocation location(StoreTarget target) {
         if (target instanceof Directory directory) {
-            return new StoreLocation.Directory(directory.path(), directory.archive());
+            return new StoreLocation.Directory(directory.path(), directory.archive(), directory.throttles());
         }
-        return target instanceof Endpoint endpoint ? endpoint.location() : new StoreLocation.Memory();
+        if (target instanceof Endpoint endpoint) {
+            return endpoint.location();
+        }
+        return new StoreLocation.Memory(
+                target instanceof NamedMemory memory ? memory.throttles() : ((PrivateMemory) target).throttles());
     }
 
     private static OpenStore over(ItemStore items) {

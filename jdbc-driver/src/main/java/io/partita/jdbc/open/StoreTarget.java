@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 public sealed interface StoreTarget {
 
     /** A store in memory that all connections of this JVM to the name share, until the JVM ends. */
-    record NamedMemory(String name) implements StoreTarget {}
+    record NamedMemory(String name, boolean throttles) implements StoreTarget {}
 
     /** A store in memory for one connection. */
-    record PrivateMemory() implements StoreTarget {}
+    record PrivateMemory(boolean throttles) implements StoreTarget {}
 
     /**
      * A store in a directory, open as long as a connection of this JVM is.
@@ -20,9 +20,9 @@ public sealed interface StoreTarget {
      * @param readOnly whether the directory cannot be written, and the connection has asked only to read
      * @param archive null for a folder in the directory
      */
-    record Directory(Path path, boolean readOnly, @Nullable String archive) implements StoreTarget {
+    record Directory(Path path, boolean readOnly, @Nullable String archive, boolean throttles) implements StoreTarget {
         public Directory(Path path) {
-            this(path, false, null);
+            this(path, false, null, false);
         }
     }
 

@@ -31,6 +31,10 @@ public final class EndpointServer implements AutoCloseable {
 
     /** @param certificates for TLS, or null for plain HTTP */
     public EndpointServer(Path directory, @Nullable Certificates certificates) throws IOException {
+        this(directory, certificates, new StoreLocation.Memory());
+    }
+
+    EndpointServer(Path directory, @Nullable Certificates certificates, StoreLocation location) throws IOException {
         SecureRandom random = new SecureRandom();
         CredentialsFile file = CredentialsFile.in(directory.resolve("credentials"), null, random);
         key = new KeyMaker(random).permanent(Instant.now());
@@ -40,7 +44,7 @@ public final class EndpointServer implements AutoCloseable {
                 .attach("anna", "full-access")
                 .addKey("anna", key)
                 .addKey("anna", session));
-        store = new EmbeddedItemStoreProvider().open(new StoreLocation.Memory());
+        store = new EmbeddedItemStoreProvider().open(location);
         server = PartitaServer.open(
                 store,
                 ServerOptions.builder(

@@ -16,6 +16,7 @@ import io.partita.jdbc.open.StoreTarget.PrivateMemory;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.SessionOptions.Dialect;
 import io.partita.planner.model.session.SessionOptions.ScanPolicy;
+import io.partita.planner.model.session.ThrottleOptions;
 import io.partita.planner.model.session.TransactionOptions;
 import java.net.URI;
 import java.nio.file.Path;
@@ -32,8 +33,8 @@ class ConnectionUrlTest {
 
     @Test
     void namesAStore() throws SQLException {
-        assertThat(parse("jdbc:partita:mem:orders").target()).isEqualTo(new NamedMemory("orders"));
-        assertThat(parse("jdbc:partita:mem:").target()).isEqualTo(new PrivateMemory());
+        assertThat(parse("jdbc:partita:mem:orders").target()).isEqualTo(new NamedMemory("orders", false));
+        assertThat(parse("jdbc:partita:mem:").target()).isEqualTo(new PrivateMemory(false));
         assertThat(parse("jdbc:partita:file:/var/x/../data").target()).isEqualTo(new Directory(Path.of("/var/data")));
         assertThat(parse("jdbc:partita:file:~/data").target())
                 .isEqualTo(new Directory(Path.of(System.getProperty("user.home"), "data")));
@@ -120,7 +121,8 @@ class ConnectionUrlTest {
                         99,
                         SessionOptions.UnknownNames.AUTO,
                         TransactionOptions.DEFAULT,
-                        false));
+                        false,
+                        ThrottleOptions.DEFAULT));
         assertThat(settings.number(ConnectionProperty.FETCH_SIZE)).isEqualTo(7);
         assertThat(settings.number(ConnectionProperty.QUERY_TIMEOUT)).isEqualTo(3);
         assertThat(settings.is(ConnectionProperty.READ_ONLY)).isTrue();

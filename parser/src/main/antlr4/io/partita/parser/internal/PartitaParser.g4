@@ -612,6 +612,7 @@ alteration
     | ADD keyConstraint
     | ADD COLUMN? columnDeclaration
     | ALTER COLUMN? identifier (SET DEFAULT operand | DROP DEFAULT | DROP NOT NULL)
+    | ALTER INDEX identifier SET LPAREN option (COMMA option)* RPAREN
     | DROP INDEX identifier
     | DROP COLUMN? identifier
     | SET (LPAREN option (COMMA option)* RPAREN | option (COMMA option)*)
@@ -654,6 +655,7 @@ show
     | SHOW VIEWS (LIKE STRING)?
     | SHOW SEQUENCES
     | SHOW BACKUPS ((FROM | FOR | OF) identifier)?
+    | SHOW (CAPACITY | HOT KEYS | SCALING) ((FROM | FOR | OF)? identifier)?
     | SHOW CREATE (TABLE | VIEW) identifier
     ;
 
@@ -745,6 +747,7 @@ plainWord
     | TRANSACTION | TRUNCATE | UNBOUNDED | UNCOMMITTED | UNIQUE | UPSERT | VALUE | VIEW | VIEWS | WEEK
     | WORK | WRITE | YEAR | ZONE
     | BACKUP | BACKUPS | DATABASE | RESTORE | COMMENT_WORD | LOCKED | NOWAIT | OF | SHARE | SKIP_WORD | WAIT
+    | CAPACITY | HOT | SCALING
     ;
 
 clauseWord

@@ -321,6 +321,8 @@ final class DefinitionBuilder {
         Position position = source.position(context);
         if (context.keyConstraint() != null) {
             return key(context.keyConstraint());
+        } else if (context.ALTER() != null && context.INDEX() != null) {
+            return new Statement.SetIndexOptions(name(context.identifier()), options(context.option()), position);
         }
         return switch (context.start.getType()) {
             case PartitaParser.ALTER ->

@@ -169,6 +169,12 @@ final class StatementBuilder {
         Optional<Identifier> table = Optional.ofNullable(context.identifier()).map(this::name);
         if (context.BACKUPS() != null) {
             return new Statement.ShowBackups(table, position);
+        } else if (context.CAPACITY() != null) {
+            return new Statement.ShowCapacity(Statement.CapacityView.CAPACITY, table, position);
+        } else if (context.HOT() != null) {
+            return new Statement.ShowCapacity(Statement.CapacityView.HOT_KEYS, table, position);
+        } else if (context.SCALING() != null) {
+            return new Statement.ShowCapacity(Statement.CapacityView.SCALING, table, position);
         }
         return context.INDEXES() != null
                 ? new ShowIndexes(table, position)

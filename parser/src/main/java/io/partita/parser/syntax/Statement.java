@@ -299,6 +299,13 @@ public sealed interface Statement extends Node {
 
     record DropTableIndex(Identifier index, Position position) implements Alteration {}
 
+    /** {@code ALTER INDEX name SET (…)}. */
+    record SetIndexOptions(Identifier index, List<Option> options, Position position) implements Alteration {
+        public SetIndexOptions {
+            options = List.copyOf(options);
+        }
+    }
+
     record SetOptions(List<Option> options, Position position) implements Alteration {
         public SetOptions {
             options = List.copyOf(options);
@@ -381,6 +388,16 @@ public sealed interface Statement extends Node {
 
     /** {@code SHOW BACKUPS FROM table}. */
     record ShowBackups(Optional<Identifier> table, Position position) implements Statement {}
+
+    /** {@code SHOW CAPACITY}, {@code SHOW HOT KEYS} or {@code SHOW SCALING}; without a table, of all. */
+    record ShowCapacity(CapacityView view, Optional<Identifier> table, Position position) implements Statement {}
+
+    /** What {@link ShowCapacity} shows; the names are its words. */
+    enum CapacityView {
+        CAPACITY,
+        HOT_KEYS,
+        SCALING
+    }
 
     /** {@code BACKUP TABLE t AS 'name'}, or without a table {@code BACKUP DATABASE}. */
     record CreateBackup(Optional<Identifier> table, Optional<String> name, Position position) implements Statement {}

@@ -203,6 +203,7 @@ final class DefinitionExecutor {
                 return;
             }
             store.updateTable(update);
+            plan.following().forEach(store::updateTable);
         } catch (StoreException failure) {
             throw QueryException.of(failure);
         } finally {

@@ -29,6 +29,7 @@ import io.partita.planner.model.function.ListedFunction;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -59,6 +60,9 @@ final class ShownRows {
             case CREATE_TABLE -> shown.definition(required(argument));
             case SEQUENCES -> shown.sequences();
             case BACKUPS -> shown.backups(argument);
+            case CAPACITY -> new CapacityRows(catalog, store, argument).capacity();
+            case HOT_KEYS -> new CapacityRows(catalog, store, argument).hotKeys();
+            case SCALING -> new CapacityRows(catalog, store, argument).scaling();
             case VIEWS -> shown.views(argument);
             case CREATE_VIEW -> shown.view(required(argument));
             case COLUMNS ->
@@ -173,7 +177,7 @@ final class ShownRows {
         add(
                 name,
                 DefinitionText.of(
-                        table.description().definition(),
+                        catalog.withCapacity(catalog.fresh(table).description().definition()),
                         timeToLive(table.name()),
                         window == null ? 0 : window.days()));
         return new ListedRows(List.of(text("table_name"), text("statement")), rows);
@@ -297,9 +301,16 @@ final class ShownRows {
     }
 
     private void add(@Nullable Object... values) {
+        rows.add(row(values));
+    }
+
+    /** The values are texts, whole numbers, decimals, times or null. */
+    static List<@Nullable AttributeValue> row(@Nullable Object... values) {
         List<@Nullable AttributeValue> row = new ArrayList<>();
         for (Object value : values) {
-            if (value instanceof Number number) {
+            if (value instanceof BigDecimal decimal) {
+                row.add(AttributeValue.of(decimal));
+            } else if (value instanceof Number number) {
                 row.add(AttributeValue.of(number.longValue()));
             } else if (value instanceof Instant time) {
                 row.add(AttributeValue.of(StoredTimeText.of(time.atOffset(ZoneOffset.UTC))));
@@ -307,18 +318,18 @@ final class ShownRows {
                 row.add(value == null ? AttributeValue.nullValue() : AttributeValue.of((String) value));
             }
         }
-        rows.add(row);
+        return row;
     }
 
-    private static ColumnDescription text(String label) {
+    static ColumnDescription text(String label) {
         return new ColumnDescription(label, SqlType.STRING, null, null);
     }
 
-    private static ColumnDescription number(String label) {
+    static ColumnDescription number(String label) {
         return new ColumnDescription(label, SqlType.BIGINT, null, null);
     }
 
-    private static ColumnDescription time(String label) {
+    static ColumnDescription time(String label) {
         return new ColumnDescription(label, SqlType.TIMESTAMP, null, null);
     }
 }

@@ -12,6 +12,7 @@ import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.SessionOptions.Dialect;
 import io.partita.planner.model.session.SessionOptions.ScanPolicy;
+import io.partita.planner.model.session.ThrottleOptions;
 import io.partita.planner.model.session.TransactionOptions;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -121,7 +122,8 @@ public final class Relations {
                 maxBytes,
                 SessionOptions.UnknownNames.AUTO,
                 TransactionOptions.DEFAULT,
-                false);
+                false,
+                ThrottleOptions.DEFAULT);
     }
 
     /** An execution that may hold so much. */

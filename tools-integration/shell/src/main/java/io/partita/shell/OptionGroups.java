@@ -46,6 +46,7 @@ final class OptionGroups implements IHelpSectionRenderer {
             new Group(
                     "Backups, exports and imports:",
                     List.of("--archive", "--archive-every", "--archive-backlog", "--buckets")),
+            new Group("Capacity:", List.of("--throttle", "--billing-switches")),
             new Group("Lease reads:", List.of("--lease-reads", "--clock-drift")),
             new Group("Monitoring:", List.of("--management-port", "--request-log", "--json-log")),
             new Group("Testing:", List.of("--table-delay", "--ttl-delay")));

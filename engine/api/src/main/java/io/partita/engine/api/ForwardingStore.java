@@ -2,6 +2,7 @@ package io.partita.engine.api;
 
 import io.partita.engine.api.backup.Archive;
 import io.partita.engine.api.backup.Backups;
+import io.partita.engine.api.capacity.Capacity;
 import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
 import io.partita.engine.api.request.BatchWriteRequest;
@@ -168,6 +169,11 @@ public abstract class ForwardingStore implements ItemStore {
     @Override
     public Backups backups() {
         return delegate.backups();
+    }
+
+    @Override
+    public Capacity capacity() {
+        return delegate.capacity();
     }
 
     @Override

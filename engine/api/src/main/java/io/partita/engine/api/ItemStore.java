@@ -2,6 +2,7 @@ package io.partita.engine.api;
 
 import io.partita.engine.api.backup.Archive;
 import io.partita.engine.api.backup.Backups;
+import io.partita.engine.api.capacity.Capacity;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.BatchGetRequest;
@@ -225,6 +226,11 @@ public interface ItemStore extends AutoCloseable {
     /** The backups of all tables. */
     default Backups backups() {
         throw new StoreException(ErrorCode.NOT_SUPPORTED, capabilities().endpoint() + " has no backups");
+    }
+
+    /** The capacity of all tables, and its use. */
+    default Capacity capacity() {
+        throw new StoreException(ErrorCode.NOT_SUPPORTED, capabilities().endpoint() + " reports no capacity");
     }
 
     /** The archive of an engine in this process. */

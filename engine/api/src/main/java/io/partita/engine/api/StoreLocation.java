@@ -9,17 +9,26 @@ import org.jspecify.annotations.Nullable;
 /** Where a store is. */
 public sealed interface StoreLocation {
 
-    /** In the memory of this process, gone when it is closed. */
-    record Memory() implements StoreLocation {}
+    /**
+     * In the memory of this process, gone when it is closed.
+     *
+     * @param throttles whether requests are limited to the units of their tables
+     */
+    record Memory(boolean throttles) implements StoreLocation {
+        public Memory() {
+            this(false);
+        }
+    }
 
     /**
      * In a directory, which is made if it does not exist; one process at a time.
      *
      * @param archive a directory or the address of an object store; null for a folder in this directory
+     * @param throttles whether requests are limited to the units of their tables
      */
-    record Directory(Path path, @Nullable String archive) implements StoreLocation {
+    record Directory(Path path, @Nullable String archive, boolean throttles) implements StoreLocation {
         public Directory(Path path) {
-            this(path, null);
+            this(path, null, false);
         }
 
         public Directory {

@@ -3,6 +3,7 @@ package io.partita.engine.remote;
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.backup.Backups;
+import io.partita.engine.api.capacity.Capacity;
 import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
 import io.partita.engine.api.request.BatchWriteRequest;
@@ -198,6 +199,11 @@ final class RemoteStore implements ItemStore {
     @Override
     public Streams streams() {
         return streams;
+    }
+
+    @Override
+    public Capacity capacity() {
+        return tables.capacity();
     }
 
     @Override

@@ -2,7 +2,9 @@ package io.partita.engine.server;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.objects.Buckets;
+import io.partita.engine.server.access.ResourceAuthentication;
 import io.partita.engine.server.backup.BackupOperations;
+import io.partita.engine.server.call.MissingOperation;
 import io.partita.engine.server.call.Operation;
 import io.partita.engine.server.call.Resources;
 import io.partita.engine.server.http.HttpListener;
@@ -10,6 +12,7 @@ import io.partita.engine.server.item.ItemOperations;
 import io.partita.engine.server.item.Uploads;
 import io.partita.engine.server.protocol.CrossOriginService;
 import io.partita.engine.server.protocol.Endpoint;
+import io.partita.engine.server.scaling.ScalingOperations;
 import io.partita.engine.server.statement.StatementOperations;
 import io.partita.engine.server.stream.StreamOperations;
 import io.partita.engine.server.table.TableOperations;
@@ -61,9 +64,9 @@ public final class PartitaServer implements AutoCloseable {
         });
         Endpoint endpoint = new Endpoint(
                 operations(store, states, resources, uploads, options.buckets()),
-                options.authentication(),
+                new ResourceAuthentication(options.authentication(), store, resources),
                 options.observer(),
-                options.region(),
+                resources,
                 options.routers());
         try {
             HttpListener listener = HttpListener.open(
@@ -91,11 +94,15 @@ public final class PartitaServer implements AutoCloseable {
         List<Operation> own = new ArrayList<>(TableOperations.own(store, states, resources, InstantSource.system()));
         own.addAll(ItemOperations.own(store, states, resources, uploads));
         own.addAll(BackupOperations.own(store, resources));
+        own.addAll(ScalingOperations.own(store, resources));
+        operations.addAll(MissingOperation.ofDynamoDb());
         return Map.of(
                 VERSION,
                 operations,
                 STREAMS_VERSION,
                 StreamOperations.of(store, resources, InstantSource.system()),
+                Endpoint.SCALING_VERSION,
+                ScalingOperations.of(store, resources, InstantSource.system()),
                 OWN_VERSION,
                 own);
     }

@@ -6,6 +6,7 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.StoreLocation;
 import io.partita.engine.api.objects.Buckets;
 import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
+import io.partita.engine.server.call.MissingOperation;
 import io.partita.engine.server.call.Resources;
 import io.partita.engine.server.error.ErrorType;
 import io.partita.engine.server.error.ServiceException;
@@ -76,14 +77,18 @@ class GuardedOperationsTest {
                             new Resources("us-east-1", ServerOptions.ACCOUNT),
                             new Uploads(1 << 20, (delay, task) -> {}),
                             Buckets.NONE)
-                    .forEach((version, those) ->
-                            those.forEach(operation -> operations.add(version + "." + operation.name())));
+                    .forEach((version, those) -> those.stream()
+                            .filter(operation -> !(operation instanceof MissingOperation))
+                            .forEach(operation -> operations.add(version + "." + operation.name())));
         }
         assertThat(operations).hasSizeGreaterThan(20);
         // It describes the server and no table, and drivers ask it when they connect.
         assertThat(operations.remove("Partita_20261101.DescribeExtensions")).isTrue();
         // Only the client that has opened a snapshot knows its id.
         assertThat(operations.remove("Partita_20261101.KeepSnapshots")).isTrue();
+        // These find only the targets of the tables that the caller may describe.
+        assertThat(operations.removeIf(name -> name.matches("AnyScaleFrontendService\\.(Describe.*|.*Resource)")))
+                .isTrue();
         assertThat(refused).containsAll(operations);
     }
 

@@ -17,6 +17,7 @@ import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.plan.CapacityPlan;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution.Warning;
 import java.util.List;
@@ -69,7 +70,7 @@ public final class DefinitionBinder {
         } else if (statement instanceof Statement.AlterTable alter) {
             return alter(alter);
         } else if (statement instanceof Statement.Comment comment) {
-            return new TableAlteration(catalog.fresh(catalog.table(comment.table())), columns).bind(comment);
+            return new TableAlteration(catalog.fresh(catalog.table(comment.table())), columns, catalog).bind(comment);
         } else if (statement instanceof Statement.Truncate truncate) {
             return new Plan.TruncatingTable(target(truncate.table()).name());
         }
@@ -92,6 +93,10 @@ public final class DefinitionBinder {
             return new Plan.Showing(Plan.Subject.CREATE_VIEW, viewName(show.view()));
         } else if (statement instanceof Statement.ShowViews show) {
             return new Plan.Showing(Plan.Subject.VIEWS, show.like().orElse(null));
+        } else if (statement instanceof Statement.ShowCapacity show) {
+            return new Plan.Showing(
+                    Plan.Subject.valueOf(show.view().name()),
+                    show.table().map(this::tableName).orElse(null));
         } else if (statement instanceof Statement.Describe describe) {
             return new Plan.Showing(Plan.Subject.COLUMNS, tableName(describe.table()));
         }
@@ -176,7 +181,7 @@ public final class DefinitionBinder {
                 throw DefinedNames.taken(name, "table", other);
             }
         }
-        return new TableAlteration(catalog.fresh(table), columns).bind(alter.alterations());
+        return new TableAlteration(catalog.fresh(table), columns, catalog).bind(alter.alterations());
     }
 
     private static boolean changesIndex(Alteration alteration) {
@@ -195,7 +200,15 @@ public final class DefinitionBinder {
         }
         String existing = indexName(definition, declaration.name()).orElse(index.name());
         if (existing.equals(index.name())) {
-            return new Plan.AlteringTable(new TableUpdate.AddIndex(definition.name(), index), ifNotExists);
+            TableDefinition billed = declaration.options().isEmpty()
+                    ? definition
+                    : catalog.fresh(catalog.table(table)).description().definition();
+            CapacityPlan capacity = BillingOptions.bindNew(declaration.options(), index.name(), billed);
+            BillingOptions.checkScales(capacity, catalog, declaration.options());
+            return new Plan.AlteringTable(
+                    new TableUpdate.AddIndex(definition.name(), index, capacity.change()),
+                    ifNotExists,
+                    capacity.scalings(definition.name()));
         } else if (ifNotExists) {
             return new Plan.Unchanged();
         }
@@ -252,6 +265,6 @@ public final class DefinitionBinder {
                     "the table " + definition.name() + " has no index " + name,
                     drop.index().position());
         }
-        return new Plan.AlteringTable(new TableUpdate.DropIndex(definition.name(), name), drop.ifExists());
+        return new Plan.AlteringTable(new TableUpdate.DropIndex(definition.name(), name), drop.ifExists(), List.of());
     }
 }

@@ -6,6 +6,7 @@ import io.partita.engine.api.table.IndexDefinition.Scope;
 import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.engine.api.validation.TableValidation;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Statement.IndexColumn;
 import io.partita.parser.syntax.Statement.IndexDeclaration;
@@ -14,10 +15,13 @@ import io.partita.parser.syntax.Statement.KeyRole;
 import io.partita.parser.syntax.Statement.ProjectionClause;
 import io.partita.parser.syntax.TypeName;
 import io.partita.planner.model.catalog.Column;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,11 +38,12 @@ final class IndexBinder {
     }
 
     IndexDefinition bind(IndexDeclaration declaration) {
-        if (!declaration.options().isEmpty()) {
-            throw Refusal.notYet(
-                    "options of an index are", declaration.options().get(0).position());
-        }
         boolean local = declaration.kind() == IndexKind.LOCAL;
+        if (local && !declaration.options().isEmpty()) {
+            throw Refusal.invalid(
+                    "a local index has no options: it uses the capacity of its table",
+                    declaration.options().get(0).position());
+        }
         return new IndexDefinition(
                 declaration.name().text(),
                 local ? Scope.LOCAL : Scope.GLOBAL,
@@ -46,29 +51,40 @@ final class IndexBinder {
                 projection(declaration.projection()));
     }
 
+    /** Without PARTITION KEY, the first column that has no role is the partition key. All others that have none are in the sort key. */
     private KeySchema globalKey(IndexDeclaration declaration) {
         List<IndexColumn> columns = declaration.columns();
-        IndexColumn sort = only(declaration, KeyRole.SORT_KEY);
-        IndexColumn partition = only(declaration, KeyRole.PARTITION_KEY);
-        if (partition == null) {
-            partition = first(columns, sort);
+        List<IndexColumn> partitions = columns.stream()
+                .filter(column -> column.key().equals(Optional.of(KeyRole.PARTITION_KEY)))
+                .toList();
+        if (partitions.isEmpty()) {
+            partitions = Stream.ofNullable(first(columns, null)).toList();
         }
-        if (partition == null) {
+        if (partitions.isEmpty()) {
             throw Refusal.invalid(
                     "the index " + declaration.name().text()
                             + " has no partition key; write a column as name PARTITION KEY",
                     declaration.position());
         }
-        if (sort == null) {
-            sort = first(columns, partition);
+        List<IndexColumn> sorts =
+                columns.stream().filter(Predicate.not(partitions::contains)).toList();
+        for (List<IndexColumn> part : List.of(partitions, sorts)) {
+            if (part.size() > TableValidation.MAX_KEY_PARTS) {
+                throw Refusal.invalid(
+                        "the partition key and the sort key of an index have at most " + TableValidation.MAX_KEY_PARTS
+                                + " columns each; other attributes go into PROJECTION INCLUDE (…)",
+                        part.get(TableValidation.MAX_KEY_PARTS).position());
+            }
         }
-        if (columns.size() > 2) {
-            throw Refusal.invalid(
-                    "the key of an index has a partition key and at most one sort key; other attributes go into "
-                            + "PROJECTION INCLUDE (…)",
-                    columns.get(2).position());
+        Set<String> names = new HashSet<>();
+        for (IndexColumn column : columns) {
+            if (!names.add(attribute(column).name())) {
+                throw Refusal.twice("key column", column.name());
+            }
         }
-        return new KeySchema(attribute(partition), sort == null ? null : attribute(sort));
+        return new KeySchema(
+                partitions.stream().map(this::attribute).toList(),
+                sorts.stream().map(this::attribute).toList());
     }
 
     private KeySchema localKey(IndexDeclaration declaration) {

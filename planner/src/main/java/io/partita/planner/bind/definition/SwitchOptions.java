@@ -14,6 +14,7 @@ import io.partita.planner.model.catalog.NameMatch;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.plan.CapacityPlan;
 import io.partita.planner.model.plan.TableSwitches;
 import java.time.Instant;
 import java.util.HashMap;
@@ -48,7 +49,8 @@ final class SwitchOptions {
         return new TableSwitches(
                 values.containsKey(STREAM) ? StreamSettings.of(view(values.get(STREAM))) : null,
                 values.containsKey(TTL) ? new TimeToLive(attribute(values.get(TTL), table), Instant.EPOCH) : null,
-                values.containsKey(PITR) ? days(values.get(PITR)) : null);
+                values.containsKey(PITR) ? days(values.get(PITR)) : null,
+                CapacityPlan.NONE);
     }
 
     private static int days(Expression value) {
@@ -70,7 +72,7 @@ final class SwitchOptions {
     }
 
     /** The name that a value is, with or without quotes, or null. */
-    private static @Nullable Identifier name(Expression value) {
+    static @Nullable Identifier name(Expression value) {
         if (value instanceof Expression.StringLiteral text) {
             return new Identifier(text.value(), true, text.position());
         }

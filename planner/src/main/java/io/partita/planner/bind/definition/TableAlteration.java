@@ -1,5 +1,6 @@
 package io.partita.planner.bind.definition;
 
+import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.ColumnDefinition.Nullability;
@@ -13,10 +14,12 @@ import io.partita.parser.syntax.Statement.Alteration;
 import io.partita.parser.syntax.Statement.ColumnDeclaration;
 import io.partita.planner.model.catalog.NameCase;
 import io.partita.planner.model.catalog.NameMatch;
+import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.plan.CapacityPlan;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.TableSwitches;
 import java.util.ArrayList;
@@ -39,12 +42,17 @@ final class TableAlteration {
     private final Map<String, String> tags = new HashMap<>();
     private final Map<String, Scalar> backfill = new HashMap<>();
     private final ColumnBinder binder;
+    private final SqlCatalog catalog;
     private final KeyConstraints constraints;
     private TableSwitches switches = TableSwitches.NONE;
     private @Nullable String name;
     private @Nullable String comment;
 
-    TableAlteration(SqlTable table, ColumnBinder binder) {
+    /** The table with its auto scaling after the options so far; null until one of them needs it. */
+    private @Nullable TableDefinition billed;
+
+    TableAlteration(SqlTable table, ColumnBinder binder, SqlCatalog catalog) {
+        this.catalog = catalog;
         this.table = table.description().definition();
         this.version = table.description().schemaStatus().version();
         this.columns = new ArrayList<>(this.table.columns());
@@ -102,6 +110,11 @@ final class TableAlteration {
             TableSchema sofar = new TableSchema(columns, TableSchema.optionsIn(table.tags()), comment);
             switches =
                     SwitchOptions.bind(set.options(), table.withSchema(sofar)).after(switches);
+            if (BillingOptions.areAmong(set.options())) {
+                setCapacity(set.options(), Dimension.TABLE);
+            }
+        } else if (alteration instanceof Statement.SetIndexOptions set) {
+            setCapacity(set.options(), globalIndex(set.index()));
         } else if (alteration instanceof Statement.RenameTo rename) {
             name = rename.name().text();
             // A table of the protocol stays case-sensitive, so renaming it needs no permission for tags.
@@ -111,6 +124,30 @@ final class TableAlteration {
         } else {
             throw Refusal.notYet("this change of a table is", alteration.position());
         }
+    }
+
+    private void setCapacity(List<Statement.Option> options, String index) {
+        TableDefinition before = billed == null ? catalog.withCapacity(table) : billed;
+        CapacityPlan plan = BillingOptions.bind(options, index, before);
+        BillingOptions.checkScales(plan, catalog, options);
+        billed = BillingOptions.after(before, plan, null, options);
+        switches = switches.with(plan);
+    }
+
+    private String globalIndex(Identifier index) {
+        String found = NameMatch.of(
+                        index,
+                        table.indexes().stream().map(IndexDefinition::name).toList())
+                .found();
+        if (found == null) {
+            throw new QueryException(
+                    QueryErrorCode.UNKNOWN_INDEX,
+                    "the table " + table.name() + " has no index " + index.text(),
+                    index.position());
+        } else if (!table.capacityHolders().contains(found)) {
+            throw Refusal.invalid("a local index has no options: it uses the capacity of its table", index.position());
+        }
+        return found;
     }
 
     private void addColumn(ColumnDeclaration column) {

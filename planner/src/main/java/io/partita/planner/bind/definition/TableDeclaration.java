@@ -1,5 +1,6 @@
 package io.partita.planner.bind.definition;
 
+import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
@@ -20,6 +21,7 @@ import io.partita.planner.model.catalog.NameMatch;
 import io.partita.planner.model.catalog.Sequence;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.plan.CapacityPlan;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.TableSwitches;
 import io.partita.planner.model.session.Execution.Warning;
@@ -72,11 +74,24 @@ final class TableDeclaration {
         TableSwitches switches = SwitchOptions.bind(statement.options(), definition);
         StreamSettings stream = Objects.requireNonNullElse(switches.stream(), StreamSettings.NONE);
         return new Plan.CreatingTable(
-                definition.withSettings(TableSettings.DEFAULT.withStream(stream)),
+                withCapacity(definition.withSettings(TableSettings.DEFAULT.withStream(stream))),
                 statement.ifNotExists(),
                 sequence,
                 Objects.requireNonNullElse(switches.timeToLive(), TimeToLive.NONE),
                 Objects.requireNonNullElse(switches.recoveryDays(), 0));
+    }
+
+    private TableDefinition withCapacity(TableDefinition plain) {
+        TableDefinition table = withCapacity(plain, Dimension.TABLE, statement.options());
+        for (IndexDeclaration index : statement.indexes()) {
+            table = withCapacity(table, index.name().text(), index.options());
+        }
+        return table;
+    }
+
+    private static TableDefinition withCapacity(TableDefinition table, String index, List<Statement.Option> options) {
+        CapacityPlan plan = BillingOptions.bindNew(options, index, table);
+        return plan.equals(CapacityPlan.NONE) ? table : BillingOptions.after(table, plan, index, options);
     }
 
     private @Nullable Sequence sequence() {

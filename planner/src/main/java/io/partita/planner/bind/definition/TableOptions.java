@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The options of WITH (…). */
@@ -18,18 +17,14 @@ final class TableOptions {
             new Choice("columns", TableTraits.COLUMNS_TAG, List.of(TableTraits.OPEN, TableTraits.CLOSED)),
             new Choice(NameCase.OPTION, NameCase.TAG, List.of(NameCase.SENSITIVE.text(), NameCase.INSENSITIVE.text())));
 
-    private static final Set<String> LATER = Set.of("billing", "read_units", "write_units");
-
     private TableOptions() {}
 
-    /** The options that the schema record keeps: all but {@link SwitchOptions}. */
+    /** The options that the schema record keeps: all but {@link SwitchOptions} and {@link BillingOptions}. */
     static Map<String, String> tags(List<Option> options) {
         Map<String, String> tags = new HashMap<>();
         for (Option option : options) {
             String name = option.name().text().toLowerCase(Locale.ROOT);
-            if (LATER.contains(name)) {
-                throw Refusal.notYet("the option " + name + " is", option.position());
-            } else if (SwitchOptions.NAMES.contains(name)) {
+            if (SwitchOptions.NAMES.contains(name) || BillingOptions.NAMES.contains(name)) {
                 continue;
             }
             Choice choice = CHOICES.stream()
@@ -38,7 +33,8 @@ final class TableOptions {
                     .orElseThrow(() -> Refusal.invalid(
                             "there is no table option " + name + "; there is "
                                     + CHOICES.stream().map(Choice::syntax).collect(Collectors.joining(", "))
-                                    + ", stream = 'new_and_old' | 'new' | 'old' | 'keys' | 'off', ttl = column, pitr = true | false | days",
+                                    + ", stream = 'new_and_old' | 'new' | 'old' | 'keys' | 'off', ttl = column, pitr = true | false | days, and for capacity "
+                                    + String.join(", ", BillingOptions.NAMES),
                             option.position()));
             if (tags.put(choice.tag(), choice.valueOf(option)) != null) {
                 throw Refusal.twice("option", option.name());

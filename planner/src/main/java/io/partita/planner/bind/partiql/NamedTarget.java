@@ -26,6 +26,11 @@ public record NamedTarget(TableDefinition table, @Nullable IndexDefinition index
         IndexDefinition found = table.index(index)
                 .orElseThrow(() -> new QueryException(
                         QueryErrorCode.UNKNOWN_INDEX, "The table does not have the specified index"));
+        if (found.key().isMultiAttribute()) {
+            throw new QueryException(
+                    QueryErrorCode.WRONG_OBJECT,
+                    "PartiQL is not supported on an index with a multi-attribute key; use Query or SQL");
+        }
         return new NamedTarget(table, found);
     }
 

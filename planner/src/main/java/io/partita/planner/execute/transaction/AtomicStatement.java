@@ -4,6 +4,7 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
+import io.partita.planner.execute.read.CapacityWait;
 import io.partita.planner.execute.read.Contention;
 import io.partita.planner.execute.read.Workers;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -84,7 +85,8 @@ public final class AtomicStatement {
         return failure.code() == QueryErrorCode.TRANSACTION_CONFLICT
                 || failure.code() == QueryErrorCode.DUPLICATE_KEY
                 || (failure.getCause() instanceof StoreException refusal
-                        && (refusal.code() == ErrorCode.TRANSACTION_CONFLICT || refusal.code() == ErrorCode.THROTTLED));
+                        && (refusal.code() == ErrorCode.TRANSACTION_CONFLICT
+                                || (refusal.code() == ErrorCode.THROTTLED && !CapacityWait.isBeyondCapacity(refusal))));
     }
 
     /** By default, a statement that can only succeed row by row is written so. Nothing has been written before. */
@@ -105,6 +107,8 @@ public final class AtomicStatement {
             return null;
         } else if (refusal.code() == ErrorCode.ACCESS_DENIED) {
             return "the user may not read its rows by key, or write them in a transaction";
+        } else if (CapacityWait.isBeyondCapacity(refusal)) {
+            return "the table has too few write units at hand for one transaction";
         }
         boolean isOlderNode = refusal.code() == ErrorCode.NOT_SUPPORTED
                 || String.valueOf(refusal.getMessage()).contains(RefusalTexts.NO_TRANSACTIONS_YET);

@@ -6,6 +6,7 @@ import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.KeySchema;
+import io.partita.planner.execute.read.CapacityWait;
 import io.partita.planner.execute.read.Contention;
 import io.partita.planner.execute.read.MeteredStore;
 import io.partita.planner.execute.read.ReadContext;
@@ -19,7 +20,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Makes a statement wait for global indexes, and for transactions that are being committed. A store holds a write back
+ * Makes a statement wait for capacity, for global indexes, and for transactions that are being committed. A store holds a write back
  * only briefly, because requests have deadlines, and then refuses it. Such a write has not happened, and this class
  * sends it again. It gives up when the statement stops, or when the store has admitted nothing for a long time.
  */
@@ -35,6 +36,9 @@ final class HeldBackWrites {
 
     /** Counted over all chunks, so that a batch does not wait again in each. */
     private int futileAttempts;
+
+    /** Whether a chunk has waited for capacity in vain, so that later ones do not. */
+    private boolean hasGivenUp;
 
     HeldBackWrites(MeteredStore store, ReadContext context) {
         this.store = store;
@@ -58,7 +62,7 @@ final class HeldBackWrites {
 
     private static boolean isHeldBack(WriteOutcome outcome) {
         return outcome instanceof WriteOutcome.Failed failed
-                && (failed.failure().isIndexBacklog() || isConflict(failed));
+                && (CapacityWait.mayCure(failed.failure()) || isConflict(failed));
     }
 
     private static boolean isConflict(WriteOutcome outcome) {
@@ -72,12 +76,22 @@ final class HeldBackWrites {
             KeySchema key = context.store().definition(requests.get(0).table()).key();
             List<Integer> open = repeatable(requests, outcomes, key);
             Contention contention = new Contention(context.workers().pause(), context.execution());
-            while (!open.isEmpty() && (isConflict(outcomes.get(open.get(0))) ? contention.pause() : awaitIndexes())) {
+            CapacityWait capacity =
+                    new CapacityWait(context.workers().pause(), context.execution(), requests.size() > 1);
+            while (!open.isEmpty()
+                    && await(
+                            (WriteOutcome.Failed) outcomes.get(open.get(0)),
+                            requests.get(0).table(),
+                            contention,
+                            capacity)) {
                 List<WriteOutcome> again =
                         store.writeEach(open.stream().map(requests::get).toList());
                 for (int i = 0; i < again.size(); i++) {
                     outcomes.set(open.get(i), again.get(i));
-                    futileAttempts = isHeldBack(again.get(i)) ? futileAttempts : 0;
+                    if (!isHeldBack(again.get(i))) {
+                        futileAttempts = 0;
+                        capacity.progressed();
+                    }
                 }
                 open = repeatable(requests, outcomes, key);
             }
@@ -89,6 +103,17 @@ final class HeldBackWrites {
             failHeldBack(outcomes, noDefinition);
         }
         return outcomes;
+    }
+
+    /** Waits for what has held a write back. Returns false, without waiting, if it has done so for long enough. */
+    private boolean await(WriteOutcome.Failed held, String table, Contention contention, CapacityWait capacity) {
+        if (isConflict(held)) {
+            return contention.pause();
+        } else if (held.failure().isIndexBacklog() && held.failure().throttling() == null) {
+            return awaitIndexes();
+        }
+        hasGivenUp = hasGivenUp || !capacity.pause(table);
+        return !hasGivenUp;
     }
 
     /** The other writes have happened or failed, and keep their outcomes. */

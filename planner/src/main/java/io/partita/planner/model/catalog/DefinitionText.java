@@ -1,5 +1,6 @@
 package io.partita.planner.model.catalog;
 
+import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.IndexDefinition;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A table as the statement that would create it. */
 public final class DefinitionText {
@@ -112,12 +114,16 @@ public final class DefinitionText {
         if (recoveryDays > 0) {
             options.put("pitr", Integer.toString(recoveryDays));
         }
-        return options.isEmpty()
-                ? ""
-                : options.entrySet().stream()
-                        .map(option ->
-                                option.getKey() + " = '" + option.getValue().replace("'", "''") + "'")
-                        .collect(Collectors.joining(", ", " WITH (", ")"));
+        return with(Stream.concat(
+                        options.entrySet().stream()
+                                .map(option -> option.getKey() + " = '"
+                                        + option.getValue().replace("'", "''") + "'"),
+                        CapacityText.options(table.settings(), Dimension.TABLE).stream())
+                .toList());
+    }
+
+    private static String with(List<String> options) {
+        return options.isEmpty() ? "" : " WITH (" + String.join(", ", options) + ")";
     }
 
     private String index(IndexDefinition index) {
@@ -133,7 +139,8 @@ public final class DefinitionText {
             }
         }
         return (index.isGlobal() ? "GLOBAL INDEX " : "LOCAL INDEX ") + name(index.name()) + " ("
-                + String.join(", ", columns) + ") PROJECTION " + projection(index.projection());
+                + String.join(", ", columns) + ") PROJECTION " + projection(index.projection())
+                + (index.isGlobal() ? with(CapacityText.options(table.settings(), index.name())) : "");
     }
 
     private static String projection(IndexProjection projection) {

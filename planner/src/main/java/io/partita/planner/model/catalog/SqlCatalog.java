@@ -4,6 +4,7 @@ import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TimeToLive;
 import io.partita.parser.syntax.Identifier;
@@ -346,6 +347,24 @@ public final class SqlCatalog {
             }
         } catch (QueryException | StoreException unreachable) {
             // What is known stays as it is; the next statement will meet the same failure and report it.
+        }
+    }
+
+    /** Whether the store is Partita's engine, in this process or behind an endpoint. */
+    public boolean isOnPartita() {
+        return store.capabilities().tableChanges();
+    }
+
+    /** A table with its warm throughput and its auto scaling as they are now, which the description from an endpoint lacks. */
+    public TableDefinition withCapacity(TableDefinition table) {
+        try {
+            return table.withSettings(table.settings()
+                    .withCapacity(store.capacity().describe(table.name()).settings()));
+        } catch (StoreException failure) {
+            if (failure.code() == ErrorCode.NOT_SUPPORTED) {
+                return table;
+            }
+            throw QueryException.of(failure);
         }
     }
 }

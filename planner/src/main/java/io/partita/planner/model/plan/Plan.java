@@ -139,7 +139,11 @@ public sealed interface Plan {
      *
      * @param tolerant whether an index that is there already (or missing, to drop) is no error
      */
-    record AlteringTable(TableUpdate update, boolean tolerant) implements Defining {}
+    record AlteringTable(TableUpdate update, boolean tolerant, List<TableUpdate> following) implements Defining {
+        public AlteringTable {
+            following = List.copyOf(following);
+        }
+    }
 
     /** A statement about backups. It is refused or accepted wherever a definition is. */
     sealed interface OfBackups extends Defining {}
@@ -247,6 +251,9 @@ public sealed interface Plan {
         CREATE_VIEW,
         SEQUENCES,
         BACKUPS,
+        CAPACITY,
+        HOT_KEYS,
+        SCALING,
         COLUMNS,
         FUNCTIONS
     }

@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the options {@code stream}, {@code ttl} and {@code pitr} of a statement ask for. Unlike other options, they are no part of the schema record.
+ * What the options {@code stream}, {@code ttl}, {@code pitr} and those of capacity in a statement ask for. Unlike other options, they are no part of the schema record.
  *
  * @param stream null to leave it as it is
  * @param timeToLive null to leave it as it is
@@ -19,20 +19,22 @@ import org.jspecify.annotations.Nullable;
 public record TableSwitches(
         @Nullable StreamSettings stream,
         @Nullable TimeToLive timeToLive,
-        @Nullable Integer recoveryDays) {
-    public static final TableSwitches NONE = new TableSwitches(null, null, null);
+        @Nullable Integer recoveryDays,
+        CapacityPlan capacity) {
+    public static final TableSwitches NONE = new TableSwitches(null, null, null, CapacityPlan.NONE);
 
     /** These, and of the earlier ones what these leave as it is. */
     public TableSwitches after(TableSwitches earlier) {
         return new TableSwitches(
                 stream == null ? earlier.stream : stream,
                 timeToLive == null ? earlier.timeToLive : timeToLive,
-                recoveryDays == null ? earlier.recoveryDays : recoveryDays);
+                recoveryDays == null ? earlier.recoveryDays : recoveryDays,
+                earlier.capacity.and(capacity));
     }
 
-    /** The updates of the stream and the time to live. A store changes neither in place, so another view or attribute takes two. */
+    /** The updates of capacity, time to live and stream. A store changes neither of the last two in place, so another view or attribute takes two. */
     public List<TableUpdate> updates(String table, ItemStore store) {
-        List<TableUpdate> updates = new ArrayList<>();
+        List<TableUpdate> updates = new ArrayList<>(capacity.updates(table));
         if (timeToLive != null) {
             String now = store.timeToLive(table).attribute();
             if (now != null && !now.equals(timeToLive.attribute())) {
@@ -53,5 +55,9 @@ public record TableSwitches(
             }
         }
         return updates;
+    }
+
+    public TableSwitches with(CapacityPlan more) {
+        return new TableSwitches(stream, timeToLive, recoveryDays, capacity.and(more));
     }
 }

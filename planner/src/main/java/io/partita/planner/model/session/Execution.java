@@ -257,6 +257,9 @@ public final class Execution extends CallLimit {
         public static final String LAGGING_INDEX = "01P13";
         /** A locking query of a user who may not use the table of locks. */
         public static final String NOT_LOCKED = "01P14";
+
+        /** A statement that has waited for the capacity of a table. */
+        public static final String THROTTLED = "01P15";
     }
 
     /** When an execution must have ended. */

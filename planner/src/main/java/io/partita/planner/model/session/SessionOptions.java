@@ -30,7 +30,8 @@ public record SessionOptions(
         long maxIntermediateBytes,
         UnknownNames unknownNames,
         TransactionOptions transactions,
-        boolean hidesExpired) {
+        boolean hidesExpired,
+        ThrottleOptions throttling) {
 
     public static final SessionOptions DEFAULT = new SessionOptions(
             Dialect.SQL,
@@ -44,7 +45,8 @@ public record SessionOptions(
             defaultIntermediateBytes(),
             UnknownNames.AUTO,
             TransactionOptions.DEFAULT,
-            false);
+            false,
+            ThrottleOptions.DEFAULT);
 
     /** The smaller of 256 MB and a quarter of the heap. */
     private static long defaultIntermediateBytes() {
@@ -132,7 +134,8 @@ public record SessionOptions(
                 copy.maxIntermediateBytes,
                 unknownNames,
                 copy.transactions,
-                copy.hidesExpired);
+                copy.hidesExpired,
+                throttling);
     }
 
     /** A mutable copy of these options. */

@@ -97,7 +97,7 @@ final class LeasesTest {
             sql.apply("UPDATE jobs SET n = 1 WHERE id = 1").execute(List.of(), execution);
 
             assertThat(execution.warnings()).singleElement().asString().contains("01P14", "not authorized");
-            assertThatThrownBy(() -> engine.send(transaction.end("token")))
+            assertThatThrownBy(() -> engine.send(transaction.end("token"), SessionOptions.DEFAULT))
                     .hasMessageContaining("was changed by another");
         }
     }

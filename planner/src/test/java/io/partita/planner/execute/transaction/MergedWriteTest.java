@@ -72,7 +72,7 @@ final class MergedWriteTest {
     private void commit() {
         Commit commit = transaction.end("token");
         if (commit != null) {
-            engine.send(commit);
+            engine.send(commit, SessionOptions.DEFAULT);
         }
     }
 

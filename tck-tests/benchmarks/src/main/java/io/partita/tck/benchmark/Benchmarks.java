@@ -94,6 +94,9 @@ public final class Benchmarks {
         if (settings.wants("changes")) {
             new Changes(settings, report, directory).run();
         }
+        if (settings.wants("capacity")) {
+            new Throttles(report).run();
+        }
         if (settings.wants("release")) {
             new BesideRelease(settings, report, directory).run();
         }

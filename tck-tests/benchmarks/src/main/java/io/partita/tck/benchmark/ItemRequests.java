@@ -28,9 +28,20 @@ final class ItemRequests implements AutoCloseable {
 
     /** Makes a table with one string for a key. */
     void createTable(String name) throws IOException {
+        createTable(name, "\"BillingMode\":\"PAY_PER_REQUEST\"");
+    }
+
+    /** Makes such a table with as many read units as write units. */
+    void createTable(String name, int units) throws IOException {
+        createTable(
+                name,
+                "\"ProvisionedThroughput\":{\"ReadCapacityUnits\":" + units + ",\"WriteCapacityUnits\":" + units + "}");
+    }
+
+    private void createTable(String name, String billing) throws IOException {
         send(
                 "CreateTable",
-                "{\"TableName\":\"" + name + "\",\"BillingMode\":\"PAY_PER_REQUEST\","
+                "{\"TableName\":\"" + name + "\"," + billing + ","
                         + "\"KeySchema\":[{\"AttributeName\":\"k\",\"KeyType\":\"HASH\"}],"
                         + "\"AttributeDefinitions\":[{\"AttributeName\":\"k\",\"AttributeType\":\"S\"}]}");
     }

@@ -2,6 +2,7 @@ package io.partita.shell.backup;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.backup.SourceTable;
+import io.partita.engine.api.capacity.CapacityChange;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
@@ -127,6 +128,15 @@ public final class DatabaseRestore {
         if (!settings.withStream(StreamSettings.NONE).equals(TableSettings.DEFAULT)) {
             store.updateTable(new TableUpdate.Configure(name, settings));
         }
+        if (!settings.capacity().maxima().isEmpty()) {
+            store.updateTable(new TableUpdate.ChangeCapacity(
+                    name, new CapacityChange(null, Map.of(), settings.capacity().maxima(), Map.of())));
+        }
+        settings.capacity().targets().forEach((dimension, target) -> {
+            if (settings.throughput() != null) {
+                store.updateTable(new TableUpdate.Scale(name, dimension, target));
+            }
+        });
         if (settings.stream().isOn()) {
             store.updateTable(
                     new TableUpdate.SwitchStream(name, settings.stream().view()));

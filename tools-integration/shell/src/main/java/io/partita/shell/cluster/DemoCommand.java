@@ -57,6 +57,11 @@ public final class DemoCommand implements Callable<Integer> {
                     + " Default: ${DEFAULT-VALUE}, and from 7100 on between nodes.")
     private int port;
 
+    @Option(
+            names = "--throttle",
+            description = "Limit requests to the capacity of their tables, as Amazon DynamoDB does.")
+    private boolean throttle;
+
     private final List<DemoNode> nodes = new ArrayList<>();
 
     @Override
@@ -99,7 +104,7 @@ public final class DemoCommand implements Callable<Integer> {
             DemoNode node = new DemoNode(NODES.get(i), port + i, internal, i, directory);
             nodes.add(node);
             say(output, "Starting node " + node.name() + " at http://127.0.0.1:" + (port + i) + " ...");
-            node.start(specification.root().userObject().getClass());
+            node.start(specification.root().userObject().getClass(), throttle);
         }
         for (DemoNode node : nodes) {
             node.awaitReady(PATIENCE);

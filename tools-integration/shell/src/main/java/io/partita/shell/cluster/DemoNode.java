@@ -64,7 +64,7 @@ final class DemoNode {
     }
 
     /** @param main the class of the command {@code partita} */
-    void start(Class<?> main) throws IOException {
+    void start(Class<?> main, boolean throttles) throws IOException {
         String join = internal.stream().map(first -> "127.0.0.1:" + first).collect(Collectors.joining(","));
         int first = internal.get(position);
         List<String> command = new ArrayList<>();
@@ -84,6 +84,9 @@ final class DemoNode {
                 "--port=" + port,
                 "--management-port=" + (first + 2),
                 "--no-auth"));
+        if (throttles) {
+            command.add("--throttle");
+        }
         process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(log().toFile())

@@ -24,6 +24,7 @@ final class StatementCompleter implements Completer {
             "ASC",
             "BACKUP",
             "BACKUPS",
+            "CAPACITY",
             "BEGIN",
             "BETWEEN",
             "BY",

@@ -13,6 +13,7 @@ import io.partita.engine.consensus.ConsensusOptions;
 import io.partita.engine.consensus.LeaseReads;
 import io.partita.engine.messaging.MessagingOptions;
 import io.partita.engine.partitions.backup.ArchiveOptions;
+import io.partita.engine.partitions.capacity.CapacityOptions;
 import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.NodeRegistration.Role;
 import io.partita.engine.server.protocol.RouterAddress;
@@ -280,7 +281,7 @@ public final class NodeCommand extends ServingCommand {
     }
 
     @Override
-    ItemStore openStore(ArchiveOptions archive) {
+    ItemStore openStore(ArchiveOptions archive, CapacityOptions capacity) {
         Network network =
                 new Network(MessagingOptions.of(cluster), listen, certificates.certificates(), (long) moveRate << 20);
         LeaseReads leases = leaseReads ? new LeaseReads(clockDrift) : null;
@@ -289,7 +290,8 @@ public final class NodeCommand extends ServingCommand {
                 .withNetwork(network)
                 .withPart(new Part(roles, replaceAfter, splits(), scrubEvery, clients()))
                 .withPartitionsPerTable(partitions)
-                .withArchive(archive);
+                .withArchive(archive)
+                .withCapacity(capacity);
         NodeProcess started = NodeProcess.start(identity(), data, join, options);
         process = started;
         new NodeMetrics(started, metrics()).register();

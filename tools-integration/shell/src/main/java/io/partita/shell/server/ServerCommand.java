@@ -3,6 +3,7 @@ package io.partita.shell.server;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.StoreLocation;
 import io.partita.engine.partitions.backup.ArchiveOptions;
+import io.partita.engine.partitions.capacity.CapacityOptions;
 import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
 import io.partita.engine.partitions.embedded.EmbeddedOptions;
 import java.nio.file.Path;
@@ -44,12 +45,12 @@ public final class ServerCommand extends ServingCommand {
     }
 
     @Override
-    ItemStore openStore(ArchiveOptions archive) {
+    ItemStore openStore(ArchiveOptions archive, CapacityOptions capacity) {
         return EmbeddedItemStoreProvider.open(
                 place.memory || place.data == null
                         ? new StoreLocation.Memory()
                         : new StoreLocation.Directory(place.data),
-                EmbeddedOptions.DEFAULT.withArchive(archive));
+                EmbeddedOptions.DEFAULT.withArchive(archive).withCapacity(capacity));
     }
 
     @Override

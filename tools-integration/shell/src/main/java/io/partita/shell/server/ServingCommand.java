@@ -7,6 +7,7 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.api.objects.Buckets;
 import io.partita.engine.partitions.backup.ArchiveOptions;
+import io.partita.engine.partitions.capacity.CapacityOptions;
 import io.partita.engine.server.PartitaServer;
 import io.partita.engine.server.ServerOptions;
 import io.partita.engine.server.access.CredentialsRefresh;
@@ -16,6 +17,7 @@ import io.partita.engine.server.http.HttpListener;
 import io.partita.engine.server.identity.IdentityException;
 import io.partita.engine.server.identity.LiveIdentities;
 import io.partita.engine.server.metrics.ArchiveMetrics;
+import io.partita.engine.server.metrics.CapacityMetrics;
 import io.partita.engine.server.metrics.RequestMetrics;
 import io.partita.engine.server.observation.JsonLogLines;
 import io.partita.engine.server.observation.Management;
@@ -41,6 +43,7 @@ import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
@@ -134,6 +137,18 @@ abstract class ServingCommand implements Callable<Integer> {
                     "How long after a change of a table's time to live the next is refused, such as PT1H at Amazon. Default: never.")
     private Duration timeToLiveDelay;
 
+    @Option(
+            names = "--throttle",
+            description =
+                    "Limit requests to the capacity of their tables, and changes of capacity to the quotas, as Amazon DynamoDB does.")
+    private boolean throttle;
+
+    @Option(
+            names = "--billing-switches",
+            paramLabel = "N",
+            description = "With --throttle: how often a table may go on demand in 24 hours. Default: 4")
+    private @Nullable Integer billingSwitches;
+
     @Mixin
     private ArchiveFlags archive = new ArchiveFlags();
 
@@ -146,7 +161,7 @@ abstract class ServingCommand implements Callable<Integer> {
     private volatile @Nullable StoreException failure;
 
     /** The store whose requests are answered; closed when the process is stopped. */
-    abstract ItemStore openStore(ArchiveOptions archive) throws IOException;
+    abstract ItemStore openStore(ArchiveOptions archive, CapacityOptions capacity) throws IOException;
 
     /** The directory of the data, or null if they are in memory. */
     abstract @Nullable Path data();
@@ -162,6 +177,8 @@ abstract class ServingCommand implements Callable<Integer> {
                             + " such as 127.0.0.1");
         } else if (certificates.areHalf()) {
             throw wrongUsage("give both --tls-cert and --tls-key, or neither");
+        } else if (billingSwitches != null && (!throttle || billingSwitches < 1 || billingSwitches > 100)) {
+            throw wrongUsage("--billing-switches takes 1 to 100, and needs --throttle");
         } else if (archive.fault() != null) {
             throw wrongUsage(String.valueOf(archive.fault()));
         }
@@ -248,7 +265,10 @@ abstract class ServingCommand implements Callable<Integer> {
         CreationNotice notice = new CreationNotice(data());
         Buckets buckets = archive.openBuckets();
         opened.push(buckets);
-        ItemStore store = openStore(archive.openArchive());
+        ItemStore store = openStore(
+                archive.openArchive(),
+                new CapacityOptions(
+                        throttle, Objects.requireNonNullElse(billingSwitches, CapacityOptions.OFF.billingSwitches())));
         opened.push(store);
         notice.report(this::note);
         Observer observer = observer(output);
@@ -288,6 +308,7 @@ abstract class ServingCommand implements Callable<Integer> {
     /** Opened before the server and closed behind it, so that it says when the server is not ready. */
     private HttpListener manage(int port, ItemStore store) throws IOException {
         ArchiveMetrics.register(metrics, store.archive());
+        CapacityMetrics.register(metrics, store.capacity());
         Management management = new Management(metrics, () -> obstacle(store));
         HttpListener listener = HttpListener.open(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), port),

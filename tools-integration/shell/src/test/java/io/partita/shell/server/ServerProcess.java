@@ -109,6 +109,7 @@ final class ServerProcess implements AutoCloseable {
             throws IOException, InterruptedException {
         Client client = new Client();
         client.region = region;
+        client.service = operation.startsWith("AnyScaleFrontendService.") ? "application-autoscaling" : "dynamodb";
         client.time = Instant.now();
         client.scopeDate = client.time.toString().substring(0, 10).replace("-", "");
         client.without("Host").without("X-Amz-Target");

@@ -1,5 +1,6 @@
 package io.partita.engine.api.backup;
 
+import io.partita.engine.api.capacity.CapacitySettings;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSettings;
 import java.time.Instant;
@@ -29,7 +30,9 @@ public record SourceTable(
         return definition
                 .withName(name)
                 .with(definition.schema(), Map.of())
-                .withSettings(TableSettings.DEFAULT.withThroughput(
-                        throughput == null ? null : throughput.units(), ofIndexes));
+                .withSettings(TableSettings.DEFAULT
+                        .withThroughput(throughput == null ? null : throughput.units(), ofIndexes)
+                        .withCapacity(CapacitySettings.NONE.withMaxima(
+                                settings.capacity().maxima())));
     }
 }

@@ -68,4 +68,7 @@ public final class RefusalTexts {
     public static String secondArgumentIsSet(String function) {
         return "The second argument to " + function + " must be a value with type SET";
     }
+
+    /** Begins the refusal of a transaction that no wait would make fit into the capacity of its table. */
+    public static final String BEYOND_CAPACITY = "The transaction needs more write units than the table has at hand";
 }

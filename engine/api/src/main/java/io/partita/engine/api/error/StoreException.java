@@ -12,15 +12,12 @@ import org.jspecify.annotations.Nullable;
 public final class StoreException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** The protocol has no type for this refusal, so its text identifies it. */
-    private static final String INDEX_BACKLOG = "The level of configured provisioned throughput for one or more global"
-            + " secondary indexes of the table was exceeded";
-
     private static final String SCHEMA_CHANGED = "The request was made for another version of the schema of table ";
 
     private final ErrorCode code;
     private final transient @Nullable Item item;
     private final transient List<Reason> reasons;
+    private final transient @Nullable Throttling throttling;
 
     /**
      * What one part of a transaction has to do with its cancellation.
@@ -42,7 +39,10 @@ public final class StoreException extends RuntimeException {
                         case RESOURCE_NOT_FOUND, RESOURCE_IN_USE -> "ResourceNotFound";
                         case ITEM_COLLECTION_SIZE_LIMIT_EXCEEDED -> "ItemCollectionSizeLimitExceeded";
                         case LIMIT_EXCEEDED -> "RequestLimitExceeded";
-                        case THROTTLED -> "ThrottlingError";
+                        case THROTTLED ->
+                            failure.throttling != null && failure.throttling.isProvisioned()
+                                    ? "ProvisionedThroughputExceeded"
+                                    : "ThrottlingError";
                         case ACCESS_DENIED -> "AccessDenied";
                         case VALIDATION,
                                 NOT_SUPPORTED,
@@ -87,6 +87,16 @@ public final class StoreException extends RuntimeException {
         this.code = code;
         this.item = item;
         this.reasons = List.copyOf(reasons);
+        this.throttling = null;
+    }
+
+    /** The refusal of a read or write for lack of capacity. It is an everyday answer, and has no stack trace. */
+    public StoreException(Throttling throttling) {
+        super(throttling.text(), null, true, false);
+        this.code = ErrorCode.THROTTLED;
+        this.item = null;
+        this.reasons = List.of();
+        this.throttling = throttling;
     }
 
     public static StoreException validation(String message) {
@@ -132,6 +142,11 @@ public final class StoreException extends RuntimeException {
         return reasons;
     }
 
+    /** Which capacity a throttled request lacked, if an engine in this process has refused it; otherwise null. */
+    public @Nullable Throttling throttling() {
+        return throttling;
+    }
+
     /** The item whose condition failed, if the request asked for it. */
     public @Nullable Item item() {
         return item;
@@ -141,13 +156,13 @@ public final class StoreException extends RuntimeException {
     public static StoreException indexBacklog(int changes, @Nullable Throwable cause) {
         return new StoreException(
                 ErrorCode.THROTTLED,
-                INDEX_BACKLOG + ": more than " + changes + " changes are waiting to be taken into them",
+                Throttling.OF_INDEXES + ": more than " + changes + " changes are waiting to be taken into them",
                 cause);
     }
 
     /** Whether a write was refused only because global indexes do not keep up. It has not happened. */
     public boolean isIndexBacklog() {
-        return code == ErrorCode.THROTTLED && String.valueOf(getMessage()).contains(INDEX_BACKLOG);
+        return code == ErrorCode.THROTTLED && String.valueOf(getMessage()).contains(Throttling.OF_INDEXES);
     }
 
     /** The answer to a write or a change of a table that names another schema version than the table has. */

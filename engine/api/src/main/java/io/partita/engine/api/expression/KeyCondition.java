@@ -4,6 +4,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.KeySchema;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,11 @@ public record KeyCondition(
 
     public static KeyCondition of(AttributeValue partition) {
         return new KeyCondition(partition, null);
+    }
+
+    /** The values that the first attributes of the key must have. */
+    public List<AttributeValue> values() {
+        return Stream.concat(Stream.of(partition), further.stream()).toList();
     }
 
     /** Whether an item has every attribute of the key, and values that meet this condition. */

@@ -1,5 +1,8 @@
 package io.partita.engine.api.request;
 
+import io.partita.engine.api.capacity.CapacityChange;
+import io.partita.engine.api.capacity.Dimension;
+import io.partita.engine.api.capacity.ScalingTarget;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.StreamView;
@@ -18,8 +21,16 @@ public sealed interface TableUpdate {
 
     String table();
 
-    /** Adds a global index and fills it from the table's items while reads and writes go on. */
-    record AddIndex(String table, IndexDefinition index) implements TableUpdate {}
+    /**
+     * Adds a global index and fills it from the table's items while reads and writes go on.
+     *
+     * @param capacity of the index; without units, it gets as many as its table has
+     */
+    record AddIndex(String table, IndexDefinition index, CapacityChange capacity) implements TableUpdate {
+        public AddIndex(String table, IndexDefinition index) {
+            this(table, index, CapacityChange.NONE);
+        }
+    }
 
     /** Drops a global index. */
     record DropIndex(String table, String index) implements TableUpdate {}
@@ -73,7 +84,7 @@ public sealed interface TableUpdate {
         }
     }
 
-    /** Changes all settings but the stream at once. */
+    /** Replaces the provisioned units, the deletion protection and the class at once. */
     record Configure(String table, TableSettings settings) implements TableUpdate {}
 
     /** Starts a new stream, or ends the current one if the view is null. Refused if that is so already. */
@@ -81,4 +92,23 @@ public sealed interface TableUpdate {
 
     /** Lets items expire by an attribute, or no longer. Refused if that is so already, or if they expire by another one. */
     record SwitchTimeToLive(String table, String attribute, boolean isEnabled) implements TableUpdate {}
+
+    /** Changes billing and units as the table has them then, and records the time. */
+    record ChangeCapacity(String table, CapacityChange change) implements TableUpdate {}
+
+    /** Replaces the auto scaling of a dimension, or ends it if the target is null. Units outside the bounds move into them at once. Only Partita has it. */
+    record Scale(
+            String table, Dimension dimension, @Nullable ScalingTarget target) implements TableUpdate {}
+
+    /**
+     * Replaces a resource policy, or removes it if the text is null.
+     *
+     * @param stream the label of a stream, or {@code ResourcePolicy.OF_TABLE}
+     * @param expected the revision that it must have, 0 for no policy, or null for any. Otherwise the change fails with CONDITIONAL_CHECK_FAILED
+     */
+    record SetPolicy(
+            String table,
+            String stream,
+            @Nullable String text,
+            @Nullable Long expected) implements TableUpdate {}
 }

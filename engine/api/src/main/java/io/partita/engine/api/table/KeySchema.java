@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The key attributes of a table or of an index. Only a global index at an endpoint has more than one of a kind.
+ * The key attributes of a table or of an index. Only a global index has more than one of a kind.
  *
  * @param partitions the one to four attributes that decide where an item lives
  * @param sorts the up to four attributes that order the items of one partition key, the most significant first

@@ -1,9 +1,11 @@
 package io.partita.engine.api.table;
 
+import io.partita.engine.api.capacity.Dimension;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,5 +103,13 @@ public record TableDefinition(
                         .map(KeySchema.KeyAttribute::name)
                         .filter(attribute -> !key.contains(attribute))
                         .toList();
+    }
+
+    /** What has capacity of its own: {@link Dimension#TABLE}, and the names of the global indexes. */
+    public List<String> capacityHolders() {
+        return Stream.concat(
+                        Stream.of(Dimension.TABLE),
+                        indexes.stream().filter(IndexDefinition::isGlobal).map(IndexDefinition::name))
+                .toList();
     }
 }

@@ -1,5 +1,9 @@
 package io.partita.engine.api.table;
 
+import io.partita.engine.api.capacity.CapacitySettings;
+import io.partita.engine.api.capacity.Dimension;
+import io.partita.engine.api.capacity.ServiceQuotas;
+import io.partita.engine.api.capacity.UnitRates;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -12,35 +16,51 @@ import org.jspecify.annotations.Nullable;
  * @param deletionProtected whether the table refuses to be dropped
  * @param infrequentAccess whether it is of the class STANDARD_INFREQUENT_ACCESS
  * @param stream a new table may have one; later only {@code TableUpdate.SwitchStream} changes it
+ * @param capacity later only {@code TableUpdate.ChangeCapacity} and {@code TableUpdate.Scale} change it
+ * @param policies by the label of a stream, or {@link ResourcePolicy#OF_TABLE}; later only {@code TableUpdate.SetPolicy} changes them
  */
 public record TableSettings(
         @Nullable Throughput throughput,
         Map<String, Throughput> indexThroughput,
         boolean deletionProtected,
         boolean infrequentAccess,
-        StreamSettings stream) {
+        StreamSettings stream,
+        CapacitySettings capacity,
+        Map<String, ResourcePolicy> policies) {
 
     /** Paid for by the request, and nothing else. */
     public static final TableSettings DEFAULT = new TableSettings(null, Map.of(), false, false);
 
     public TableSettings {
         indexThroughput = Map.copyOf(indexThroughput);
+        policies = Map.copyOf(policies);
     }
 
-    /** Without a stream. */
+    /** Without a stream, further capacity settings or policies. */
     public TableSettings(
             @Nullable Throughput throughput,
             Map<String, Throughput> indexThroughput,
             boolean deletionProtected,
             boolean infrequentAccess) {
-        this(throughput, indexThroughput, deletionProtected, infrequentAccess, StreamSettings.NONE);
+        this(
+                throughput,
+                indexThroughput,
+                deletionProtected,
+                infrequentAccess,
+                StreamSettings.NONE,
+                CapacitySettings.NONE,
+                Map.of());
     }
 
-    /** Provisioned units per second; the store keeps them for its callers. */
+    /** Provisioned units per second. */
     public record Throughput(long readUnits, long writeUnits, ThroughputChanges changes) {
         /** Units that were never changed. */
         public Throughput(long readUnits, long writeUnits) {
             this(readUnits, writeUnits, ThroughputChanges.NONE);
+        }
+
+        public UnitRates rates() {
+            return new UnitRates(readUnits, writeUnits);
         }
 
         /** The same units without their history. */
@@ -62,18 +82,47 @@ public record TableSettings(
     }
 
     public TableSettings withThroughput(@Nullable Throughput newThroughput, Map<String, Throughput> ofIndexes) {
-        return new TableSettings(newThroughput, ofIndexes, deletionProtected, infrequentAccess, stream);
+        return new TableSettings(
+                newThroughput, ofIndexes, deletionProtected, infrequentAccess, stream, capacity, policies);
     }
 
     public TableSettings withDeletionProtected(boolean newDeletionProtected) {
-        return new TableSettings(throughput, indexThroughput, newDeletionProtected, infrequentAccess, stream);
+        return new TableSettings(
+                throughput, indexThroughput, newDeletionProtected, infrequentAccess, stream, capacity, policies);
     }
 
     public TableSettings withInfrequentAccess(boolean newInfrequentAccess) {
-        return new TableSettings(throughput, indexThroughput, deletionProtected, newInfrequentAccess, stream);
+        return new TableSettings(
+                throughput, indexThroughput, deletionProtected, newInfrequentAccess, stream, capacity, policies);
     }
 
     public TableSettings withStream(StreamSettings newStream) {
-        return new TableSettings(throughput, indexThroughput, deletionProtected, infrequentAccess, newStream);
+        return new TableSettings(
+                throughput, indexThroughput, deletionProtected, infrequentAccess, newStream, capacity, policies);
+    }
+
+    public TableSettings withCapacity(CapacitySettings newCapacity) {
+        return new TableSettings(
+                throughput, indexThroughput, deletionProtected, infrequentAccess, stream, newCapacity, policies);
+    }
+
+    public TableSettings withPolicies(Map<String, ResourcePolicy> newPolicies) {
+        return new TableSettings(
+                throughput, indexThroughput, deletionProtected, infrequentAccess, stream, capacity, newPolicies);
+    }
+
+    /** The units of a global index or of {@link Dimension#TABLE}; null on demand. An index without units of its own has as many as its table. */
+    public @Nullable Throughput throughputOf(String index) {
+        return throughput == null || index.equals(Dimension.TABLE)
+                ? throughput
+                : indexThroughput.getOrDefault(index, throughput.units());
+    }
+
+    /** What a global index or {@link Dimension#TABLE} can take at once. It never falls. */
+    public UnitRates warmOf(String index) {
+        Throughput units = throughputOf(index);
+        return capacity.warm()
+                .getOrDefault(index, UnitRates.NONE)
+                .max(units == null ? ServiceQuotas.ON_DEMAND : units.rates());
     }
 }

@@ -2,6 +2,8 @@ package io.partita.engine.api.table;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,17 @@ public record ThroughputChanges(
                         && lastDecrease.truncatedTo(ChronoUnit.DAYS).equals(time.truncatedTo(ChronoUnit.DAYS))
                 ? decreases
                 : 0;
+    }
+
+    /** When the service allows the next decrease, or null if it does at this time: four in a day, and then one an hour. */
+    public @Nullable Instant nextDecrease(Instant time) {
+        if (lastDecrease == null || decreasesOnDayOf(time) < 4) {
+            return null;
+        }
+        Instant next = Collections.min(List.of(
+                lastDecrease.plus(1, ChronoUnit.HOURS),
+                time.truncatedTo(ChronoUnit.DAYS).plus(1, ChronoUnit.DAYS)));
+        return next.isAfter(time) ? next : null;
     }
 
     ThroughputChanges increased(Instant time) {

@@ -43,7 +43,7 @@ public final class KeyValidation {
     public static boolean isWithinLimits(KeySchema schema, KeySchema tableKey, Item item) {
         for (KeyAttribute attribute : schema.attributes()) {
             AttributeValue value = item.get(attribute.name());
-            int limit = attribute.equals(schema.partition()) ? MAX_PARTITION_KEY_BYTES : MAX_SORT_KEY_BYTES;
+            int limit = schema.partitions().contains(attribute) ? MAX_PARTITION_KEY_BYTES : MAX_SORT_KEY_BYTES;
             if (!tableKey.contains(attribute.name()) && (value == null || isEmpty(value) || bytes(value) > limit)) {
                 return false;
             }

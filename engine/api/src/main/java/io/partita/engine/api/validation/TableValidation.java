@@ -30,6 +30,9 @@ public final class TableValidation {
     /** The most global indexes of a table. */
     public static final int MAX_GLOBAL_INDEXES = 20;
 
+    /** The most attributes of the partition key of a global index, and of its sort key. */
+    public static final int MAX_KEY_PARTS = 4;
+
     /** The most attributes that the indexes of a table include by name, all together. */
     public static final int MAX_INCLUDED_ATTRIBUTES = 100;
 
@@ -50,7 +53,7 @@ public final class TableValidation {
      */
     public static void check(TableDefinition table) {
         checkTableName(table.name());
-        checkKey(table.key());
+        checkKey(table.key(), 1);
         Set<String> names = new HashSet<>();
         for (IndexDefinition index : table.indexes()) {
             checkIndex(table, index);
@@ -109,7 +112,7 @@ public final class TableValidation {
         }
     }
 
-    private static void checkKey(KeySchema key) {
+    private static void checkKey(KeySchema key, int mostParts) {
         for (KeyAttribute attribute : key.attributes()) {
             int length = ItemSize.utf8Length(attribute.name());
             if (length == 0) {
@@ -121,11 +124,15 @@ public final class TableValidation {
                         "Member must have length less than or equal to " + MAX_NAME_LENGTH);
             }
         }
-        if (key.isMultiAttribute()) {
-            throw StoreException.validation(
-                    "Partita stores keys of one partition key attribute and at most one sort key attribute");
+        if (key.partitions().size() > mostParts || key.sorts().size() > mostParts) {
+            throw StoreException.validation(INVALID
+                    + (mostParts == 1
+                            ? "Only a global index can have several partition key or sort key attributes"
+                            : "A global index has at most " + mostParts + " partition key attributes and " + mostParts
+                                    + " sort key attributes"));
         }
-        if (key.sort() != null && key.sort().name().equals(key.partition().name())) {
+        if (key.attributes().stream().map(KeyAttribute::name).distinct().count()
+                < key.attributes().size()) {
             throw StoreException.validation(
                     "Both the Hash Key and the Range Key element in the KeySchema have the same name");
         }
@@ -138,7 +145,7 @@ public final class TableValidation {
 
     private static void checkIndex(TableDefinition table, IndexDefinition index) {
         checkIndexName(index.name());
-        checkKey(index.key());
+        checkKey(index.key(), index.isGlobal() ? MAX_KEY_PARTS : 1);
         if (index.isGlobal()) {
             return;
         }

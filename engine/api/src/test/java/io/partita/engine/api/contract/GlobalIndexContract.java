@@ -11,8 +11,10 @@ import static io.partita.engine.api.contract.Samples.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.KeyCondition;
 import io.partita.engine.api.expression.Update;
+import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
@@ -23,12 +25,15 @@ import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableDescription.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 /** Global secondary indexes, which come to agree with their table some time after a write. */
@@ -232,5 +237,36 @@ interface GlobalIndexContract extends StoreUnderTest {
                 ErrorCode.RESOURCE_NOT_FOUND,
                 "Requested resource not found: Table: " + missing + " not found",
                 () -> store().updateTable(new TableUpdate.DropIndex(missing, "by-state")));
+    }
+
+    @Test
+    default void aGlobalIndexMayHaveSeveralAttributesInEachPartOfItsKey() {
+        KeySchema key = new KeySchema(
+                List.of(new KeyAttribute("a", AttributeType.S), new KeyAttribute("b", AttributeType.S)),
+                List.of(new KeyAttribute("c", AttributeType.S), new KeyAttribute("d", AttributeType.N)));
+        // Other endpoints may predate such indexes.
+        Assumptions.assumeTrue(store().capabilities().tableChanges());
+        String table =
+                table(PK_SK, new IndexDefinition("parts", IndexDefinition.Scope.GLOBAL, key, IndexProjection.ALL));
+        Item first = item("pk", "p", "sk", 3, "a", "x", "b", "yz", "c", "m", "d", 9);
+        Item second = item("pk", "p", "sk", 2, "a", "x", "b", "yz", "c", "m", "d", 10);
+        Item third = item("pk", "p", "sk", 1, "a", "x", "b", "yz", "c", "mm", "d", 1);
+        Item elsewhere = item("pk", "p", "sk", 4, "a", "xy", "b", "z", "c", "m", "d", 9);
+        put(table, third, second, first, elsewhere, item("pk", "p", "sk", 5, "a", "x", "b", "yz", "c", "m"));
+
+        Function<KeyCondition, List<Item>> found = condition ->
+                queryAll(new QueryRequest(table, "parts", condition, true, ReadOptions.DEFAULT.withLimit(1)));
+        eventually(
+                () -> assertThat(scanAll(table, "parts")).containsExactlyInAnyOrder(first, second, third, elsewhere));
+        eventually(() -> assertThat(found.apply(new KeyCondition(value("x"), List.of(value("yz")), null)))
+                .containsExactly(first, second, third));
+        eventually(() -> assertThat(found.apply(new KeyCondition(value("x"), List.of(value("yz"), value("m")), null)))
+                .containsExactly(first, second));
+        eventually(() -> assertThat(found.apply(new KeyCondition(
+                        value("x"),
+                        List.of(value("yz"), value("m")),
+                        new KeyCondition.Compare(Condition.Comparator.GREATER, value(9)))))
+                .containsExactly(second));
+        invalid("missed key schema element: b", () -> found.apply(KeyCondition.of(value("x"))));
     }
 }

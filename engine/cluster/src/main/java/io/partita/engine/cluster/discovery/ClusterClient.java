@@ -102,6 +102,11 @@ public final class ClusterClient {
                 });
     }
 
+    /** Reports the capacity that the clients of this node have used. */
+    public Pending<byte[]> usedCapacity(HostAndPort to, byte[] report) {
+        return ask(to, new ClusterRequest.UsedCapacity(report));
+    }
+
     /** Release 0.2.0 sends an empty answer, and ignores the content of the answers that it receives. */
     private static int level(byte[] answer) {
         return answer.length == 0

@@ -67,6 +67,9 @@ public final class ClusterHandler implements MessageHandler {
             return writer.toByteArray();
         } else if (request instanceof Replicas) {
             return ReplicaStatuses.encode(source.replicas());
+        } else if (request instanceof ClusterRequest.UsedCapacity used) {
+            source.usedElsewhere(used.report());
+            return new byte[0];
         } else if (request instanceof SupportedLevel) {
             ByteWriter writer = new ByteWriter(Integer.BYTES);
             writer.writeVariable(FeatureLevel.CURRENT);

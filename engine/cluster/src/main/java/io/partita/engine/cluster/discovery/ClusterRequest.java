@@ -42,4 +42,8 @@ sealed interface ClusterRequest {
 
     /** Asks for the highest feature level of the process. Release 0.1.0 does not know this request. */
     record SupportedLevel() implements ClusterRequest {}
+
+    /** Reports the capacity that the clients of the sender have used. It needs feature level 3. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record UsedCapacity(byte[] report) implements ClusterRequest {}
 }

@@ -26,6 +26,7 @@ import java.util.List;
  * replicas  nothing
  * measured  id of the set, index of the entry
  * level     nothing
+ * capacity  length and bytes of the report
  * </pre>
  */
 final class ClusterRequestEncoding {
@@ -37,6 +38,7 @@ final class ClusterRequestEncoding {
     private static final int REPLICAS = FIRST_KIND + 3;
     private static final int MEASUREMENT = FIRST_KIND + 4;
     private static final int SUPPORTED_LEVEL = FIRST_KIND + 5;
+    private static final int USED_CAPACITY = FIRST_KIND + 6;
     private static final int ROOM = 64;
 
     private ClusterRequestEncoding() {}
@@ -80,6 +82,9 @@ final class ClusterRequestEncoding {
             writer.writeVariable(measurement.index());
         } else if (request instanceof SupportedLevel) {
             writer.writeByte(SUPPORTED_LEVEL);
+        } else if (request instanceof ClusterRequest.UsedCapacity used) {
+            writer.writeByte(USED_CAPACITY);
+            writer.writeBytes(used.report());
         }
         return writer.toByteArray();
     }
@@ -114,6 +119,7 @@ final class ClusterRequestEncoding {
             case REPLICAS -> new Replicas();
             case MEASUREMENT -> new Measurement(reader.readVariableInt(), reader.readVariableLong());
             case SUPPORTED_LEVEL -> new SupportedLevel();
+            case USED_CAPACITY -> new ClusterRequest.UsedCapacity(reader.readBytes());
             default -> throw reader.corrupt("no request is of the kind " + kind);
         };
     }

@@ -46,4 +46,7 @@ public interface ClusterSource {
 
     /** How the replicas of this process are, in the order of their sets. */
     List<ReplicaStatus> replicas();
+
+    /** Takes the report of the capacity that the clients of another node have used. */
+    void usedElsewhere(byte[] report);
 }

@@ -7,6 +7,7 @@ import io.partita.engine.consensus.ConsensusOptions;
 import io.partita.engine.messaging.MessagingOptions;
 import io.partita.engine.messaging.certificate.ClusterCertificates;
 import io.partita.engine.partitions.backup.ArchiveOptions;
+import io.partita.engine.partitions.capacity.CapacityOptions;
 import io.partita.engine.partitions.metadata.NodeRegistration.Role;
 import io.partita.engine.storage.StoreBudget;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param budget the memory that the stores of the replicas of this process may take together, if there are not more than usual
  * @param part what the process does in the cluster
  * @param archive has to be the same place at all nodes
+ * @param capacity should be the same at all nodes
  */
 public record NodeOptions(
         ConsensusOptions consensus,
@@ -29,7 +31,8 @@ public record NodeOptions(
         IndexWaits indexes,
         StoreBudget budget,
         Part part,
-        ArchiveOptions archive) {
+        ArchiveOptions archive,
+        CapacityOptions capacity) {
     /** A node is a member of about three sets beside the metadata set. */
     private static final int USUAL_REPLICAS = 4;
 
@@ -111,7 +114,8 @@ public record NodeOptions(
                 IndexWaits.DEFAULT,
                 StoreBudget.DEFAULT,
                 Part.DEFAULT,
-                ArchiveOptions.DEFAULT);
+                ArchiveOptions.DEFAULT,
+                CapacityOptions.OFF);
     }
 
     /** What one replica may take. */
@@ -133,7 +137,7 @@ public record NodeOptions(
     }
 
     public NodeOptions withConsensus(ConsensusOptions options) {
-        return new NodeOptions(options, network, partitionsPerTable, indexes, budget, part, archive);
+        return new NodeOptions(options, network, partitionsPerTable, indexes, budget, part, archive, capacity);
     }
 
     public NodeOptions withMessaging(MessagingOptions options) {
@@ -142,26 +146,30 @@ public record NodeOptions(
     }
 
     public NodeOptions withNetwork(Network newNetwork) {
-        return new NodeOptions(consensus, newNetwork, partitionsPerTable, indexes, budget, part, archive);
+        return new NodeOptions(consensus, newNetwork, partitionsPerTable, indexes, budget, part, archive, capacity);
     }
 
     public NodeOptions withPartitionsPerTable(int count) {
-        return new NodeOptions(consensus, network, count, indexes, budget, part, archive);
+        return new NodeOptions(consensus, network, count, indexes, budget, part, archive, capacity);
     }
 
     public NodeOptions withIndexes(IndexWaits waits) {
-        return new NodeOptions(consensus, network, partitionsPerTable, waits, budget, part, archive);
+        return new NodeOptions(consensus, network, partitionsPerTable, waits, budget, part, archive, capacity);
     }
 
     public NodeOptions withBudget(StoreBudget newBudget) {
-        return new NodeOptions(consensus, network, partitionsPerTable, indexes, newBudget, part, archive);
+        return new NodeOptions(consensus, network, partitionsPerTable, indexes, newBudget, part, archive, capacity);
     }
 
     public NodeOptions withPart(Part newPart) {
-        return new NodeOptions(consensus, network, partitionsPerTable, indexes, budget, newPart, archive);
+        return new NodeOptions(consensus, network, partitionsPerTable, indexes, budget, newPart, archive, capacity);
     }
 
     public NodeOptions withArchive(ArchiveOptions newArchive) {
-        return new NodeOptions(consensus, network, partitionsPerTable, indexes, budget, part, newArchive);
+        return new NodeOptions(consensus, network, partitionsPerTable, indexes, budget, part, newArchive, capacity);
+    }
+
+    public NodeOptions withCapacity(CapacityOptions newCapacity) {
+        return new NodeOptions(consensus, network, partitionsPerTable, indexes, budget, part, archive, newCapacity);
     }
 }

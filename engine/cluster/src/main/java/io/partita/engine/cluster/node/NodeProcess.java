@@ -23,6 +23,9 @@ import io.partita.engine.cluster.replicaset.ReplicaSetHandler;
 import io.partita.engine.messaging.MessageHandler;
 import io.partita.engine.partitions.backup.BackedUpStore;
 import io.partita.engine.partitions.backup.EngineParts;
+import io.partita.engine.partitions.capacity.CapacityContext;
+import io.partita.engine.partitions.capacity.CapacityService;
+import io.partita.engine.partitions.capacity.CapacityStore;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.command.MetadataCommand;
@@ -34,6 +37,7 @@ import io.partita.engine.partitions.metadata.ReplicaSetMembers;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.routing.CatalogChanges;
 import io.partita.engine.partitions.routing.CatalogSource;
+import io.partita.engine.partitions.routing.PublishedTables;
 import io.partita.engine.partitions.routing.RoutedStore;
 import io.partita.engine.partitions.routing.TableControl;
 import io.partita.engine.partitions.transaction.Coordinator;
@@ -92,6 +96,7 @@ public final class NodeProcess implements AutoCloseable {
     private final ClusterView view;
     private final CatalogChanges changes;
     private final BackedUpStore store;
+    private final CapacityService capacity;
     private final Scrubbing scrubbing;
     private final Administrator administrator;
 
@@ -123,6 +128,19 @@ public final class NodeProcess implements AutoCloseable {
         this.view = new ClusterView(hosted, metadata, client, others, scheduler);
         this.changes = new AdoptedChanges(
                 new MetadataChanges(metadata, view, scheduler), view, view::formed, new Adoption(sets));
+        CatalogSource published = new PublishedTables(view);
+        TableControl tables = new TableControl(published, changes, sets, clock, options.partitionsPerTable());
+        this.capacity = new CapacityService(
+                new CapacityContext(
+                        options.capacity(),
+                        published,
+                        tables,
+                        changes,
+                        sets,
+                        clock,
+                        nanoTime,
+                        environment.random().samples()),
+                () -> {});
         MoveRate rate = new MoveRate(options.network().moveBytesPerSecond(), nanoTime);
         BoundedClock bounded = new BoundedClock(environment.clock());
         LongSupplier stamps = () -> view.hasCommitTimes() ? bounded.micros() : 0;
@@ -166,6 +184,7 @@ public final class NodeProcess implements AutoCloseable {
                 environment.random().ids()::nextLong);
         NodeHost host = new NodeHost(environment, bounded, view);
         this.store = new BackedUpStore(
+                new CapacityStore(routers.apply(published), capacity),
                 new EngineParts(view, changes, sets, routers, host::replicaSetIds, options.partitionsPerTable(), host),
                 options.archive(),
                 opened::close);
@@ -176,6 +195,15 @@ public final class NodeProcess implements AutoCloseable {
                         hosted::ledReplicas,
                         new ExpirySweep(sets, millis),
                         new StreamTrimming(sets, view::catalog, millis)));
+        scheduler.repeat(
+                "sharing used capacity",
+                CapacitySharing.pause(options.capacity()),
+                new CapacitySharing(identity.name(), view, client, capacity)::step);
+        scheduler.repeat("adapting capacity", SELDOM, () -> {
+            if (view.leads()) {
+                capacity.adapt();
+            }
+        });
     }
 
     /**
@@ -245,7 +273,7 @@ public final class NodeProcess implements AutoCloseable {
     }
 
     private void listen() {
-        NodeSource source = new NodeSource(view, hosted, watch, damagedReplicas);
+        NodeSource source = new NodeSource(view, hosted, watch, damagedReplicas, capacity);
         MessageHandler aboutCluster = new ClusterHandler(source);
         MessageHandler aboutSets = new ReplicaSetHandler(hosted, identity.address(), network.messageBytes());
         opened.add(

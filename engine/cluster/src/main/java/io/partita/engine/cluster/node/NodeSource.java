@@ -7,6 +7,7 @@ import io.partita.engine.cluster.administration.HeartbeatWatch;
 import io.partita.engine.cluster.discovery.ClusterKnowledge;
 import io.partita.engine.cluster.discovery.ClusterSource;
 import io.partita.engine.cluster.discovery.ReplicaStatus;
+import io.partita.engine.partitions.capacity.CapacityService;
 import io.partita.engine.partitions.metadata.ReplicaDamage;
 import java.util.List;
 import java.util.Set;
@@ -18,9 +19,16 @@ final class NodeSource implements ClusterSource {
     private final HostedReplicas hosted;
     private final HeartbeatWatch watch;
     private final DamagedReplicas damagedReplicas;
+    private final CapacityService capacity;
     private volatile boolean stopping;
 
-    NodeSource(ClusterView view, HostedReplicas hosted, HeartbeatWatch watch, DamagedReplicas damagedReplicas) {
+    NodeSource(
+            ClusterView view,
+            HostedReplicas hosted,
+            HeartbeatWatch watch,
+            DamagedReplicas damagedReplicas,
+            CapacityService capacity) {
+        this.capacity = capacity;
         this.view = view;
         this.hosted = hosted;
         this.watch = watch;
@@ -68,6 +76,11 @@ final class NodeSource implements ClusterSource {
     @Override
     public List<ReplicaStatus> replicas() {
         return hosted.statuses(damagedReplicas.causes());
+    }
+
+    @Override
+    public void usedElsewhere(byte[] report) {
+        capacity.add(report);
     }
 
     private HostedReplica group(int replicaSetId) {

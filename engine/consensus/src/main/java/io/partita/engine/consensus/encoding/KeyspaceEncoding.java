@@ -2,6 +2,7 @@ package io.partita.engine.consensus.encoding;
 
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.engine.api.validation.TableValidation;
 import io.partita.engine.partitions.command.encoding.TypeCodes;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.keyspace.Space;
@@ -16,14 +17,18 @@ import java.util.List;
  */
 final class KeyspaceEncoding {
     /** Of an index, and of its table behind them. */
-    private static final int MAX_ATTRIBUTES = 4;
+    private static final int MAX_ATTRIBUTES = 2 * TableValidation.MAX_KEY_PARTS + 2;
+
+    /** The byte that counts the attributes of the key has those of the partition key beyond the first from this bit on. */
+    private static final int FURTHER_PARTITIONS = 4;
 
     private KeyspaceEncoding() {}
 
     static void write(ByteWriter writer, Keyspace keyspace) {
         writer.writeByte(keyspace.space().code());
         writer.writeSigned(keyspace.id());
-        writer.writeByte(keyspace.key().hasSort() ? 2 : 1);
+        writer.writeByte(keyspace.key().attributes().size()
+                | ((keyspace.key().partitions().size() - 1) << FURTHER_PARTITIONS));
         writer.writeByte(keyspace.attributes().size());
         for (KeyAttribute attribute : keyspace.attributes()) {
             writer.writeString(attribute.name());
@@ -34,16 +39,18 @@ final class KeyspaceEncoding {
     static Keyspace read(ByteReader reader) {
         Space space = Space.of(reader.readByte());
         int id = reader.readSignedInt();
-        int ofKey = reader.readByte();
+        int shape = reader.readByte();
+        int ofKey = shape & ((1 << FURTHER_PARTITIONS) - 1);
+        int ofPartition = 1 + (shape >>> FURTHER_PARTITIONS);
         int count = reader.readByte();
-        if (ofKey < 1 || ofKey > 2 || count < ofKey || count > MAX_ATTRIBUTES) {
+        if (ofKey < ofPartition || count < ofKey || count > MAX_ATTRIBUTES) {
             throw reader.corrupt("a key in it has " + ofKey + " of " + count + " attributes");
         }
         List<KeyAttribute> attributes = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             attributes.add(new KeyAttribute(reader.readName(), TypeCodes.read(reader)));
         }
-        KeySchema key = new KeySchema(attributes.get(0), ofKey == 2 ? attributes.get(1) : null);
+        KeySchema key = new KeySchema(attributes.subList(0, ofPartition), attributes.subList(ofPartition, ofKey));
         return Keyspace.of(space, id, key, attributes);
     }
 }

@@ -1,10 +1,10 @@
 package io.partita.engine.partitions.archive;
 
 import io.partita.engine.api.digest.Digests;
+import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.objects.ObjectStore;
-import io.partita.engine.partitions.catalog.StoredMap;
 import io.partita.engine.storage.item.ByteReader;
 import io.partita.engine.storage.item.ByteWriter;
 import java.io.ByteArrayOutputStream;

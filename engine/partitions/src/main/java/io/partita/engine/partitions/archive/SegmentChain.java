@@ -1,8 +1,8 @@
 package io.partita.engine.partitions.archive;
 
+import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.partitions.catalog.StoredMap;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.partita.engine.partitions.archive;
 import io.partita.engine.api.backup.Backup;
 import io.partita.engine.api.backup.BackupId;
 import io.partita.engine.api.backup.SourceTable;
-import io.partita.engine.partitions.catalog.StoredMap;
+import io.partita.engine.api.document.StoredMap;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

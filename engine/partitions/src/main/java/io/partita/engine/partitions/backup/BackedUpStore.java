@@ -1,6 +1,7 @@
 package io.partita.engine.partitions.backup;
 
 import io.partita.engine.api.ForwardingStore;
+import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.backup.Archive;
 import io.partita.engine.api.backup.Backups;
 import io.partita.engine.api.error.ErrorCode;
@@ -10,7 +11,6 @@ import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
-import io.partita.engine.partitions.routing.PublishedTables;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -23,9 +23,14 @@ public final class BackedUpStore extends ForwardingStore {
     private final AtomicBoolean isBegun = new AtomicBoolean();
     private volatile @Nullable BackupService service;
 
-    /** @param onClose closes what is below; called once */
-    public BackedUpStore(EngineParts engine, ArchiveOptions options, Runnable onClose) {
-        super(engine.routers().apply(new PublishedTables(engine.catalog())));
+    /**
+     * A database.
+     *
+     * @param published the store of clients, without the hidden tables
+     * @param onClose closes what is below; called once
+     */
+    public BackedUpStore(ItemStore published, EngineParts engine, ArchiveOptions options, Runnable onClose) {
+        super(published);
         this.engine = engine;
         this.options = options;
         this.onClose = onClose;

@@ -1,11 +1,11 @@
 package io.partita.engine.partitions.backup;
 
 import io.partita.engine.api.digest.Digests;
+import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.partitions.archive.Document;
 import io.partita.engine.partitions.archive.Segment;
 import io.partita.engine.partitions.archive.SegmentChain;
 import io.partita.engine.partitions.archive.TimedNames;
-import io.partita.engine.partitions.catalog.StoredMap;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.keyspace.Journal;
 import java.nio.ByteBuffer;

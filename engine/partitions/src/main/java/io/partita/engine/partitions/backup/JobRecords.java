@@ -1,11 +1,11 @@
 package io.partita.engine.partitions.backup;
 
 import io.partita.engine.api.backup.Job;
+import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.partitions.archive.Document;
-import io.partita.engine.partitions.catalog.StoredMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.backup;
 
+import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Condition;
@@ -21,7 +22,6 @@ import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.partitions.archive.Document;
-import io.partita.engine.partitions.catalog.StoredMap;
 import io.partita.engine.partitions.catalog.Table;
 import java.util.ArrayList;
 import java.util.List;

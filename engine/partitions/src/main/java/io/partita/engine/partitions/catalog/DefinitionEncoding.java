@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.catalog;
 
+import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
@@ -14,6 +15,7 @@ import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.SchemaEncoding;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
+import io.partita.engine.api.validation.TableValidation;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,6 +34,7 @@ public final class DefinitionEncoding {
     static final String SCHEMA = "schema";
 
     private static final String INDEXES = "indexes";
+    private static final String PARTITION_PARTS = "partitionParts";
 
     private DefinitionEncoding() {}
 
@@ -136,6 +139,11 @@ public final class DefinitionEncoding {
         document.put("name", AttributeValue.of(definition.name()));
         document.put("scope", AttributeValue.of(definition.scope().name()));
         document.put("key", encode(definition.key()));
+        if (definition.key().isMultiAttribute()) {
+            document.put(
+                    PARTITION_PARTS,
+                    AttributeValue.of(definition.key().partitions().size()));
+        }
         document.put("projection", AttributeValue.of(projection.kind().name()));
         document.put(
                 "included",
@@ -178,10 +186,13 @@ public final class DefinitionEncoding {
                 .map(attribute ->
                         new KeyAttribute(attribute.text("name"), AttributeType.valueOf(attribute.text("type"))))
                 .toList();
-        if (attributes.isEmpty() || attributes.size() > 2) {
+        int parts = document.has(PARTITION_PARTS) ? document.integer(PARTITION_PARTS) : 1;
+        if (parts < 1
+                || attributes.size() < parts
+                || attributes.size() > (document.has(PARTITION_PARTS) ? 2 * TableValidation.MAX_KEY_PARTS : 2)) {
             throw new IllegalArgumentException("a key of " + attributes.size() + " attributes");
         }
-        return new KeySchema(attributes.get(0), attributes.size() == 2 ? attributes.get(1) : null);
+        return new KeySchema(attributes.subList(0, parts), attributes.subList(parts, attributes.size()));
     }
 
     private static AttributeValue encode(ColumnDefinition column) {

@@ -111,7 +111,7 @@ public record PartitionMap(List<Partition> partitions) {
     }
 
     /** Where in the list the partition stands that owns the hash. */
-    int position(long hash) {
+    public int position(long hash) {
         int low = 0;
         int high = partitions.size() - 1;
         while (low < high) {

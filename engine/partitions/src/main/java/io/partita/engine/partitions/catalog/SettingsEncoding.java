@@ -1,13 +1,18 @@
 package io.partita.engine.partitions.catalog;
 
+import io.partita.engine.api.billing.CapacityEncoding;
+import io.partita.engine.api.capacity.CapacitySettings;
+import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.BooleanValue;
+import io.partita.engine.api.table.ResourcePolicy;
 import io.partita.engine.api.table.StreamSettings;
 import io.partita.engine.api.table.StreamView;
 import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.api.table.TableSettings.Throughput;
 import io.partita.engine.api.table.ThroughputChanges;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -41,6 +46,20 @@ final class SettingsEncoding {
         if (stream.view() != null) {
             document.put("streamView", AttributeValue.of(stream.view().name()));
         }
+        if (!settings.capacity().equals(CapacitySettings.NONE)) {
+            document.put("capacity", CapacityEncoding.encode(settings.capacity()));
+        }
+        if (!settings.policies().isEmpty()) {
+            document.put(
+                    "policies",
+                    DefinitionEncoding.list(
+                            List.copyOf(new TreeMap<>(settings.policies()).entrySet()),
+                            policy -> DefinitionEncoding.document(Map.of(
+                                    "stream", AttributeValue.of(policy.getKey()),
+                                    "text", AttributeValue.of(policy.getValue().text()),
+                                    "revision",
+                                            AttributeValue.of(policy.getValue().revision())))));
+        }
         return AttributeValue.of(document);
     }
 
@@ -71,6 +90,16 @@ final class SettingsEncoding {
                 .withStream(new StreamSettings(
                         document.has("streamView") ? StreamView.valueOf(document.text("streamView")) : null,
                         Objects.requireNonNullElse(time(document, "streamCreated"), Instant.EPOCH)));
+        if (document.has("capacity")) {
+            settings = settings.withCapacity(CapacityEncoding.settings(document.document("capacity")));
+        }
+        if (document.has("policies")) {
+            settings = settings.withPolicies(document.documents("policies").stream()
+                    .collect(Collectors.toMap(
+                            policy -> policy.text("stream"),
+                            policy -> new ResourcePolicy(policy.text("text"), policy.number("revision")),
+                            (first, last) -> last)));
+        }
         if (!document.entries().containsKey("throughput")) {
             return settings;
         }

@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.catalog;
 
+import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.table.StreamView;
 import io.partita.engine.partitions.keyspace.HashRange;

@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.catalog;
 
+import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;

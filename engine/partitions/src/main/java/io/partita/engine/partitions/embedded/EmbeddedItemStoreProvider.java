@@ -7,6 +7,7 @@ import io.partita.engine.api.file.OwnerAccess;
 import io.partita.engine.api.objects.DirectoryObjects;
 import io.partita.engine.api.objects.ObjectStore;
 import io.partita.engine.api.objects.ObjectStores;
+import io.partita.engine.partitions.capacity.CapacityOptions;
 import io.partita.engine.storage.OrderedStore;
 import io.partita.engine.storage.open.OrderedStores;
 import java.time.InstantSource;
@@ -36,7 +37,7 @@ public final class EmbeddedItemStoreProvider implements ItemStoreProvider {
         try {
             return EmbeddedStore.open(
                     ordered,
-                    withArchive(location, options),
+                    optionsOf(location, options),
                     InstantSource.system(),
                     background("indexes"),
                     committer(location));
@@ -51,11 +52,18 @@ public final class EmbeddedItemStoreProvider implements ItemStoreProvider {
         OrderedStore copy = OrderedStores.workingCopyOf(location.path(), EmbeddedOptions.DEFAULT.budget());
         try {
             return EmbeddedStore.openReadOnly(
-                    copy, withArchive(location, EmbeddedOptions.DEFAULT), background("indexes"));
+                    copy, optionsOf(location, EmbeddedOptions.DEFAULT), background("indexes"));
         } catch (RuntimeException e) {
             copy.close();
             throw e;
         }
+    }
+
+    private static EmbeddedOptions optionsOf(StoreLocation location, EmbeddedOptions options) {
+        boolean throttles = location instanceof StoreLocation.Directory directory
+                ? directory.throttles()
+                : location.equals(new StoreLocation.Memory(true));
+        return withArchive(location, throttles ? options.withCapacity(CapacityOptions.THROTTLING) : options);
     }
 
     private static EmbeddedOptions withArchive(StoreLocation location, EmbeddedOptions options) {

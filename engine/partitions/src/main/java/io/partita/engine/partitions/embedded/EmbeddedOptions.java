@@ -1,6 +1,7 @@
 package io.partita.engine.partitions.embedded;
 
 import io.partita.engine.partitions.backup.ArchiveOptions;
+import io.partita.engine.partitions.capacity.CapacityOptions;
 import io.partita.engine.partitions.index.maintenance.IndexMaintenance;
 import io.partita.engine.storage.StoreBudget;
 import java.time.Duration;
@@ -23,12 +24,19 @@ public record EmbeddedOptions(
         int maxIndexBacklog,
         Duration backlogWait,
         StoreBudget budget,
-        ArchiveOptions archive) {
+        ArchiveOptions archive,
+        CapacityOptions capacity) {
     private static final int MAX_PARTITIONS = 64;
 
     /** 4 partitions, 1 s for reads of global indexes, 10,000 changes of backlog, 1 s for writes held back. */
     public static final EmbeddedOptions DEFAULT = new EmbeddedOptions(
-            4, Duration.ofSeconds(1), 10_000, Duration.ofSeconds(1), StoreBudget.DEFAULT, ArchiveOptions.DEFAULT);
+            4,
+            Duration.ofSeconds(1),
+            10_000,
+            Duration.ofSeconds(1),
+            StoreBudget.DEFAULT,
+            ArchiveOptions.DEFAULT,
+            CapacityOptions.OFF);
 
     public EmbeddedOptions {
         if (partitionsPerTable < 1 || partitionsPerTable > MAX_PARTITIONS) {
@@ -44,22 +52,29 @@ public record EmbeddedOptions(
     }
 
     public EmbeddedOptions withPartitionsPerTable(int count) {
-        return new EmbeddedOptions(count, indexWait, maxIndexBacklog, backlogWait, budget, archive);
+        return new EmbeddedOptions(count, indexWait, maxIndexBacklog, backlogWait, budget, archive, capacity);
     }
 
     public EmbeddedOptions withIndexWait(Duration wait) {
-        return new EmbeddedOptions(partitionsPerTable, wait, maxIndexBacklog, backlogWait, budget, archive);
+        return new EmbeddedOptions(partitionsPerTable, wait, maxIndexBacklog, backlogWait, budget, archive, capacity);
     }
 
     public EmbeddedOptions withBacklog(int maxChanges, Duration wait) {
-        return new EmbeddedOptions(partitionsPerTable, indexWait, maxChanges, wait, budget, archive);
+        return new EmbeddedOptions(partitionsPerTable, indexWait, maxChanges, wait, budget, archive, capacity);
     }
 
     public EmbeddedOptions withBudget(StoreBudget newBudget) {
-        return new EmbeddedOptions(partitionsPerTable, indexWait, maxIndexBacklog, backlogWait, newBudget, archive);
+        return new EmbeddedOptions(
+                partitionsPerTable, indexWait, maxIndexBacklog, backlogWait, newBudget, archive, capacity);
     }
 
     public EmbeddedOptions withArchive(ArchiveOptions newArchive) {
-        return new EmbeddedOptions(partitionsPerTable, indexWait, maxIndexBacklog, backlogWait, budget, newArchive);
+        return new EmbeddedOptions(
+                partitionsPerTable, indexWait, maxIndexBacklog, backlogWait, budget, newArchive, capacity);
+    }
+
+    public EmbeddedOptions withCapacity(CapacityOptions newCapacity) {
+        return new EmbeddedOptions(
+                partitionsPerTable, indexWait, maxIndexBacklog, backlogWait, budget, archive, newCapacity);
     }
 }

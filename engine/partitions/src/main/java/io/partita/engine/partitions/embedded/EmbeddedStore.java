@@ -6,6 +6,9 @@ import io.partita.engine.api.background.BackgroundLoop;
 import io.partita.engine.partitions.archive.TimedNames;
 import io.partita.engine.partitions.backup.BackedUpStore;
 import io.partita.engine.partitions.backup.EngineParts;
+import io.partita.engine.partitions.capacity.CapacityContext;
+import io.partita.engine.partitions.capacity.CapacityService;
+import io.partita.engine.partitions.capacity.CapacityStore;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Placement;
@@ -15,6 +18,7 @@ import io.partita.engine.partitions.index.maintenance.IndexMaintenance;
 import io.partita.engine.partitions.index.maintenance.IndexSource;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.partition.transactions.LedgerState;
+import io.partita.engine.partitions.replicaset.DemandMeter;
 import io.partita.engine.partitions.replicaset.HeldViews;
 import io.partita.engine.partitions.replicaset.IndexBacklog;
 import io.partita.engine.partitions.replicaset.LocalReplicaSet;
@@ -26,6 +30,7 @@ import io.partita.engine.partitions.replication.SingleReplicaGroup;
 import io.partita.engine.partitions.replication.StampingGroup;
 import io.partita.engine.partitions.routing.CatalogChanges;
 import io.partita.engine.partitions.routing.CatalogSource;
+import io.partita.engine.partitions.routing.PublishedTables;
 import io.partita.engine.partitions.routing.RoutedStore;
 import io.partita.engine.partitions.routing.TableControl;
 import io.partita.engine.partitions.transaction.Coordinator;
@@ -40,11 +45,14 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,11 +81,15 @@ public final class EmbeddedStore implements CatalogChanges {
     private final HeldViews views;
     private final BackgroundLoop tending;
     private final List<BackgroundLoop> upkeep;
+    private final ReplicaSet set;
+    private final CapacityService capacity;
+    private final BackgroundLoop metering;
 
     private EmbeddedStore(
             OrderedStore ordered,
             EmbeddedOptions options,
             InstantSource clock,
+            LongSupplier nanoTime,
             ScheduledExecutorService background,
             Executor committer,
             boolean readOnly) {
@@ -102,8 +114,28 @@ public final class EmbeddedStore implements CatalogChanges {
         this.tending = new BackgroundLoop(background, () -> tend(recovery), failure -> TENDING);
         this.views = new HeldViews(System::nanoTime, () -> tending.wakeAfter(TENDING));
         this.upkeep = readOnly ? List.of() : upkeep(id -> unhindered, clock);
+        IntUnaryOperator chance = bound -> ThreadLocalRandom.current().nextInt(bound);
+        DemandMeter meter = options.capacity().throttles() ? new DemandMeter(nanoTime, chance) : null;
+        this.set = new LocalReplicaSet(callers, () -> replica, maintenance, meter, participants, views);
+        CatalogSource published = new PublishedTables(new OwnCatalog(replica));
+        TableControl tables = new TableControl(published, this, id -> set, clock, options.partitionsPerTable());
+        this.metering = new BackgroundLoop(background, () -> meter(!readOnly), failure -> TENDING);
+        this.capacity = new CapacityService(
+                new CapacityContext(options.capacity(), published, tables, this, id -> set, clock, nanoTime, chance),
+                () -> metering.wakeAfter(TENDING));
         maintenance.resume();
         upkeep.forEach(loop -> loop.wakeAfter(Duration.ZERO));
+        if (capacity.isNeeded()) {
+            metering.wakeAfter(TENDING);
+        }
+    }
+
+    private @Nullable Duration meter(boolean mayWrite) {
+        byte[] unused = capacity.endRound();
+        if (mayWrite) {
+            capacity.adapt();
+        }
+        return capacity.isNeeded() ? TENDING : null;
     }
 
     /** The loops rest while no table needs them. */
@@ -155,22 +187,40 @@ public final class EmbeddedStore implements CatalogChanges {
             InstantSource clock,
             ScheduledExecutorService background,
             Executor committer) {
-        return route(new EmbeddedStore(ordered, options, clock, background, committer, false), options, clock);
+        return open(ordered, options, clock, System::nanoTime, background, committer);
+    }
+
+    /** The same with the clock by which capacity is metered. */
+    public static ItemStore open(
+            OrderedStore ordered,
+            EmbeddedOptions options,
+            InstantSource clock,
+            LongSupplier nanoTime,
+            ScheduledExecutorService background,
+            Executor committer) {
+        return route(
+                new EmbeddedStore(ordered, options, clock, nanoTime, background, committer, false), options, clock);
     }
 
     /** The same for a store that refuses writes. It still completes the index maintenance that the last writer left. */
     static ItemStore openReadOnly(
             OrderedStore workingCopy, EmbeddedOptions options, ScheduledExecutorService background) {
         return route(
-                new EmbeddedStore(workingCopy, options, InstantSource.system(), background, Runnable::run, true),
+                new EmbeddedStore(
+                        workingCopy,
+                        options,
+                        InstantSource.system(),
+                        System::nanoTime,
+                        background,
+                        Runnable::run,
+                        true),
                 options,
                 InstantSource.system());
     }
 
     private static ItemStore route(EmbeddedStore parts, EmbeddedOptions options, InstantSource clock) {
         Replica replica = parts.replica;
-        ReplicaSet set = new LocalReplicaSet(
-                parts.callers, () -> replica, parts.maintenance, null, parts.participants, parts.views);
+        ReplicaSet set = parts.set;
         // One coordinator can count its transactions, from a number that differs after a restart.
         AtomicLong numbers = new AtomicLong(replica.appliedIndex());
         Coordinator coordinator =
@@ -190,7 +240,11 @@ public final class EmbeddedStore implements CatalogChanges {
                 () -> List.of(SET),
                 options.partitionsPerTable(),
                 new LoneHost(clock, () -> RandomIds.RANDOM.nextLong(), !(parts.callers instanceof ReadOnlyGroup)));
-        BackedUpStore store = new BackedUpStore(engine, options.archive(), parts::close);
+        BackedUpStore store = new BackedUpStore(
+                new CapacityStore(routers.apply(new PublishedTables(engine.catalog())), parts.capacity),
+                engine,
+                options.archive(),
+                parts::close);
         store.beginIfNeeded();
         return store;
     }
@@ -238,6 +292,7 @@ public final class EmbeddedStore implements CatalogChanges {
     private void close() {
         maintenance.close();
         tending.close();
+        metering.close();
         upkeep.forEach(BackgroundLoop::close);
         background.shutdownNow();
         boolean interrupted = false;

@@ -4,6 +4,7 @@ import io.partita.engine.api.expression.KeyCondition;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.storage.key.KeyBuffer;
 import io.partita.engine.storage.key.KeyEncoding;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The storage keys that a key condition asks for: one range, because entries lie in the order of their sort key. */
@@ -16,8 +17,13 @@ public final class CollectionRange {
 
     /** The values in the condition must have the types of the keyspace's key. */
     public static KeyRange of(Keyspace keyspace, KeyCondition condition) {
-        byte[] collection = keyspace.begin(condition.partition()).toByteArray();
-        return new CollectionRange(collection).matching(condition.sort());
+        KeyBuffer prefix = keyspace.begin(Objects.requireNonNull(keyspace.partitionOf(condition)));
+        for (int i = keyspace.key().partitions().size() - 1;
+                i < condition.further().size();
+                i++) {
+            KeyEncoding.append(prefix, condition.further().get(i));
+        }
+        return new CollectionRange(prefix.toByteArray()).matching(condition.sort());
     }
 
     private KeyRange matching(KeyCondition.@Nullable SortCondition sort) {

@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.keyspace;
 
+import io.partita.engine.api.expression.KeyCondition;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
@@ -15,6 +16,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,18 +109,50 @@ public final class Keyspace {
      * absent or of another type.
      */
     public byte @Nullable [] keyOf(Item item) {
-        KeyBuffer buffer = null;
-        for (KeyAttribute attribute : attributes) {
-            AttributeValue value = item.get(attribute.name());
-            if (value == null || value.type() != attribute.type()) {
-                return null;
-            } else if (buffer == null) {
-                buffer = begin(value);
-            } else {
-                KeyEncoding.append(buffer, value);
-            }
+        AttributeValue partition = partitionOf(item);
+        if (partition == null) {
+            return null;
         }
-        return buffer == null ? null : buffer.toByteArray();
+        KeyBuffer buffer = begin(partition);
+        for (int i = key.partitions().size(); i < attributes.size(); i++) {
+            AttributeValue value = valueOf(item, attributes.get(i));
+            if (value == null) {
+                return null;
+            }
+            KeyEncoding.append(buffer, value);
+        }
+        return buffer.toByteArray();
+    }
+
+    /** The partition key value of an item, a list if it has several attributes; null if the item has none here. */
+    public @Nullable AttributeValue partitionOf(Item item) {
+        if (key.partitions().size() == 1) {
+            return valueOf(item, key.partition());
+        }
+        List<AttributeValue> parts = key.partitions().stream()
+                .map(attribute -> valueOf(item, attribute))
+                .toList();
+        return parts.contains(null) ? null : AttributeValue.of(parts);
+    }
+
+    /** The same of a key condition, or null if its values do not fit the partition key. */
+    public @Nullable AttributeValue partitionOf(KeyCondition condition) {
+        int count = key.partitions().size();
+        if (count == 1) {
+            return condition.partition().type() == key.partition().type() ? condition.partition() : null;
+        }
+        List<AttributeValue> parts = condition.values();
+        return parts.size() >= count
+                        && IntStream.range(0, count)
+                                .allMatch(i ->
+                                        parts.get(i).type() == attributes.get(i).type())
+                ? AttributeValue.of(parts.subList(0, count))
+                : null;
+    }
+
+    private static @Nullable AttributeValue valueOf(Item item, KeyAttribute attribute) {
+        AttributeValue value = item.get(attribute.name());
+        return value != null && value.type() == attribute.type() ? value : null;
     }
 
     /** What begins the storage keys of one partition key value. */

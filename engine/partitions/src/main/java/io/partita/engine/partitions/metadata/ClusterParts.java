@@ -1,8 +1,8 @@
 package io.partita.engine.partitions.metadata;
 
+import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
-import io.partita.engine.partitions.catalog.StoredMap;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;

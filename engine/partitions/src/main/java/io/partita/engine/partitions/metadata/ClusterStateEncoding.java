@@ -1,10 +1,10 @@
 package io.partita.engine.partitions.metadata;
 
+import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
-import io.partita.engine.partitions.catalog.StoredMap;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.SystemKeys;
 import io.partita.engine.storage.OrderedStore;

@@ -1,7 +1,7 @@
 package io.partita.engine.partitions.metadata;
 
+import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.partitions.catalog.StoredMap;
 import io.partita.engine.partitions.metadata.Work.CompleteSet;
 import io.partita.engine.partitions.metadata.Work.CreateSet;
 import io.partita.engine.partitions.metadata.Work.DecommissionNode;

@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
  * href="https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/GSI.html#GSI.ThroughputConsiderations">throughput
  * considerations</a>.
  */
-final class CapacityUnits {
+public final class CapacityUnits {
     private static final int READ_UNIT_BYTES = 4 * 1024;
     private static final int WRITE_UNIT_BYTES = 1024;
 
     private CapacityUnits() {}
 
     /** Of one read of so many bytes; reading nothing costs as much as reading little. */
-    static double read(long bytes, boolean consistent) {
+    public static double read(long bytes, boolean consistent) {
         long units = Math.max(1, roundedUp(bytes, READ_UNIT_BYTES));
         return consistent ? units : units / 2.0;
     }
@@ -67,7 +67,8 @@ final class CapacityUnits {
         return units;
     }
 
-    private static double written(@Nullable Item before, @Nullable Item after) {
+    /** Of the item alone. */
+    public static double written(@Nullable Item before, @Nullable Item after) {
         int bytes = Math.max(before == null ? 0 : before.sizeBytes(), after == null ? 0 : after.sizeBytes());
         return Math.max(1, roundedUp(bytes, WRITE_UNIT_BYTES));
     }

@@ -87,11 +87,17 @@ final class ItemReads {
         return snapshots.read(request.snapshot(), reads -> batchGetOnce(request, reads));
     }
 
-    private BatchGetResponse batchGetOnce(BatchGetRequest request, IntFunction<SetReads> reads) {
-
+    /** Returns the table of a batch that is well formed. */
+    Table checked(BatchGetRequest request) {
         Table table = tables.table(request.table());
         checkKeys(table, request.keys());
         request.projection().checkDistinct();
+        return table;
+    }
+
+    private BatchGetResponse batchGetOnce(BatchGetRequest request, IntFunction<SetReads> reads) {
+
+        Table table = checked(request);
         Map<Integer, SetKeys> byReplicaSet = new LinkedHashMap<>();
         for (int i = 0; i < request.keys().size(); i++) {
             byte[] storageKey = table.items().keyOf(request.keys().get(i));

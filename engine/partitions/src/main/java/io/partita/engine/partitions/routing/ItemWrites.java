@@ -7,6 +7,7 @@ import io.partita.engine.api.request.BatchWriteRequest;
 import io.partita.engine.api.request.BatchWriteResponse;
 import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.WriteOptions;
+import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.partitions.catalog.Table;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Writes of items, alone and in batches. */
 final class ItemWrites {
@@ -44,18 +46,6 @@ final class ItemWrites {
         return Tables.unlessMoved(proposals.begin(write)).map(result -> response(write, result));
     }
 
-    /** The outcome of a write among several; if the item was not where it was looked for, it is written by itself. */
-    private WriteResponse awaitOrFollow(PreparedWrite write, Pending<Result> proposal) {
-        try {
-            return outcome(write, proposal);
-        } catch (StoreException e) {
-            if (Tables.isFollowed(e)) {
-                return write(write.request());
-            }
-            throw e;
-        }
-    }
-
     static WriteResponse outcome(PreparedWrite write, Pending<Result> proposal) {
         return response(write, proposal.get());
     }
@@ -67,21 +57,21 @@ final class ItemWrites {
         throw new StoreException(ErrorCode.INTERNAL, "A write came back with " + result);
     }
 
-    BatchWriteResponse batchWrite(BatchWriteRequest request) {
-        List<PreparedWrite> writes = prepare(request);
-        List<Pending<Result>> proposed = proposals.propose(writes);
+    BatchWriteResponse batchWrite(
+            BatchWriteRequest request, Function<List<WriteRequest>, List<WriteOutcome>> writeEach) {
+        check(request);
+        List<WriteOutcome> outcomes = writeEach.apply(request.writes());
         List<WriteRequest> unprocessed = new ArrayList<>();
         Consumed consumed = Consumed.NOTHING;
         StoreException failure = null;
-        StoreException unavailable = null;
-        for (int i = 0; i < proposed.size(); i++) {
+        StoreException ofAll = null;
+        for (int i = 0; i < outcomes.size(); i++) {
             try {
-                consumed = consumed.plus(
-                        awaitOrFollow(writes.get(i), proposed.get(i)).consumed());
+                consumed = consumed.plus(outcomes.get(i).response().consumed());
             } catch (StoreException e) {
                 if (isPostponed(e)) {
-                    unprocessed.add(writes.get(i).request());
-                    unavailable = e.code() == ErrorCode.UNAVAILABLE ? e : unavailable;
+                    unprocessed.add(request.writes().get(i));
+                    ofAll = e.code() == ErrorCode.UNAVAILABLE || e.throttling() != null ? e : ofAll;
                 } else if (failure == null || e.code().outcome() == ErrorCode.Outcome.UNKNOWN) {
                     failure = e;
                 }
@@ -89,8 +79,8 @@ final class ItemWrites {
         }
         if (failure != null) {
             throw failure;
-        } else if (unavailable != null && unprocessed.size() == writes.size()) {
-            throw unavailable;
+        } else if (ofAll != null && unprocessed.size() == outcomes.size()) {
+            throw ofAll;
         }
         return new BatchWriteResponse(unprocessed, consumed);
     }
@@ -103,7 +93,7 @@ final class ItemWrites {
         return failure.code() == ErrorCode.THROTTLED || failure.code() == ErrorCode.UNAVAILABLE;
     }
 
-    private List<PreparedWrite> prepare(BatchWriteRequest request) {
+    private void check(BatchWriteRequest request) {
         if (request.writes().isEmpty()) {
             throw StoreException.validation(
                     "1 validation error detected: Value '{}' at 'requestItems' failed to satisfy"
@@ -111,7 +101,7 @@ final class ItemWrites {
         } else if (request.writes().size() > BatchWriteRequest.MAX_WRITES) {
             throw StoreException.validation("Too many items requested for the BatchWriteItem call");
         }
-        List<PreparedWrite> writes = new ArrayList<>();
+
         Set<ByteBuffer> keys = new HashSet<>();
         for (WriteRequest write : request.writes()) {
             checkPlain(write);
@@ -123,9 +113,7 @@ final class ItemWrites {
             if (!keys.add(ByteBuffer.wrap(prepared.command().storageKey()))) {
                 throw StoreException.validation("Provided list of item keys contains duplicates");
             }
-            writes.add(prepared);
         }
-        return writes;
     }
 
     private static void checkPlain(WriteRequest write) {

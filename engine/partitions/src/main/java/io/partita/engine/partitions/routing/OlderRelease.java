@@ -1,8 +1,10 @@
 package io.partita.engine.partitions.routing;
 
+import io.partita.engine.api.capacity.CapacitySettings;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Operand;
 import io.partita.engine.api.table.TableSettings;
+import io.partita.engine.partitions.metadata.FeatureLevel;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +15,15 @@ import java.util.Map;
  */
 public final class OlderRelease {
     private OlderRelease() {}
+
+    /** The settings without what the replicas of a feature level would drop: the history of capacity, and below level 2 the times of changes. */
+    static TableSettings settings(TableSettings settings, int featureLevel) {
+        if (featureLevel >= FeatureLevel.COMMIT_TIMES) {
+            return settings;
+        }
+        TableSettings known = settings.withCapacity(CapacitySettings.NONE);
+        return featureLevel < FeatureLevel.TRANSACTIONS ? settings(known) : known;
+    }
 
     /** The settings without the times of changes, which older replicas drop. */
     public static TableSettings settings(TableSettings settings) {

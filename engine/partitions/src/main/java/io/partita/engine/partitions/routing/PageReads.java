@@ -16,7 +16,9 @@ import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import io.partita.engine.partitions.replicaset.SetReads;
+import io.partita.engine.storage.key.KeyEncoding;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
@@ -77,8 +79,8 @@ final class PageReads {
         }
         boolean strong = prepare(target, options);
         PageAssembly page = assembly(target, options);
-        byte[] collection = target.keyspace().begin(condition.partition()).toByteArray();
-        Partition partition = target.partitions().owner(Keyspace.hashOf(collection));
+        Partition partition = target.partitions()
+                .owner(KeyEncoding.hash(Objects.requireNonNull(target.keyspace().partitionOf(condition))));
         page.add(sets.apply(partition.replicaSetId()).read(page.next(range, !request.ascending()), strong));
         return page.finished();
     }

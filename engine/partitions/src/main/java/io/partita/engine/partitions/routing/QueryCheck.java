@@ -16,13 +16,25 @@ final class QueryCheck {
 
     /** @throws StoreException VALIDATION if the condition asks for something that this key cannot have */
     static void check(KeySchema schema, KeyCondition condition) {
-        checkType(schema.partition(), condition.partition());
-        KeyValidation.check(new KeySchema(schema.partition(), null), PrimaryKey.of(condition.partition()));
+        int given = 1 + condition.further().size();
+        if (given < schema.partitions().size()) {
+            throw StoreException.validation("Query condition missed key schema element: "
+                    + schema.partitions().get(given).name());
+        } else if (given > schema.attributes().size()) {
+            throw StoreException.validation("Query key condition not supported");
+        }
+        for (int i = 0; i < given; i++) {
+            KeyAttribute part = schema.attributes().get(i);
+            AttributeValue value =
+                    i == 0 ? condition.partition() : condition.further().get(i - 1);
+            checkType(part, value);
+            KeyValidation.check(new KeySchema(part, null), PrimaryKey.of(value));
+        }
         KeyCondition.SortCondition sort = condition.sort();
         if (sort == null) {
             return;
         }
-        KeyAttribute attribute = schema.sort();
+        KeyAttribute attribute = schema.attribute(given);
         if (attribute == null) {
             throw StoreException.validation("Query key condition not supported");
         }

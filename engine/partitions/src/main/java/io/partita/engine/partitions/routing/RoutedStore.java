@@ -33,6 +33,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -94,6 +95,11 @@ public final class RoutedStore implements ItemStore {
         return itemReads.batchGet(request);
     }
 
+    /** @throws StoreException if {@link #batchGet} would refuse the request as a whole */
+    public void check(BatchGetRequest request) {
+        itemReads.checked(request);
+    }
+
     @Override
     public Page query(QueryRequest request) {
         return pageReads.query(request);
@@ -146,7 +152,13 @@ public final class RoutedStore implements ItemStore {
 
     @Override
     public BatchWriteResponse batchWrite(BatchWriteRequest request) {
-        return itemWrites.batchWrite(request);
+        return batchWrite(request, this::writeEach);
+    }
+
+    /** Checks a batch, and has another store do its writes. */
+    public BatchWriteResponse batchWrite(
+            BatchWriteRequest request, Function<List<WriteRequest>, List<WriteOutcome>> writeEach) {
+        return itemWrites.batchWrite(request, writeEach);
     }
 
     @Override
@@ -156,14 +168,17 @@ public final class RoutedStore implements ItemStore {
 
     @Override
     public TransactWriteResponse transactWrite(TransactWriteRequest request) {
-        coordinator.checkAllowed();
-        return transactionWrites.write(request, TransactionLimit.AMAZON);
+        return transactWrite(request, TransactionLimit.AMAZON);
     }
 
     @Override
     public Consumed commit(TransactWriteRequest request) {
+        return transactWrite(request, TransactionLimit.PARTITA).consumed();
+    }
+
+    public TransactWriteResponse transactWrite(TransactWriteRequest request, TransactionLimit limit) {
         coordinator.checkAllowed();
-        return transactionWrites.write(request, TransactionLimit.PARTITA).consumed();
+        return transactionWrites.write(request, limit);
     }
 
     @Override

@@ -11,6 +11,8 @@ import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.validation.KeyValidation;
 import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.keyspace.Keyspace;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /** Where a page starts: the key behind which it reads, checked against the request that it is part of. */
 final class StartKey {
@@ -22,9 +24,11 @@ final class StartKey {
     static byte[] ofQuery(ReadTarget target, KeyCondition condition, Item startKey) {
         byte[] storageKey = storageKey(target, startKey);
         KeySchema schema = target.keyspace().key();
-        boolean samePartition =
-                condition.partition().equals(startKey.get(schema.partition().name()));
-        KeyAttribute sort = schema.sort();
+        List<AttributeValue> values = condition.values();
+        boolean samePartition = IntStream.range(0, values.size())
+                .allMatch(i -> values.get(i)
+                        .equals(startKey.get(schema.attributes().get(i).name())));
+        KeyAttribute sort = schema.attribute(values.size());
         if (condition.sort() == null || sort == null) {
             if (!samePartition) {
                 throw StoreException.validation(

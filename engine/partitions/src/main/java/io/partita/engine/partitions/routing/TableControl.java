@@ -1,9 +1,13 @@
 package io.partita.engine.partitions.routing;
 
+import io.partita.engine.api.billing.CapacityRules;
+import io.partita.engine.api.capacity.Dimension;
+import io.partita.engine.api.capacity.ScalingTarget;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.ResourcePolicy;
 import io.partita.engine.api.table.SchemaAttempts;
 import io.partita.engine.api.table.StreamSettings;
 import io.partita.engine.api.table.StreamView;
@@ -20,7 +24,6 @@ import io.partita.engine.partitions.catalog.Placement;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.catalog.TableStream;
 import io.partita.engine.partitions.command.CatalogCommand;
-import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import java.time.Instant;
@@ -33,6 +36,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Creates, changes, drops and describes tables. Safe for any number of threads; every failure is a StoreException. */
@@ -67,9 +72,21 @@ public final class TableControl {
 
     public TableDescription create(TableDefinition declared) {
         TableValidation.check(declared);
-        TableDefinition definition = switched(
-                declared.withSettings(declared.settings().withStream(StreamSettings.NONE)),
-                declared.settings().stream().view());
+        checkFeatures(
+                declared.settings().capacity().maxima(),
+                declared.settings().capacity().warm(),
+                declared.settings().capacity().targets(),
+                declared.settings().policies());
+        declared.indexes().forEach(this::checkFeatures);
+        TableDefinition scaled = declared.withSettings(declared.settings()
+                .withStream(StreamSettings.NONE)
+                .withCapacity(declared.settings().capacity().withScaling(Map.of(), List.of())));
+        for (Map.Entry<Dimension, ScalingTarget> target :
+                declared.settings().capacity().targets().entrySet()) {
+            scaled = scaled.withSettings(CapacityRules.withTarget(scaled, target.getKey(), target.getValue(), now()));
+        }
+        TableDefinition definition =
+                switched(scaled, declared.settings().stream().view());
         Placement placement = changes.placement();
         changes.make(new CatalogCommand.CreateTable(
                 definition, clock.instant(), partitionsPerTable, placement, storesAsRecord(definition)));
@@ -80,6 +97,9 @@ public final class TableControl {
     public TableDescription update(TableUpdate update) {
         if (update instanceof TableUpdate.DropIndex drop) {
             changes.make(new CatalogCommand.DropIndex(drop.table(), drop.index()));
+            CatalogChanges.afterChange(() -> reconfigure(
+                    drop.table(),
+                    table -> CapacityRules.withoutIndex(table.definition().settings(), drop.index())));
         } else if (update instanceof TableUpdate.AddIndex add) {
             addIndex(add);
         } else if (update instanceof TableUpdate.Truncate truncate) {
@@ -94,6 +114,19 @@ public final class TableControl {
             switchStream(stream);
         } else if (update instanceof TableUpdate.SwitchTimeToLive expiry) {
             switchTimeToLive(expiry);
+        } else if (update instanceof TableUpdate.ChangeCapacity capacity) {
+            checkFeatures(capacity.change().maxima(), capacity.change().warm());
+            reconfigure(
+                    capacity.table(),
+                    table -> CapacityRules.changed(table.definition(), capacity.change(), table.created(), now()));
+        } else if (update instanceof TableUpdate.Scale scale) {
+            requireCommitTimes("Auto scaling needs");
+            reconfigure(
+                    scale.table(),
+                    table -> CapacityRules.withTarget(table.definition(), scale.dimension(), scale.target(), now()));
+        } else if (update instanceof TableUpdate.SetPolicy policy) {
+            requireCommitTimes("Resource policies need");
+            reconfigure(policy.table(), table -> withPolicy(table.definition().settings(), policy));
         }
         return changed(update.table());
     }
@@ -109,6 +142,11 @@ public final class TableControl {
             Table table = table(alter.table());
             if (table.schemaVersion() != alter.version()) {
                 return false;
+            }
+            if (!alter.name().equals(table.name())
+                    && !table.definition().settings().policies().isEmpty()) {
+                throw StoreException.validation("Table " + table.name()
+                        + " has a resource policy, which would not apply under another name; delete the policy first");
             }
             TableDefinition named = table.definition().withName(alter.name());
             TableDefinition definition = alter.otherTags() == null
@@ -132,16 +170,65 @@ public final class TableControl {
     }
 
     private void configure(TableUpdate.Configure configure) {
-        SchemaAttempts.repeat(() -> {
-            Table table = table(configure.table());
-            TableSettings settings = catalog.featureLevel() < FeatureLevel.TRANSACTIONS
-                    ? OlderRelease.settings(configure.settings())
-                    : configure.settings();
-            replace(
-                    table,
-                    table.definition().withSettings(settings.withStream(table.definition().settings().stream())));
-            return table;
+        TableSettings wanted = configure.settings();
+        reconfigure(
+                configure.table(),
+                table -> table.definition()
+                        .settings()
+                        .withThroughput(wanted.throughput(), wanted.indexThroughput())
+                        .withDeletionProtected(wanted.deletionProtected())
+                        .withInfrequentAccess(wanted.infrequentAccess()));
+    }
+
+    /**
+     * Changes the settings of a table by compare-and-set, and returns whether they differ.
+     *
+     * @param change is called again if the table changes meanwhile
+     */
+    public boolean reconfigure(String name, Function<Table, TableSettings> change) {
+        return SchemaAttempts.repeat(() -> {
+            Table table = table(name);
+            TableSettings settings = OlderRelease.settings(change.apply(table), catalog.featureLevel());
+            boolean differs = !settings.equals(table.definition().settings());
+            if (differs) {
+                replace(table, table.definition().withSettings(settings));
+            }
+            return differs;
         });
+    }
+
+    /** The catalog stores milliseconds. */
+    private Instant now() {
+        return Instant.ofEpochMilli(clock.millis());
+    }
+
+    private TableSettings withPolicy(TableSettings settings, TableUpdate.SetPolicy change) {
+        Map<String, ResourcePolicy> policies = new HashMap<>(settings.policies());
+        ResourcePolicy old = policies.remove(change.stream());
+        long revision = old == null ? 0 : old.revision();
+        if (change.expected() != null && change.expected() != revision) {
+            throw StoreException.conditionFailed(null);
+        } else if (change.text() != null) {
+            policies.put(
+                    change.stream(),
+                    old != null && old.text().equals(change.text())
+                            ? old
+                            : new ResourcePolicy(change.text(), Math.max(clock.millis(), revision + 1)));
+        }
+        return settings.withPolicies(policies);
+    }
+
+    /** @throws StoreException NOT_SUPPORTED if one of these settings is given while a node has an older release */
+    private void checkFeatures(Map<?, ?>... settings) {
+        if (Stream.of(settings).anyMatch(given -> !given.isEmpty())) {
+            requireCommitTimes("Maximum and warm throughput, auto scaling and resource policies need");
+        }
+    }
+
+    private void checkFeatures(IndexDefinition index) {
+        if (index.key().isMultiAttribute()) {
+            requireCommitTimes("An index with several partition or sort key attributes needs");
+        }
     }
 
     private void switchStream(TableUpdate.SwitchStream change) {
@@ -209,6 +296,10 @@ public final class TableControl {
         check(add);
         changes.make(new CatalogCommand.CreateIndex(add.table(), add.index(), changes.placement()));
         CatalogChanges.afterChange(() -> {
+            reconfigure(
+                    add.table(),
+                    table -> CapacityRules.withIndex(
+                            table.definition(), add.index().name(), add.capacity()));
             changes.awaitFilled(add.table(), add.index().name());
             return add;
         });
@@ -226,6 +317,10 @@ public final class TableControl {
             List<IndexDefinition> indexes = new ArrayList<>(table.definition().indexes());
             indexes.add(add.index());
             TableValidation.check(table.definition().withIndexes(indexes));
+            TableSettings unused = CapacityRules.withIndex(
+                    table.definition().withIndexes(indexes), add.index().name(), add.capacity());
+            checkFeatures(add.capacity().maxima(), add.capacity().warm());
+            checkFeatures(add.index());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.partita.engine.remote.table;
 
+import io.partita.engine.api.capacity.CapacitySettings;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
@@ -95,7 +96,9 @@ public final class Descriptions {
         boolean infrequent = wire.tableClassSummary() != null
                 && wire.tableClassSummary().tableClass() == TableClass.STANDARD_INFREQUENT_ACCESS;
         return new TableSettings(
-                throughput, ofIndexes, Boolean.TRUE.equals(wire.deletionProtectionEnabled()), infrequent, stream(wire));
+                        throughput, ofIndexes, Boolean.TRUE.equals(wire.deletionProtectionEnabled()), infrequent)
+                .withStream(stream(wire))
+                .withCapacity(CapacitySettings.NONE.withMaxima(CapacityMembers.maxima(wire)));
     }
 
     private static StreamSettings stream(software.amazon.awssdk.services.dynamodb.model.TableDescription wire) {

@@ -1,8 +1,12 @@
 package io.partita.engine.remote.table;
 
+import io.partita.engine.api.capacity.Capacity;
+import io.partita.engine.api.capacity.Dimension;
+import io.partita.engine.api.capacity.ScalingTarget;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.table.ResourcePolicy;
 import io.partita.engine.api.table.SchemaAttempts;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
@@ -27,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.dynamodb.model.CreateTableRequest;
 import software.amazon.awssdk.services.dynamodb.model.DeleteTableResponse;
 import software.amazon.awssdk.services.dynamodb.model.ListTablesResponse;
+import software.amazon.awssdk.services.dynamodb.model.PolicyNotFoundException;
 import software.amazon.awssdk.services.dynamodb.model.TableStatus;
 import software.amazon.awssdk.services.dynamodb.model.TimeToLiveDescription;
 import software.amazon.awssdk.services.dynamodb.model.TimeToLiveStatus;
@@ -45,6 +50,7 @@ public final class RemoteTableControl {
     private final TableTags tags;
     private final ItemSchemas schemas;
     private final EndpointProbe capabilities;
+    private final RemoteCapacity capacity;
     private final Backoff backoff;
 
     /**
@@ -59,6 +65,7 @@ public final class RemoteTableControl {
         this.tags = new TableTags(nodes, capabilities, backoff, nanoTime);
         this.schemas = new ItemSchemas(new SchemaItems(nodes, backoff), tags, capabilities, backoff);
         this.capabilities = capabilities;
+        this.capacity = new RemoteCapacity(nodes, capabilities);
         this.backoff = backoff;
     }
 
@@ -71,6 +78,10 @@ public final class RemoteTableControl {
         String name = definition.name();
         TableSchema schema = definition.schema();
         TableValidation.check(schema);
+        Map<Dimension, ScalingTarget> targets = definition.settings().capacity().targets();
+        if (!targets.isEmpty()) {
+            capacity.requireScaling();
+        }
         Map<String, String> others = keepsTags() ? TableSchema.otherTags(definition.tags()) : Map.of();
         Map<String, String> all =
                 keepsTags() && SchemaTags.fit(schema, others) ? SchemaTags.of(schema, others) : others;
@@ -98,6 +109,7 @@ public final class RemoteTableControl {
             if (keeper == Keeper.ITEM) {
                 schemas.copyToTags(describe(nodes, name));
             }
+            targets.forEach((dimension, target) -> capacity.scale(new TableUpdate.Scale(name, dimension, target)));
             return all.isEmpty() && keeper == Keeper.TAGS ? describeKeys(name) : describe(name);
         });
     }
@@ -204,7 +216,7 @@ public final class RemoteTableControl {
             send(TableRequests.dropIndex(drop.table(), drop.index()));
             awaitThat(drop.table(), now -> now != null && !now.indexes().containsKey(drop.index()) && isSettled(now));
         } else if (update instanceof TableUpdate.Configure configure) {
-            configure(configure);
+            sendEach(configure.table(), now -> TableRequests.configure(now, configure.settings()));
         } else if (update instanceof TableUpdate.Redefine redefine) {
             return SchemaAttempts.repeat(() -> alter(redefine.on(describe(redefine.table()))));
         } else if (update instanceof TableUpdate.Alter alter) {
@@ -218,6 +230,12 @@ public final class RemoteTableControl {
                     client -> client.updateTimeToLive(request -> request.tableName(expiry.table())
                             .timeToLiveSpecification(wanted ->
                                     wanted.attributeName(expiry.attribute()).enabled(expiry.isEnabled()))));
+        } else if (update instanceof TableUpdate.ChangeCapacity change) {
+            sendEach(change.table(), now -> CapacityMembers.requests(now, change.change()));
+        } else if (update instanceof TableUpdate.Scale scale) {
+            capacity.scale(scale);
+        } else if (update instanceof TableUpdate.SetPolicy policy) {
+            setPolicy(policy);
         } else if (update instanceof TableUpdate.Truncate truncate) {
             checkTableChanges("truncates tables");
             OwnOperations.truncate(nodes, truncate.table());
@@ -232,19 +250,45 @@ public final class RemoteTableControl {
                     + add.index().name());
         }
         TableDefinition now = Descriptions.definition(describe(nodes, add.table()));
-        send(TableRequests.addIndex(now, add.index()));
+        send(TableRequests.addIndex(now, add));
         awaitThat(
                 add.table(),
                 after ->
                         after != null && after.indexes().containsKey(add.index().name()) && isSettled(after));
     }
 
-    private void configure(TableUpdate.Configure configure) {
-        TableDefinition now = Descriptions.definition(describe(nodes, configure.table()));
-        for (UpdateTableRequest request : TableRequests.configure(now, configure.settings())) {
+    /** @param requests makes them of the table as it is */
+    private void sendEach(String table, Function<TableDefinition, List<UpdateTableRequest>> requests) {
+        for (UpdateTableRequest request : requests.apply(Descriptions.definition(describe(nodes, table)))) {
             send(request);
-            awaitThat(configure.table(), after -> after != null && isSettled(after));
+            awaitThat(table, after -> after != null && isSettled(after));
         }
+    }
+
+    private void setPolicy(TableUpdate.SetPolicy change) {
+        String arn = describe(nodes, change.table()).tableArn()
+                + (change.stream().equals(ResourcePolicy.OF_TABLE) ? "" : "/stream/" + change.stream());
+        String expected = change.expected() == null
+                ? null
+                : change.expected() == 0 ? "NO_POLICY" : change.expected().toString();
+        try {
+            nodes.call(
+                    CallEffect.WRITE,
+                    client -> change.text() == null
+                            ? client.deleteResourcePolicy(
+                                    request -> request.resourceArn(arn).expectedRevisionId(expected))
+                            : client.putResourcePolicy(request -> request.resourceArn(arn)
+                                    .policy(change.text())
+                                    .expectedRevisionId(expected)));
+        } catch (StoreException failure) {
+            throw failure.getCause() instanceof PolicyNotFoundException
+                    ? StoreException.conditionFailed(null)
+                    : failure;
+        }
+    }
+
+    public Capacity capacity() {
+        return capacity;
     }
 
     private TableDescription alter(TableUpdate.Alter alter) {

@@ -1,10 +1,13 @@
 package io.partita.engine.remote.table;
 
+import io.partita.engine.api.billing.CapacityRules;
+import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.engine.api.table.ResourcePolicy;
 import io.partita.engine.api.table.StreamView;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSettings;
@@ -24,7 +27,6 @@ import software.amazon.awssdk.services.dynamodb.model.KeyType;
 import software.amazon.awssdk.services.dynamodb.model.LocalSecondaryIndex;
 import software.amazon.awssdk.services.dynamodb.model.Projection;
 import software.amazon.awssdk.services.dynamodb.model.ProjectionType;
-import software.amazon.awssdk.services.dynamodb.model.ProvisionedThroughput;
 import software.amazon.awssdk.services.dynamodb.model.StreamSpecification;
 import software.amazon.awssdk.services.dynamodb.model.TableClass;
 import software.amazon.awssdk.services.dynamodb.model.Tag;
@@ -42,12 +44,17 @@ final class TableRequests {
                 .keySchema(elements(definition.key()))
                 .attributeDefinitions(attributes(definition))
                 .billingMode(settings.throughput() == null ? BillingMode.PAY_PER_REQUEST : BillingMode.PROVISIONED)
-                .provisionedThroughput(wire(settings.throughput()));
+                .provisionedThroughput(CapacityMembers.units(settings.throughput()))
+                .onDemandThroughput(
+                        CapacityMembers.maximum(settings.capacity().maxima().get(Dimension.TABLE)))
+                .warmThroughput(CapacityMembers.warm(settings.capacity().warm().get(Dimension.TABLE)));
+        ResourcePolicy policy = settings.policies().get(ResourcePolicy.OF_TABLE);
+        request.resourcePolicy(policy == null ? null : policy.text());
         List<LocalSecondaryIndex> local = new ArrayList<>();
         List<GlobalSecondaryIndex> global = new ArrayList<>();
         for (IndexDefinition index : definition.indexes()) {
             if (index.isGlobal()) {
-                global.add(global(index, throughputOf(index, settings)));
+                global.add(global(index, settings));
             } else {
                 local.add(local(index));
             }
@@ -84,7 +91,10 @@ final class TableRequests {
     }
 
     /** @param definition of the table as it is */
-    static UpdateTableRequest addIndex(TableDefinition definition, IndexDefinition index) {
+    static UpdateTableRequest addIndex(TableDefinition definition, TableUpdate.AddIndex add) {
+        IndexDefinition index = add.index();
+        GlobalSecondaryIndex global = global(
+                index, CapacityRules.withIndex(definition.withIndexes(List.of(index)), index.name(), add.capacity()));
         Map<String, AttributeDefinition> attributes = new LinkedHashMap<>();
         add(attributes, definition.key());
         add(attributes, index.key());
@@ -92,7 +102,9 @@ final class TableRequests {
                 .indexName(index.name())
                 .keySchema(elements(index.key()))
                 .projection(projection(index.projection()))
-                .provisionedThroughput(throughputOf(index, definition.settings()))
+                .provisionedThroughput(global.provisionedThroughput())
+                .onDemandThroughput(global.onDemandThroughput())
+                .warmThroughput(global.warmThroughput())
                 .build();
         return UpdateTableRequest.builder()
                 .tableName(definition.name())
@@ -133,31 +145,8 @@ final class TableRequests {
                             settings.infrequentAccess() ? TableClass.STANDARD_INFREQUENT_ACCESS : TableClass.STANDARD)
                     .build());
         }
-        if (!now.withDeletionProtected(settings.deletionProtected())
-                .withInfrequentAccess(settings.infrequentAccess())
-                .withStream(settings.stream())
-                .equals(settings)) {
-            requests.add(throughput(definition, settings));
-        }
+        requests.addAll(CapacityMembers.unitRequests(definition, settings));
         return requests;
-    }
-
-    private static UpdateTableRequest throughput(TableDefinition definition, TableSettings settings) {
-        UpdateTableRequest.Builder request = UpdateTableRequest.builder()
-                .tableName(definition.name())
-                .billingMode(settings.throughput() == null ? BillingMode.PAY_PER_REQUEST : BillingMode.PROVISIONED)
-                .provisionedThroughput(wire(settings.throughput()));
-        List<GlobalSecondaryIndexUpdate> updates = new ArrayList<>();
-        for (IndexDefinition index : definition.indexes()) {
-            ProvisionedThroughput throughput = index.isGlobal() ? throughputOf(index, settings) : null;
-            if (throughput != null) {
-                updates.add(GlobalSecondaryIndexUpdate.builder()
-                        .update(update -> update.indexName(index.name()).provisionedThroughput(throughput))
-                        .build());
-            }
-        }
-        return request.globalSecondaryIndexUpdates(updates.isEmpty() ? null : updates)
-                .build();
     }
 
     static List<Tag> wire(Map<String, String> tags) {
@@ -175,28 +164,16 @@ final class TableRequests {
                 .build();
     }
 
-    private static GlobalSecondaryIndex global(IndexDefinition index, @Nullable ProvisionedThroughput throughput) {
+    private static GlobalSecondaryIndex global(IndexDefinition index, TableSettings settings) {
         return GlobalSecondaryIndex.builder()
                 .indexName(index.name())
                 .keySchema(elements(index.key()))
                 .projection(projection(index.projection()))
-                .provisionedThroughput(throughput)
+                .provisionedThroughput(CapacityMembers.units(settings.throughputOf(index.name())))
+                .onDemandThroughput(
+                        CapacityMembers.maximum(settings.capacity().maxima().get(index.name())))
+                .warmThroughput(CapacityMembers.warm(settings.capacity().warm().get(index.name())))
                 .build();
-    }
-
-    /** An index without a throughput of its own has that of its table. */
-    private static @Nullable ProvisionedThroughput throughputOf(IndexDefinition index, TableSettings settings) {
-        TableSettings.Throughput own = settings.indexThroughput().get(index.name());
-        return wire(own == null ? settings.throughput() : own);
-    }
-
-    private static @Nullable ProvisionedThroughput wire(TableSettings.@Nullable Throughput throughput) {
-        return throughput == null
-                ? null
-                : ProvisionedThroughput.builder()
-                        .readCapacityUnits(throughput.readUnits())
-                        .writeCapacityUnits(throughput.writeUnits())
-                        .build();
     }
 
     private static List<KeySchemaElement> elements(KeySchema key) {

@@ -6,6 +6,7 @@ import io.partita.engine.server.http.HttpCall;
 import io.partita.engine.server.identity.LiveIdentities;
 import io.partita.engine.server.policy.Permissions;
 import io.partita.engine.server.protocol.Authentication;
+import io.partita.engine.server.protocol.Endpoint;
 import io.partita.engine.server.signature.SignatureVerifier;
 import io.partita.engine.server.signature.SignedRequest;
 import java.nio.ByteBuffer;
@@ -15,11 +16,12 @@ import org.jspecify.annotations.Nullable;
 /** Lets in who signs with the key of a user, to do what the user's policies allow. Safe for many threads. */
 public final class SignedAuthentication implements Authentication {
     private final LiveIdentities identities;
-    /** The driver says so behind its name. It signs for some region, unless it is told which one the server has. */
-    private static final String DRIVER = " partita";
-
     private final SignatureVerifier verifier;
+
+    /** The driver signs for some region, unless it is told which one the server has. */
     private final SignatureVerifier ofDriver;
+
+    private final SignatureVerifier ofScaling;
 
     /**
      * Asks these users.
@@ -30,12 +32,14 @@ public final class SignedAuthentication implements Authentication {
         this.identities = identities;
         this.verifier = new SignatureVerifier(identities, clock, region);
         this.ofDriver = new SignatureVerifier(identities, clock, null);
+        this.ofScaling = new SignatureVerifier(identities, clock, "application-autoscaling", region);
     }
 
     @Override
     public Caller authenticate(HttpCall call) {
-        String client = call.header("User-Agent");
-        SignatureVerifier suitable = client != null && client.endsWith(DRIVER) ? ofDriver : verifier;
+
+        SignatureVerifier suitable =
+                Endpoint.isOfScaling(call) ? ofScaling : Endpoint.isOfDriver(call) ? ofDriver : verifier;
         String userName = suitable.verify(signedRequest(call)).key().userName();
         Permissions permissions = identities.permissions(userName);
         if (permissions == null) {

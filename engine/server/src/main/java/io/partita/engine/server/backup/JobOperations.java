@@ -10,7 +10,6 @@ import io.partita.engine.server.call.Resources;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.wire.Attributes;
 import io.partita.engine.server.wire.AttributesShape;
-import io.partita.engine.server.wire.ItemJsonWriter;
 import io.partita.engine.server.wire.Member;
 import io.partita.engine.server.wire.Parameters;
 import io.partita.engine.server.wire.Structure;
@@ -83,10 +82,6 @@ record JobOperations(ItemStore store, Resources resources) {
     }
 
     private static Answer item(Map<String, AttributeValue> attributes) {
-        return json -> {
-            json.writeStartObject();
-            ItemJsonWriter.writeMember(json, "Item", Item.of(attributes));
-            json.writeEndObject();
-        };
+        return Answer.of(Item.of(attributes));
     }
 }

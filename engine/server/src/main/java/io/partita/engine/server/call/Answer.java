@@ -1,6 +1,8 @@
 package io.partita.engine.server.call;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.server.wire.ItemJsonWriter;
 import java.io.IOException;
 
 /** Writes the JSON of an answer, once. */
@@ -12,6 +14,9 @@ public interface Answer {
         json.writeEndObject();
     };
 
+    /** An empty body. */
+    Answer NOTHING = json -> {};
+
     void write(JsonGenerator json) throws IOException;
 
     /** An answer with one member, an object whose members another answer writes. */
@@ -21,6 +26,15 @@ public interface Answer {
             json.writeObjectFieldStart(member);
             members.write(json);
             json.writeEndObject();
+            json.writeEndObject();
+        };
+    }
+
+    /** The answer of GetItem, in which Partita's own operations send their documents. */
+    static Answer of(Item item) {
+        return json -> {
+            json.writeStartObject();
+            ItemJsonWriter.writeMember(json, "Item", item);
             json.writeEndObject();
         };
     }

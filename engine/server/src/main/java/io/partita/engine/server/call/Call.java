@@ -5,6 +5,7 @@ import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.wire.Parameters;
 import io.partita.engine.server.wire.Structure;
+import io.partita.engine.server.wire.TableNames;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -13,8 +14,12 @@ public final class Call {
     private final Request request;
     private final Permission permission;
     private final boolean mayWait;
-    private final @Nullable String host;
+    private final Client client;
     private final @Nullable Snapshot snapshot;
+    private final TableNames names;
+
+    /** What the headers of a request say of its sender. */
+    public record Client(@Nullable String host, boolean isDriver) {}
 
     @FunctionalInterface
     private interface Request {
@@ -25,23 +30,32 @@ public final class Call {
             Request request,
             Permission permission,
             boolean mayWait,
-            @Nullable String host,
-            @Nullable Snapshot snapshot) {
+            Client client,
+            @Nullable Snapshot snapshot,
+            TableNames names) {
+        this.names = names;
         this.snapshot = snapshot;
         this.request = request;
         this.permission = permission;
         this.mayWait = mayWait;
-        this.host = host;
+        this.client = client;
     }
 
     /** @param mayWait whether the thread that answers it has nothing else to do */
-    public Call(JsonParser json, Permission permission, boolean mayWait, @Nullable String host) {
-        this(structure -> structure.request(json), permission, mayWait, host, null);
+    public Call(JsonParser json, Permission permission, boolean mayWait, Client client, Resources resources) {
+        this(
+                structure -> structure.request(json),
+                permission,
+                mayWait,
+                client,
+                null,
+                new TableNames(resources::tableOf));
+        names.attachTo(json);
     }
 
     /** The same call with the snapshot that it names. */
     public Call in(Snapshot named) {
-        return new Call(request, permission, mayWait, host, named);
+        return new Call(request, permission, mayWait, client, named, names);
     }
 
     /**
@@ -50,7 +64,7 @@ public final class Call {
      * @param parameters what it asks, read but not checked
      */
     public Call part(Parameters parameters) {
-        return new Call(structure -> parameters, permission, mayWait, host, snapshot);
+        return new Call(structure -> parameters, permission, mayWait, client, snapshot, names);
     }
 
     /**
@@ -93,11 +107,21 @@ public final class Call {
 
     /** The host and port by which the caller reached the server, or null if the request does not say. */
     public @Nullable String host() {
-        return host;
+        return client.host();
+    }
+
+    /** Whether the caller says that it is Partita's driver. */
+    public boolean isOfDriver() {
+        return client.isDriver();
     }
 
     /** The snapshot to read, or null for the current state. */
     public @Nullable Snapshot snapshot() {
         return snapshot;
+    }
+
+    /** The name or the ARN by which the request has named a table. */
+    public String asGiven(String table) {
+        return names.asGiven(table);
     }
 }

@@ -1,8 +1,10 @@
 package io.partita.engine.server.call;
 
+import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.policy.Access;
 import io.partita.engine.server.policy.Action;
 import io.partita.engine.server.policy.ConditionKey;
+import io.partita.engine.server.policy.Policy;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -59,6 +61,19 @@ public interface Permission {
 
     /** Refuses a read that shows whole items of any key, such as that of a stream, if the caller may read only a part of the table. */
     default void checkWholeTable(String resource) {}
+
+    /** Refuses a policy for a table or stream under which the caller could no longer change that policy. */
+    default void checkKeepsPolicyAccess(String resource, Policy policy) {}
+
+    /** Whether the caller may do something, for a listing that leaves out the rest. */
+    default boolean allows(Access access) {
+        try {
+            check(access);
+            return true;
+        } catch (ServiceException denied) {
+            return false;
+        }
+    }
 
     /** Refuses an operation on a resource, of which there is nothing else to say, if the caller may not do it. */
     default void require(String operation, String resource) {

@@ -42,6 +42,11 @@ public enum ErrorType {
     EXPORT_NOT_FOUND(Namespace.DYNAMODB, "ExportNotFoundException", 400),
     IMPORT_CONFLICT(Namespace.DYNAMODB, "ImportConflictException", 400),
     IMPORT_NOT_FOUND(Namespace.DYNAMODB, "ImportNotFoundException", 400),
+    PROVISIONED_THROUGHPUT_EXCEEDED(Namespace.DYNAMODB, "ProvisionedThroughputExceededException", 400),
+    REQUEST_LIMIT_EXCEEDED(Namespace.DYNAMODB, "RequestLimitExceeded", 400),
+    POLICY_NOT_FOUND(Namespace.DYNAMODB, "PolicyNotFoundException", 400),
+    /** Of Application Auto Scaling. */
+    OBJECT_NOT_FOUND("", "ObjectNotFoundException", 400),
     INTERNAL(Namespace.DYNAMODB, "InternalServerError", 500);
 
     private final String namespace;

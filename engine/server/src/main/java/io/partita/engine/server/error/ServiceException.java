@@ -2,6 +2,7 @@ package io.partita.engine.server.error;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.error.Throttling;
 import io.partita.engine.api.item.Item;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,9 +16,10 @@ public final class ServiceException extends RuntimeException {
     private final @Nullable String text;
     private final transient @Nullable Item item;
     private final transient List<CancellationReason> reasons;
+    private final transient @Nullable Throttling throttling;
 
     private ServiceException(ErrorType type, ErrorCode code, @Nullable String text, @Nullable Item item) {
-        this(type, code, text, item, List.of());
+        this(type, code, text, item, List.of(), null);
     }
 
     private ServiceException(
@@ -25,8 +27,10 @@ public final class ServiceException extends RuntimeException {
             ErrorCode code,
             @Nullable String text,
             @Nullable Item item,
-            List<CancellationReason> reasons) {
+            List<CancellationReason> reasons,
+            @Nullable Throttling throttling) {
         super(text, null, false, false);
+        this.throttling = throttling;
         this.reasons = List.copyOf(reasons);
         this.type = type;
         this.code = code;
@@ -59,16 +63,24 @@ public final class ServiceException extends RuntimeException {
     /** What a failure of the store is to a caller. */
     public static ServiceException of(StoreException failure) {
         return new ServiceException(
-                type(failure.code()),
+                failure.throttling() == null ? type(failure.code()) : type(failure.throttling()),
                 failure.code(),
                 failure.getMessage(),
                 failure.item(),
-                failure.reasons().stream().map(CancellationReason::of).toList());
+                failure.reasons().stream().map(CancellationReason::of).toList(),
+                failure.throttling());
     }
 
     /** A defect: whoever asked learns that there was one, and the log learns which. */
     public static ServiceException internal() {
         return new ServiceException(ErrorType.INTERNAL, ErrorCode.INTERNAL, "Internal server error", null);
+    }
+
+    private static ErrorType type(Throttling throttling) {
+        if (throttling.isProvisioned()) {
+            return ErrorType.PROVISIONED_THROUGHPUT_EXCEEDED;
+        }
+        return throttling.cause() == Throttling.Cause.ACCOUNT ? ErrorType.REQUEST_LIMIT_EXCEEDED : ErrorType.THROTTLING;
     }
 
     private static ErrorType type(ErrorCode code) {
@@ -100,8 +112,12 @@ public final class ServiceException extends RuntimeException {
 
     private static ErrorCode code(ErrorType type) {
         return switch (type) {
-            case RESOURCE_NOT_FOUND, TABLE_NOT_FOUND, EXPORT_NOT_FOUND, IMPORT_NOT_FOUND ->
-                ErrorCode.RESOURCE_NOT_FOUND;
+            case RESOURCE_NOT_FOUND,
+                    TABLE_NOT_FOUND,
+                    EXPORT_NOT_FOUND,
+                    IMPORT_NOT_FOUND,
+                    POLICY_NOT_FOUND,
+                    OBJECT_NOT_FOUND -> ErrorCode.RESOURCE_NOT_FOUND;
             case RESOURCE_IN_USE, TABLE_ALREADY_EXISTS, TABLE_IN_USE -> ErrorCode.RESOURCE_IN_USE;
             case BACKUP_NOT_FOUND -> ErrorCode.BACKUP_NOT_FOUND;
             case BACKUP_IN_USE -> ErrorCode.BACKUP_IN_USE;
@@ -117,7 +133,7 @@ public final class ServiceException extends RuntimeException {
             case LIMIT_EXCEEDED -> ErrorCode.LIMIT_EXCEEDED;
             case TRIMMED_DATA_ACCESS -> ErrorCode.TRIMMED;
             case EXPIRED_ITERATOR -> ErrorCode.ITERATOR_EXPIRED;
-            case THROTTLING -> ErrorCode.THROTTLED;
+            case THROTTLING, PROVISIONED_THROUGHPUT_EXCEEDED, REQUEST_LIMIT_EXCEEDED -> ErrorCode.THROTTLED;
             case UNKNOWN_OPERATION -> ErrorCode.NOT_SUPPORTED;
             case SERVICE_UNAVAILABLE -> ErrorCode.UNAVAILABLE;
             case INTERNAL -> ErrorCode.INTERNAL;
@@ -153,5 +169,10 @@ public final class ServiceException extends RuntimeException {
     /** Why a transaction was not done, a reason for each of its parts; empty for other failures. */
     public List<CancellationReason> reasons() {
         return reasons;
+    }
+
+    /** Which capacity the request lacked, or null. */
+    public @Nullable Throttling throttling() {
+        return throttling;
     }
 }

@@ -183,4 +183,18 @@ public final class Expressions {
                     + String.join(", ", unused) + "}");
         }
     }
+
+    /** @throws ServiceException VALIDATION if an operand of list_append is another one, which the service refuses */
+    public static void checkAppends(Update update) {
+        for (Update.Action action : update.actions()) {
+            Update.Value value = action instanceof Update.SetTo set ? set.value() : null;
+            while (value instanceof Update.IfNotExists otherwise) {
+                value = otherwise.otherwise();
+            }
+            if (value instanceof Update.ListAppend append
+                    && (append.left() instanceof Update.ListAppend || append.right() instanceof Update.ListAppend)) {
+                throw ServiceException.validation("Invalid UpdateExpression: " + Functions.misused("list_append"));
+            }
+        }
+    }
 }

@@ -8,6 +8,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.server.error.ServiceException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +60,7 @@ public final class KeyTerms {
     /**
      * The conditions by the attributes that they are on.
      *
-     * @throws ServiceException VALIDATION if they are not one or two
+     * @throws ServiceException VALIDATION if there are none
      */
     public KeyTerms(Map<String, Term> terms) {
         this(null, terms);
@@ -93,7 +94,7 @@ public final class KeyTerms {
     }
 
     private static void checkCount(Map<String, Term> terms) {
-        if (terms.isEmpty() || terms.size() > 2) {
+        if (terms.isEmpty()) {
             throw ServiceException.validation("Conditions can be of length 1 or 2 only");
         }
     }
@@ -115,30 +116,58 @@ public final class KeyTerms {
      * @throws ServiceException VALIDATION if it is on other attributes, or not of a form by which items are found
      */
     public KeyCondition of(KeySchema schema) {
-        KeyAttribute partition = schema.partition();
-        KeyAttribute sort = schema.sort();
-        if (sort == null && terms().size() > 1) {
+        int count = terms().size();
+        List<KeyAttribute> attributes = schema.attributes();
+        if (count > Math.max(2, attributes.size())) {
+            throw ServiceException.validation("The number of query conditions (" + count
+                    + ") exceeds the number of key attributes defined in the schema (" + attributes.size() + ")");
+        } else if (count > attributes.size()) {
             throw notSupported();
         }
-        Term ofPartition = term(partition, true);
-        if (ofPartition == null || ofPartition.operator() != Operator.EQUAL) {
-            throw notSupported();
+        List<AttributeValue> equal = new ArrayList<>();
+        for (KeyAttribute partition : schema.partitions()) {
+            Term term = term(partition);
+            if (term.operator() != Operator.EQUAL) {
+                throw notSupported();
+            }
+            equal.add(term.values().get(0));
         }
-        Term ofSort = sort == null ? null : term(sort, terms().size() > 1);
-        return new KeyCondition(ofPartition.values().get(0), ofSort == null ? null : sortCondition(ofSort));
+        checkLeading(schema.sorts());
+        KeyCondition.SortCondition sort = null;
+        for (int i = equal.size(); i < count; i++) {
+            Term term = term(attributes.get(i));
+            if (i < count - 1) {
+                equal.add(term.values().get(0));
+            } else {
+                sort = sortCondition(term);
+            }
+        }
+        return new KeyCondition(equal.get(0), equal.subList(1, equal.size()), sort);
+    }
+
+    /** Sort key attributes are named from the left, and only the last one may have a range. */
+    private void checkLeading(List<KeyAttribute> sorts) {
+        List<String> open = new ArrayList<>();
+        for (KeyAttribute attribute : sorts) {
+            Term term = terms().get(attribute.name());
+            if (term != null && !open.isEmpty()) {
+                throw ServiceException.validation("RANGE key attributes " + String.join(", ", open)
+                        + " must have equality conditions specified in the query because a condition is present on key attribute "
+                        + attribute.name());
+            } else if (term == null || term.operator() != Operator.EQUAL) {
+                open.add(attribute.name());
+            }
+        }
     }
 
     private static ServiceException notSupported() {
         return ServiceException.validation("Query key condition not supported");
     }
 
-    private @Nullable Term term(KeyAttribute attribute, boolean required) {
+    private Term term(KeyAttribute attribute) {
         Term term = terms().get(attribute.name());
         if (term == null) {
-            if (required) {
-                throw ServiceException.validation("Query condition missed key schema element: " + attribute.name());
-            }
-            return null;
+            throw ServiceException.validation("Query condition missed key schema element: " + attribute.name());
         } else if (term.operator() == Operator.NOT_INDEXABLE) {
             throw ServiceException.validation("Attempted conditional constraint is not an indexable operation");
         }

@@ -102,7 +102,8 @@ final class KeyTermsReader {
         }
         Operator seen = operands.get(0) instanceof Path ? operator : operator.turned();
         if (terms.put(attribute.attribute(), new Term(seen, values)) != null) {
-            throw ServiceException.validation("KeyConditionExpressions must only contain one condition per key");
+            throw ServiceException.validation(
+                    "Invalid KeyConditionExpression: KeyConditionExpressions must only contain one condition per key");
         }
     }
 

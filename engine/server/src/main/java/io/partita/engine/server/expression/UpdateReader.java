@@ -142,10 +142,7 @@ final class UpdateReader {
                     "Operator or function requires a document path; operator or function: if_not_exists");
             return null;
         }
-        if (first instanceof Update.ListAppend || second instanceof Update.ListAppend) {
-            faults.add(Kind.FUNCTION, Functions.misused(function.name()));
-            return null;
-        }
+
         return areOf(AttributeType.L, function.name(), first, second) ? new Update.ListAppend(first, second) : null;
     }
 }

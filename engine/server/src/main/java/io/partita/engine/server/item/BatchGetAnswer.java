@@ -27,23 +27,23 @@ record BatchGetAnswer(Parameters request, List<OfTable> tables) implements Answe
     /**
      * What was read of a table.
      *
+     * @param name or ARN, as the request has it
      * @param request the part of the request that was about it
      */
-    record OfTable(Parameters request, TableDefinition table, BatchGetResponse response) {}
+    record OfTable(String name, Parameters request, TableDefinition table, BatchGetResponse response) {}
 
     @Override
     public void write(JsonGenerator json) throws IOException {
         json.writeStartObject();
         json.writeObjectFieldStart("Responses");
         for (OfTable each : tables) {
-            ItemJsonWriter.writeMember(
-                    json, each.table().name(), each.response().items());
+            ItemJsonWriter.writeMember(json, each.name(), each.response().items());
         }
         json.writeEndObject();
         json.writeObjectFieldStart("UnprocessedKeys");
         for (OfTable each : tables) {
             if (!each.response().unprocessed().isEmpty()) {
-                json.writeFieldName(each.table().name());
+                json.writeFieldName(each.name());
                 writeUnprocessed(json, each);
             }
         }

@@ -7,6 +7,7 @@ import static io.partita.engine.server.item.ItemMembers.PROJECTION;
 import static io.partita.engine.server.item.ItemMembers.RETURN_CONSUMED_CAPACITY;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
@@ -93,14 +94,22 @@ final class BatchGetItem implements Operation {
         }
         List<BatchGetAnswer.OfTable> reads = new ArrayList<>();
         long bytes = 0;
+        int refused = 0;
         for (Opened each : opened) {
-            BatchGetResponse response = bytes < MAX_BYTES
-                    ? store.batchGet(each.request())
-                    : new BatchGetResponse(List.of(), each.request().keys(), Consumed.NOTHING);
+            BatchGetResponse response =
+                    new BatchGetResponse(List.of(), each.request().keys(), Consumed.NOTHING);
+            try {
+                response = bytes < MAX_BYTES ? store.batchGet(each.request()) : response;
+            } catch (StoreException failure) {
+                if (failure.throttling() == null || ++refused == opened.size()) {
+                    throw failure;
+                }
+            }
             for (Item item : response.items()) {
                 bytes += item.sizeBytes();
             }
-            reads.add(new BatchGetAnswer.OfTable(each.wanted().request(), each.table(), response));
+            reads.add(new BatchGetAnswer.OfTable(
+                    call.asGiven(each.table().name()), each.wanted().request(), each.table(), response));
         }
         return new BatchGetAnswer(request, reads);
     }

@@ -88,7 +88,13 @@ final class BatchWriteItem implements Operation {
         for (OfTable each : opened) {
             writes.addAll(writes(each));
         }
-        Iterator<WriteOutcome> outcomes = store.writeEach(writes).iterator();
+        List<WriteOutcome> all = store.writeEach(writes);
+        if (all.stream()
+                .allMatch(outcome -> outcome instanceof WriteOutcome.Failed failed
+                        && failed.failure().throttling() != null)) {
+            throw ((WriteOutcome.Failed) all.get(0)).failure();
+        }
+        Iterator<WriteOutcome> outcomes = all.iterator();
         List<BatchWriteAnswer.OfTable> answers = new ArrayList<>();
         for (OfTable each : opened) {
             List<BatchWriteAnswer.Done> done = new ArrayList<>();

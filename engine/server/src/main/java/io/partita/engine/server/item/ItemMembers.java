@@ -11,6 +11,7 @@ import io.partita.engine.server.wire.Member;
 import io.partita.engine.server.wire.Parameters;
 import io.partita.engine.server.wire.Shapes;
 import io.partita.engine.server.wire.Structure;
+import io.partita.engine.server.wire.TableNames;
 import java.util.List;
 import java.util.Map;
 
@@ -21,7 +22,7 @@ import java.util.Map;
  * href="https://docs.aws.amazon.com/amazondynamodb/latest/APIReference/API_Query.html">Query</a>.
  */
 final class ItemMembers {
-    static final Member<String> TABLE_NAME = Member.of("TableName", Shapes.TEXT)
+    static final Member<String> TABLE_NAME = Member.of("TableName", TableNames.SHAPE)
             .notNull()
             .first(Constraint.minLength(1))
             .with(Constraint.NAME_CHARACTERS)
@@ -114,7 +115,7 @@ final class ItemMembers {
 
     /** What a batch asks of each table, by its name. */
     static <T> Member<Map<String, T>> requestItems(String operation, MapShape<T> shape) {
-        return Member.of("RequestItems", shape)
+        return Member.of("RequestItems", shape.byTable())
                 .required("The requestItems parameter is required for " + operation)
                 .with(Constraint.keys(
                         List.of(Constraint.maxLength(255), Constraint.minLength(3), Constraint.NAME_CHARACTERS)));

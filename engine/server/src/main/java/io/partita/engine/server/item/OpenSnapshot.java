@@ -16,6 +16,7 @@ import io.partita.engine.server.wire.Member;
 import io.partita.engine.server.wire.Parameters;
 import io.partita.engine.server.wire.Shapes;
 import io.partita.engine.server.wire.Structure;
+import io.partita.engine.server.wire.TableNames;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -36,7 +37,7 @@ final class OpenSnapshot implements Operation {
     private static final int MOST_TABLES = 1_000;
 
     private static final Member<String> NAME =
-            Member.of("TableName", Shapes.TEXT).notNull();
+            Member.of("TableName", TableNames.SHAPE).notNull();
     private static final Member<List<String>> INDEXES = Member.of("IndexNames", ListShape.of(Shapes.TEXT));
 
     /** All tables if it is left out. */

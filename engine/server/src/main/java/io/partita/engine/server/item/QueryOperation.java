@@ -122,13 +122,14 @@ final class QueryOperation implements Operation {
                         .returnValues(request)
                         .returnConsumedCapacity(request));
         KeySchema schema = schema(table, index);
+        if (!consistentIndexes) {
+            Selection.refuseConsistentIndex(request, table);
+        }
         StartKeys.check(startKey, table, schema);
         KeyCondition condition = key.of(schema);
         checkFilter(request, schema);
         KeyPaths.check(table, projection, filter);
-        if (!consistentIndexes) {
-            Selection.refuseConsistentIndex(request, table);
-        }
+
         ReadOptions options = selection
                 .options(request, request.get(LIMIT, 0L), filter, startKey)
                 .in(call.snapshot());

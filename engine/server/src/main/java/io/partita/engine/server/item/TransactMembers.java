@@ -8,6 +8,7 @@ import io.partita.engine.server.wire.EntriesShape.Entry;
 import io.partita.engine.server.wire.Member;
 import io.partita.engine.server.wire.Shapes;
 import io.partita.engine.server.wire.Structure;
+import io.partita.engine.server.wire.TableNames;
 import java.util.List;
 
 /**
@@ -18,7 +19,8 @@ import java.util.List;
  */
 final class TransactMembers {
     /** Its characters and its length are looked at later than whether it is there: see {@link ItemMembers#TABLE_NAME}. */
-    static final Member<String> TABLE_NAME = Member.of("TableName", Shapes.TEXT).notNull();
+    static final Member<String> TABLE_NAME =
+            Member.of("TableName", TableNames.SHAPE).notNull();
 
     static final Member<String> CLIENT_TOKEN = Member.of("ClientRequestToken", Shapes.TEXT)
             .with(Constraint.minLength(1))

@@ -1,12 +1,15 @@
 package io.partita.engine.server.item;
 
 import io.partita.engine.api.expression.Condition;
+import io.partita.engine.api.expression.Update;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.ItemSize;
 import io.partita.engine.api.request.ReturnValues;
 import io.partita.engine.api.request.WriteOptions;
+import io.partita.engine.server.call.Call;
 import io.partita.engine.server.error.ServiceException;
+import io.partita.engine.server.expression.Expressions;
 import io.partita.engine.server.wire.Parameters;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +75,13 @@ final class Writes {
         String values = request.get(ItemMembers.RETURN_VALUES, "NONE");
         if (!values.equals("ALL_OLD") && !values.equals("NONE")) {
             throw ServiceException.validation("ReturnValues can only be ALL_OLD or NONE");
+        }
+    }
+
+    /** Refuses what the service does not take in an update, except from Partita's driver, whose releases 0.1.0 and 0.2.0 send it. */
+    static void checkUpdate(Call call, @Nullable Update update) {
+        if (update != null && !call.isOfDriver()) {
+            Expressions.checkAppends(update);
         }
     }
 }

@@ -8,6 +8,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What one user may do: all statements of the user's policies, made ready for that user. Safe for many threads.
@@ -26,10 +28,18 @@ public final class Permissions {
             List.of(Action.GET_ITEM, Action.BATCH_GET_ITEM, Action.QUERY, Action.SCAN, Action.PARTIQL_SELECT);
 
     private final Principal principal;
+    private final List<Policy> policies;
+
+    /** These without the policy of a resource, or null if they have none. */
+    private final @Nullable Permissions own;
+
+    private final Map<Policy, Permissions> underResourcePolicies = new ConcurrentHashMap<>(2);
     private final Map<Action, List<BoundStatement>> statements = new EnumMap<>(Action.class);
     private final Map<Action, Map<String, Ruling>> rulings = new EnumMap<>(Action.class);
 
-    private Permissions(Principal principal) {
+    private Permissions(Principal principal, List<Policy> policies, @Nullable Permissions own) {
+        this.policies = List.copyOf(policies);
+        this.own = own;
         this.principal = principal;
         for (Action action : Action.values()) {
             statements.put(action, new ArrayList<>());
@@ -39,14 +49,33 @@ public final class Permissions {
 
     /** What the policies of a user come to. */
     public static Permissions of(Principal principal, List<Policy> policies) {
-        Permissions permissions = new Permissions(principal);
+        return of(principal, policies, null);
+    }
+
+    private static Permissions of(Principal principal, List<Policy> policies, @Nullable Permissions own) {
+        Permissions permissions = new Permissions(principal, policies, own);
         for (Policy policy : policies) {
             for (PolicyStatement statement : policy.statements()) {
-                BoundStatement bound = statement.bind(principal.userName());
-                statement.actions().forEach(action -> permissions.of(action).add(bound));
+                if (statement.principals() == null || statement.principals().include(principal, statement.effect())) {
+                    BoundStatement bound = statement.bind(principal.userName());
+                    statement.actions().forEach(action -> permissions.of(action).add(bound));
+                }
             }
         }
         return permissions;
+    }
+
+    /** What the user may do to a resource with this policy: what either allows, unless either denies it. */
+    public Permissions under(Policy ofResource) {
+        if (underResourcePolicies.size() >= MOST_RULINGS) {
+            underResourcePolicies.clear();
+        }
+        return underResourcePolicies.computeIfAbsent(
+                ofResource,
+                policy -> of(
+                        principal,
+                        Stream.concat(policies.stream(), Stream.of(policy)).toList(),
+                        this));
     }
 
     private List<BoundStatement> of(Action action) {
@@ -132,7 +161,10 @@ public final class Permissions {
 
     private String refusal(Access access, Decision decision) {
         String reason = decision == Decision.DENIED
-                ? "with an explicit deny in an identity-based policy"
+                ? "with an explicit deny in "
+                        + (own == null || own.decide(access) == Decision.DENIED
+                                ? "an identity-based policy"
+                                : "a resource-based policy")
                 : "because no identity-based policy allows the " + access.action() + " action";
         return "User: " + principal.arn() + " is not authorized to perform: " + access.action() + " on resource: "
                 + access.resource() + " " + reason;

@@ -22,7 +22,7 @@ public final class Policy {
      * @throws PolicyException if it is none, or has an element, action, operator, key or variable that there is not
      */
     public static Policy parse(String text) {
-        return new Policy(text, PolicyReader.read(text, null));
+        return new Policy(text, PolicyReader.read(text, null, false));
     }
 
     /**
@@ -31,7 +31,24 @@ public final class Policy {
      * @throws PolicyException as {@link #parse(String)}, and if it says something that can never apply there
      */
     public static Policy parse(String text, PolicyScope scope) {
-        return new Policy(text, PolicyReader.read(text, scope));
+        return new Policy(text, PolicyReader.read(text, scope, false));
+    }
+
+    /**
+     * Reads the policy of a table or stream, whose statements name principals.
+     *
+     * @param scope of the server on which it must have an effect, or null if it may be any
+     * @throws PolicyException as {@link #parse(String, PolicyScope)}
+     */
+    public static Policy parseOfResource(String text, @Nullable PolicyScope scope) {
+        return new Policy(text, PolicyReader.read(text, scope, true));
+    }
+
+    /** Whether each statement is about one of these resources, for some user. */
+    public boolean isOnlyAbout(List<String> resources) {
+        return statements.stream()
+                .map(statement -> statement.bind("anybody"))
+                .allMatch(statement -> resources.stream().anyMatch(statement::isAbout));
     }
 
     /** As it was written. */

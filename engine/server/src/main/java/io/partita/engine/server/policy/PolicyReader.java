@@ -16,17 +16,19 @@ final class PolicyReader {
 
     private final PolicyJson json;
     private final @Nullable PolicyScope scope;
+    private final boolean isOfResource;
     private final List<PolicyStatement> statements = new ArrayList<>();
     private final Set<String> identifiers = new HashSet<>();
     private @Nullable Word version;
 
-    private PolicyReader(String text, @Nullable PolicyScope scope) {
+    private PolicyReader(String text, @Nullable PolicyScope scope, boolean isOfResource) {
+        this.isOfResource = isOfResource;
         this.json = new PolicyJson(text);
         this.scope = scope;
     }
 
     /** @param scope of the server that the policy must have an effect on, or null if it may be any */
-    static List<PolicyStatement> read(String text, @Nullable PolicyScope scope) {
+    static List<PolicyStatement> read(String text, @Nullable PolicyScope scope, boolean isOfResource) {
         if (text.length() > Policy.LONGEST_TEXT) {
             throw new PolicyException(
                     1,
@@ -34,7 +36,7 @@ final class PolicyReader {
                     "the policy has " + text.length() + " characters; the limit is " + Policy.LONGEST_TEXT
                             + ": split it into several policies");
         }
-        return new PolicyReader(text, scope).read();
+        return new PolicyReader(text, scope, isOfResource).read();
     }
 
     private List<PolicyStatement> read() {
@@ -85,6 +87,6 @@ final class PolicyReader {
         if (statements.size() == MOST_STATEMENTS) {
             throw json.error("the policy has more than " + MOST_STATEMENTS + " statements: split it");
         }
-        statements.add(new PolicyStatementReader(json, identifiers, scope).read());
+        statements.add(new PolicyStatementReader(json, identifiers, scope, isOfResource).read());
     }
 }

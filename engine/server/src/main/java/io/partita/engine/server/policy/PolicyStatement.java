@@ -3,6 +3,7 @@ package io.partita.engine.server.policy;
 import io.partita.engine.server.policy.PolicyCondition.BoundCondition;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One statement of a policy.
@@ -10,13 +11,16 @@ import java.util.Set;
  * @param actions to which it applies, wildcards and NotAction resolved
  * @param resources of {@code Resource} or {@code NotResource}
  * @param isNotResource whether it applies to all other resources
+ * @param principals null in a policy of a user
  */
 record PolicyStatement(
         Effect effect,
         Set<Action> actions,
         List<PolicyText> resources,
         boolean isNotResource,
-        List<PolicyCondition> conditions) {
+        List<PolicyCondition> conditions,
+        @Nullable Principals principals) {
+
     PolicyStatement {
         actions = Set.copyOf(actions);
         resources = List.copyOf(resources);

@@ -17,6 +17,10 @@ final class PolicyStatementReader {
     private final PolicyJson json;
     private final Set<String> identifiers;
     private final @Nullable StatementReview review;
+    private final @Nullable PolicyScope scope;
+    private final boolean isOfResource;
+    private @Nullable Word principalElement;
+    private @Nullable Principals principals;
     private @Nullable Effect effect;
     private @Nullable Word actionElement;
     private @Nullable Word resourceElement;
@@ -31,7 +35,9 @@ final class PolicyStatementReader {
      * @param identifiers of the statements before, to which that of this one is added
      * @param scope where the statement must be able to apply, or null if it may be anywhere
      */
-    PolicyStatementReader(PolicyJson json, Set<String> identifiers, @Nullable PolicyScope scope) {
+    PolicyStatementReader(PolicyJson json, Set<String> identifiers, @Nullable PolicyScope scope, boolean isOfResource) {
+        this.scope = scope;
+        this.isOfResource = isOfResource;
         this.json = json;
         this.identifiers = identifiers;
         this.review = scope == null ? null : new StatementReview(scope);
@@ -56,6 +62,12 @@ final class PolicyStatementReader {
             throw statement.error("the statement has no Resource; write"
                     + " \"Resource\": \"arn:aws:dynamodb:*:*:table/NAME\", or \"*\"");
         }
+        if (isOfResource && principals == null) {
+            throw statement.error(
+                    "the statement has no Principal; write \"Principal\": {\"AWS\": \"arn:aws:iam::ACCOUNT:user/NAME\"}, or \"*\"");
+        } else if (principals != null && principals.isNegated() && effect == Effect.ALLOW) {
+            throw statement.error("NotPrincipal goes only with \"Effect\": \"Deny\"");
+        }
         boolean isNotAction = actionElement.text().equals("NotAction");
         boolean isNotResource = resourceElement.text().equals("NotResource");
         Set<Action> applied = isNotAction ? EnumSet.complementOf(EnumSet.copyOf(actions)) : actions;
@@ -70,7 +82,8 @@ final class PolicyStatementReader {
                 isNotResource,
                 conditions.stream()
                         .map(PolicyConditionReader.Located::condition)
-                        .toList());
+                        .toList(),
+                principals);
     }
 
     private void checkConditions(Effect of, Set<Action> applied, Set<Action> named) {
@@ -92,9 +105,14 @@ final class PolicyStatementReader {
                 json.texts(name.text()).forEach(this::addResource);
             }
             case "Condition" -> conditions.addAll(new PolicyConditionReader(json).read());
-            case "Principal", "NotPrincipal" ->
-                throw name.error("a policy of a user cannot have " + name.text()
-                        + ": remove it, and attach the policy to the user");
+            case "Principal", "NotPrincipal" -> {
+                if (!isOfResource) {
+                    throw name.error("a policy of a user cannot have " + name.text()
+                            + ": remove it, and attach the policy to the user");
+                }
+                principalElement = only(name, principalElement);
+                principals = Principals.read(json, name, scope);
+            }
             default -> throw name.error("unknown element '" + name.text() + "'" + Spelling.hint(name.text(), ELEMENTS));
         }
     }

@@ -8,6 +8,7 @@ import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.server.call.Answer;
 import io.partita.engine.server.call.Call;
 import io.partita.engine.server.call.Operation;
+import io.partita.engine.server.call.Resources;
 import io.partita.engine.server.error.ErrorType;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.http.HttpCall;
@@ -31,9 +32,13 @@ import org.jspecify.annotations.Nullable;
  * low-level API</a>.
  */
 public final class Endpoint implements HttpService {
+    /** With what the targets of Application Auto Scaling begin. */
+    public static final String SCALING_VERSION = "AnyScaleFrontendService";
+
     static final String ROUTERS = "/routers";
     private static final String SNAPSHOT_HEADER = "X-Partita-Snapshot";
     private static final String PLAIN_JSON = "application/json";
+    private static final String SCALING_JSON = "application/x-amz-json-1.1";
 
     /** For every operation: SDKs write a character as up to twelve bytes, so one item alone can take 2.4 MB. */
     private static final int MAX_BODY_BYTES = 16 << 20;
@@ -45,13 +50,14 @@ public final class Endpoint implements HttpService {
     private final Authentication authentication;
     private final Observer observer;
     private final String greeting;
+    private final Resources resources;
     private final Supplier<List<RouterAddress>> routers;
 
     /**
      * An endpoint of these operations.
      *
      * @param targets the versions of the protocol, each with its operations
-     * @param region what {@code GET /} says where it is
+     * @param resources {@code GET /} names their region
      * @param routers who else answers clients of the same cluster, this process first; empty if there is no cluster.
      *     Must not wait for anything
      */
@@ -59,7 +65,7 @@ public final class Endpoint implements HttpService {
             Map<String, List<Operation>> targets,
             Authentication authentication,
             Observer observer,
-            String region,
+            Resources resources,
             Supplier<List<RouterAddress>> routers) {
         this.operations = new HashMap<>();
         targets.forEach((version, those) ->
@@ -67,7 +73,8 @@ public final class Endpoint implements HttpService {
         this.authentication = authentication;
         this.observer = observer;
         // Tools look for these very words, the space at their end included.
-        this.greeting = "healthy: dynamodb." + region + ".amazonaws.com ";
+        this.greeting = "healthy: dynamodb." + resources.region() + ".amazonaws.com ";
+        this.resources = resources;
         this.routers = routers;
     }
 
@@ -92,7 +99,8 @@ public final class Endpoint implements HttpService {
                 RequestId.next(),
                 Replies.CONTENT_TYPE,
                 new ServiceException(
-                        ErrorType.SERVICE_UNAVAILABLE, "The server has as many requests as it can hold: try again"));
+                        ErrorType.SERVICE_UNAVAILABLE, "The server has as many requests as it can hold: try again"),
+                resources);
     }
 
     @Override
@@ -110,16 +118,18 @@ public final class Endpoint implements HttpService {
     @Override
     public HttpReply answer(HttpCall call) {
         if (call.method().equals("GET")) {
-            return Replies.text(200, "text/plain", call.target().equals(ROUTERS) ? routers() : greeting);
-        } else if (!isProper(call)) {
-            return Replies.text(404, "text/plain", "<UnknownOperationException/>\n");
+            String path = call.target().replaceFirst("\\?.*", "");
+            if (path.equals("/") || call.target().equals(ROUTERS)) {
+                return Replies.text(200, "text/plain", path.equals(ROUTERS) ? routers() : greeting);
+            }
         }
-        return new Request(call).reply();
+        return isProper(call)
+                ? new Request(call).reply()
+                : Replies.text(404, "text/plain", "<UnknownOperationException/>\n");
     }
 
     private static boolean isProper(HttpCall call) {
-        return call.method().equals("POST")
-                && (call.body().length == 0 || isJson(mediaType(call.header("Content-Type"))));
+        return call.method().equals("POST") && (call.body().length == 0 || isJson(call));
     }
 
     /** A line for each: its zone, and where it answers. Nobody is asked who they are: it is no secret where to ask. */
@@ -135,8 +145,23 @@ public final class Endpoint implements HttpService {
         return (semicolon < 0 ? contentType : contentType.substring(0, semicolon)).trim();
     }
 
-    private static boolean isJson(String contentType) {
-        return contentType.equals(Replies.CONTENT_TYPE) || contentType.equals(PLAIN_JSON);
+    private static boolean isJson(HttpCall call) {
+        String type = mediaType(call.header("Content-Type"));
+        return type.equals(Replies.CONTENT_TYPE)
+                || type.equals(PLAIN_JSON)
+                || (type.equals(SCALING_JSON) && isOfScaling(call));
+    }
+
+    /** Whether a request is one of Partita's driver, which says so after the name of its SDK. */
+    public static boolean isOfDriver(HttpCall call) {
+        String client = call.header("User-Agent");
+        return client != null && client.endsWith(" partita");
+    }
+
+    /** Whether a request is one to Application Auto Scaling, which has a content type and a name in signatures of its own. */
+    public static boolean isOfScaling(HttpCall call) {
+        String target = call.header("X-Amz-Target");
+        return target != null && target.startsWith(SCALING_VERSION);
     }
 
     /** One request on its way. */
@@ -236,7 +261,12 @@ public final class Endpoint implements HttpService {
             Caller caller = authenticated();
             callerName = caller.name();
             try (JsonParser json = JsonFormat.parser(call.body())) {
-                Call asked = new Call(json, caller.permission(), mayWait, call.header("Host"));
+                Call asked = new Call(
+                        json,
+                        caller.permission(),
+                        mayWait,
+                        new Call.Client(call.header("Host"), isOfDriver(call)),
+                        resources);
                 String snapshot = call.header(SNAPSHOT_HEADER);
                 if (snapshot != null && !operation.readsSnapshots()) {
                     throw ServiceException.validation(
@@ -266,12 +296,13 @@ public final class Endpoint implements HttpService {
 
         private HttpReply failed(ServiceException failure) {
             observe(failure);
-            return Replies.of(id, contentType(), failure);
+            return Replies.of(id, contentType(), failure, resources);
         }
 
         /** The answer has the content type of the request. */
         private String contentType() {
-            return mediaType(call.header("Content-Type")).equals(PLAIN_JSON) ? PLAIN_JSON : Replies.CONTENT_TYPE;
+            String type = mediaType(call.header("Content-Type"));
+            return type.equals(PLAIN_JSON) || type.equals(SCALING_JSON) ? type : Replies.CONTENT_TYPE;
         }
 
         private void observe(@Nullable ServiceException failure) {

@@ -1,7 +1,9 @@
 package io.partita.engine.server.protocol;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.partita.engine.api.error.Throttling;
 import io.partita.engine.server.call.Answer;
+import io.partita.engine.server.call.Resources;
 import io.partita.engine.server.error.CancellationReason;
 import io.partita.engine.server.error.ErrorType;
 import io.partita.engine.server.error.ServiceException;
@@ -35,7 +37,7 @@ final class Replies {
         });
     }
 
-    static HttpReply of(String requestId, String contentType, ServiceException failure) {
+    static HttpReply of(String requestId, String contentType, ServiceException failure, Resources resources) {
         return new HttpReply(
                 failure.type().status(),
                 contentType,
@@ -44,12 +46,12 @@ final class Replies {
                         Map.entry(CODE_HEADER, failure.code().name())),
                 stream -> {
                     try (JsonGenerator json = JsonFormat.generator(stream)) {
-                        write(json, failure);
+                        write(json, failure, resources);
                     }
                 });
     }
 
-    private static void write(JsonGenerator json, ServiceException failure) throws IOException {
+    private static void write(JsonGenerator json, ServiceException failure, Resources resources) throws IOException {
         json.writeStartObject();
         json.writeStringField("__type", failure.type().qualifiedName());
         if (failure.text() != null) {
@@ -58,8 +60,23 @@ final class Replies {
         ItemJsonWriter.writeMember(json, "Item", failure.item());
         if (!failure.reasons().isEmpty()) {
             writeReasons(json, failure.reasons());
+        } else if (failure.throttling() != null) {
+            write(json, failure.type(), failure.throttling(), resources);
         }
         json.writeEndObject();
+    }
+
+    /** The service spells the member in two ways, and leaves it out for a hot key that is read on demand. */
+    private static void write(JsonGenerator json, ErrorType type, Throttling throttling, Resources resources)
+            throws IOException {
+        if (type != ErrorType.THROTTLING || throttling.isWrite() || throttling.cause() != Throttling.Cause.KEY_RANGE) {
+            json.writeArrayFieldStart(type == ErrorType.THROTTLING ? "throttlingReasons" : "ThrottlingReasons");
+            json.writeStartObject();
+            json.writeStringField("reason", throttling.reason());
+            json.writeStringField("resource", resources.of(throttling.table(), throttling.index()));
+            json.writeEndObject();
+            json.writeEndArray();
+        }
     }
 
     private static void writeReasons(JsonGenerator json, List<CancellationReason> reasons) throws IOException {

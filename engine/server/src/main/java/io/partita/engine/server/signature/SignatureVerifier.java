@@ -35,7 +35,8 @@ public final class SignatureVerifier {
         this(keys, clock, "dynamodb", region);
     }
 
-    SignatureVerifier(AccessKeys keys, InstantSource clock, String service, @Nullable String region) {
+    /** The same for the service of this name. */
+    public SignatureVerifier(AccessKeys keys, InstantSource clock, String service, @Nullable String region) {
         this.keys = keys;
         this.clock = clock;
         this.service = service;

@@ -12,15 +12,15 @@ import io.partita.engine.server.call.Resources;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.wire.Member;
 import io.partita.engine.server.wire.Parameters;
-import io.partita.engine.server.wire.Shapes;
 import io.partita.engine.server.wire.Structure;
+import io.partita.engine.server.wire.TableNames;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 
 /** Names the streams of one table or of all, a page at a time. */
 final class ListStreams implements Operation {
-    private static final Member<String> TABLE_NAME = Member.of("TableName", Shapes.TEXT);
+    private static final Member<String> TABLE_NAME = Member.of("TableName", TableNames.SHAPE);
     private static final Member<String> START = StreamMembers.arn("ExclusiveStartStreamArn");
     private static final Structure REQUEST = Structure.of("ListStreamsInput", TABLE_NAME, LIMIT, START);
     private static final Comparator<StreamId> ORDER =

@@ -13,6 +13,7 @@ import static io.partita.engine.server.table.TableMembers.TABLE_NAME;
 import static io.partita.engine.server.table.TableMembers.TAGS;
 import static io.partita.engine.server.table.TableMembers.THROUGHPUT;
 
+import io.partita.engine.api.table.ResourcePolicy;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.server.call.Answer;
 import io.partita.engine.server.call.Call;
@@ -21,14 +22,18 @@ import io.partita.engine.server.call.Resources;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.wire.Member;
 import io.partita.engine.server.wire.Parameters;
+import io.partita.engine.server.wire.Shapes;
 import io.partita.engine.server.wire.Structure;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Makes a table with its indexes. */
 final class CreateTable implements Operation {
     static final Member<List<Parameters>> DEFINITIONS = ATTRIBUTE_DEFINITIONS.notNull();
+    private static final Member<String> POLICY = Member.of("ResourcePolicy", Shapes.TEXT);
+
     static final Structure REQUEST = Structure.of(
             "CreateTableInput",
             DEFINITIONS,
@@ -42,7 +47,13 @@ final class CreateTable implements Operation {
             ENCRYPTION,
             TABLE_CLASS,
             DELETION_PROTECTED,
-            TAGS);
+            TAGS,
+            TableMembers.ON_DEMAND,
+            TableMembers.WARM,
+            POLICY,
+            Member.unsupported("VectorIndexes"),
+            Member.unsupported("GlobalTableSourceArn"),
+            Member.unsupported("GlobalTableSettingsReplicationMode"));
 
     private final TableStates states;
     private final DescriptionWriter writer;
@@ -65,6 +76,16 @@ final class CreateTable implements Operation {
         TableDefinition definition = Declaration.table(request, request.require(DEFINITIONS));
         checkSupported(request.get(ENCRYPTION));
         call.permission().require(name(), resources.table(definition.name()));
+        String policy = request.get(POLICY);
+        if (policy != null) {
+            call.permission().require("PutResourcePolicy", resources.table(definition.name()));
+            call.permission()
+                    .checkKeepsPolicyAccess(
+                            resources.table(definition.name()),
+                            PolicyOperations.checked(policy, resources, definition, ResourcePolicy.OF_TABLE));
+            definition = definition.withSettings(
+                    definition.settings().withPolicies(Map.of(ResourcePolicy.OF_TABLE, new ResourcePolicy(policy, 1))));
+        }
         return writer.answer("TableDescription", states.create(definition));
     }
 

@@ -1,6 +1,10 @@
 package io.partita.engine.server.table;
 
+import io.partita.engine.api.billing.CapacityRules;
+import io.partita.engine.api.capacity.Dimension;
+import io.partita.engine.api.capacity.ServiceQuotas;
 import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.ItemSize;
 import io.partita.engine.api.table.ColumnTags;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.IndexDefinition.Scope;
@@ -15,7 +19,7 @@ import io.partita.engine.api.table.TableSettings.Throughput;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.wire.Parameters;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -27,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /** What a request says of a table and of its indexes; what is wrong in it is said in the order of the service. */
 final class Declaration {
     static final String INVALID = "One or more parameter values were invalid: ";
-    private static final long MAX_UNITS = 1_000_000_000_000L;
+    private static final int MAX_INCLUDED_NAME_BYTES = 255;
 
     private final Map<String, AttributeType> types;
 
@@ -53,7 +57,7 @@ final class Declaration {
         if (keySchema.size() > declaration.types.size()) {
             throw ServiceException.validation("Invalid KeySchema: Some index key attribute have no definition");
         }
-        KeySchema key = declaration.key(keySchema);
+        KeySchema key = declaration.key(keySchema, false);
         boolean withoutIndexes = !request.has(TableMembers.LOCAL_INDEXES) && !request.has(TableMembers.GLOBAL_INDEXES);
         if (withoutIndexes && declaration.types.size() != keySchema.size()) {
             throw ServiceException.validation(
@@ -63,8 +67,10 @@ final class Declaration {
         List<IndexDefinition> indexes = declaration.indexes(request);
         declaration.checkAllUsed(key, indexes);
         Map<String, String> tags = tags(request.get(TableMembers.TAGS, List.of()));
-        return new TableDefinition(
+        TableDefinition table = new TableDefinition(
                 name, key, ColumnTags.in(tags), indexes, ColumnTags.without(tags), settings(request));
+        return table.withSettings(CapacityRules.initial(
+                table, DeclaredCapacity.ofAll(request).withBilling(request.has(TableMembers.THROUGHPUT))));
     }
 
     private static void checkBilling(Parameters request) {
@@ -78,7 +84,7 @@ final class Declaration {
                     INVALID + "ReadCapacityUnits and WriteCapacityUnits must both be specified"
                             + " when BillingMode is PROVISIONED");
         } else {
-            throughput(throughput);
+            throughput(throughput, Dimension.TABLE);
         }
     }
 
@@ -93,21 +99,15 @@ final class Declaration {
         return tableClass == null ? otherwise : tableClass.equals("STANDARD_INFREQUENT_ACCESS");
     }
 
-    static Throughput throughput(Parameters throughput) {
-        return throughput(throughput, "");
-    }
-
-    static Throughput throughputOfIndex(String index, Parameters throughput) {
-        return throughput(throughput, " for index " + index);
-    }
-
-    private static Throughput throughput(Parameters throughput, String where) {
+    /** @param index {@link Dimension#TABLE}, or the index whose units these are */
+    static Throughput throughput(Parameters throughput, String index) {
+        String where = index.equals(Dimension.TABLE) ? "" : " for index " + index;
         long read = throughput.require(TableMembers.READ_UNITS);
         long write = throughput.require(TableMembers.WRITE_UNITS);
-        if (read > MAX_UNITS) {
+        if (read > ServiceQuotas.MAX_UNITS) {
             throw ServiceException.validation(
                     "Given value " + read + " for ReadCapacityUnits is out of bounds" + where);
-        } else if (write > MAX_UNITS) {
+        } else if (write > ServiceQuotas.MAX_UNITS) {
             throw ServiceException.validation(
                     "Given value " + write + " for WriteCapacityUnits is out of bounds" + where);
         }
@@ -115,17 +115,7 @@ final class Declaration {
     }
 
     private static TableSettings settings(Parameters request) {
-        Parameters throughput = request.get(TableMembers.THROUGHPUT);
-        Map<String, Throughput> ofIndexes = new HashMap<>();
-        for (Parameters index : request.get(TableMembers.GLOBAL_INDEXES, List.of())) {
-            Parameters units = index.get(TableMembers.THROUGHPUT);
-            if (units != null) {
-                String name = index.require(TableMembers.INDEX_NAME);
-                ofIndexes.put(name, throughputOfIndex(name, units));
-            }
-        }
         return TableSettings.DEFAULT
-                .withThroughput(throughput == null ? null : throughput(throughput), ofIndexes)
                 .withDeletionProtected(request.get(TableMembers.DELETION_PROTECTED, false))
                 .withInfrequentAccess(infrequentAccess(request, false))
                 .withStream(StreamSettings.of(streamView(
@@ -151,6 +141,7 @@ final class Declaration {
     static Map<String, String> tags(List<Parameters> tags) {
         Map<String, String> result = new LinkedHashMap<>();
         for (Parameters tag : tags) {
+            Tags.check(tag.require(TableMembers.TAG_KEY), tag.require(TableMembers.TAG_VALUE));
             result.put(tag.require(TableMembers.TAG_KEY), tag.require(TableMembers.TAG_VALUE));
         }
         Tags.checkCount(result);
@@ -199,28 +190,40 @@ final class Declaration {
 
     /** An index of CreateTable or UpdateTable. */
     IndexDefinition index(Parameters index, Scope scope) {
-        KeySchema key = key(index.require(TableMembers.KEY_SCHEMA));
+        KeySchema key = key(keyOf(index, scope), scope == Scope.GLOBAL);
         return new IndexDefinition(
                 index.require(TableMembers.INDEX_NAME), scope, key, projection(index.require(TableMembers.PROJECTION)));
     }
 
-    private KeySchema key(List<Parameters> elements) {
+    static List<Parameters> keyOf(Parameters index, Scope scope) {
+        return index.require(scope == Scope.GLOBAL ? TableMembers.GLOBAL_KEY_SCHEMA : TableMembers.KEY_SCHEMA);
+    }
+
+    private KeySchema key(List<Parameters> elements, boolean isGlobal) {
         List<String> names = elements.stream()
                 .map(element -> element.require(TableMembers.KEY_ATTRIBUTE))
                 .toList();
         if (!types.keySet().containsAll(names)) {
             throw ServiceException.validation(INVALID + "Some index key attributes are not defined in"
                     + " AttributeDefinitions. Keys: " + names + ", AttributeDefinitions: " + types.keySet());
-        } else if (names.size() == 2 && names.get(0).equals(names.get(1))) {
+        } else if (Set.copyOf(names).size() < names.size()) {
             throw ServiceException.validation(
                     "Both the Hash Key and the Range Key element in the KeySchema have the same name");
         } else if (!elements.get(0).require(TableMembers.KEY_TYPE).equals("HASH")) {
             throw ServiceException.validation("Invalid KeySchema: The first KeySchemaElement is not a HASH key type");
-        } else if (names.size() == 2
-                && !elements.get(1).require(TableMembers.KEY_TYPE).equals("RANGE")) {
-            throw ServiceException.validation("Invalid KeySchema: The second KeySchemaElement is not a RANGE key type");
         }
-        return new KeySchema(attribute(names.get(0)), names.size() == 2 ? attribute(names.get(1)) : null);
+        List<String> roles = elements.stream()
+                .map(element -> element.require(TableMembers.KEY_TYPE))
+                .toList();
+        int partitions = Collections.frequency(roles, "HASH");
+        if (partitions > 1 && !isGlobal) {
+            throw ServiceException.validation("Invalid KeySchema: The second KeySchemaElement is not a RANGE key type");
+        } else if (roles.lastIndexOf("HASH") >= partitions) {
+            throw ServiceException.validation(
+                    "Invalid KeySchema: All HASH key elements must come before the RANGE key elements");
+        }
+        List<KeyAttribute> attributes = names.stream().map(this::attribute).toList();
+        return new KeySchema(attributes.subList(0, partitions), attributes.subList(partitions, attributes.size()));
     }
 
     private KeyAttribute attribute(String name) {
@@ -242,6 +245,13 @@ final class Declaration {
         } else if (included == null && type.equals("INCLUDE")) {
             throw ServiceException.validation(
                     INVALID + "ProjectionType is INCLUDE, but NonKeyAttributes is not specified");
+        } else if (included != null && Set.copyOf(included).size() < included.size()) {
+            throw ServiceException.validation(INVALID + "Duplicate element in NonKeyAttributes");
+        } else if (included != null
+                && included.stream()
+                        .anyMatch(name -> name.isEmpty() || ItemSize.utf8Length(name) > MAX_INCLUDED_NAME_BYTES)) {
+            throw ServiceException.validation(
+                    INVALID + "A name in NonKeyAttributes must have from 1 to " + MAX_INCLUDED_NAME_BYTES + " bytes");
         }
         return included != null
                 ? IndexProjection.include(new LinkedHashSet<>(included))

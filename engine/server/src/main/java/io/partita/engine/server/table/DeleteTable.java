@@ -32,6 +32,6 @@ final class DeleteTable implements Operation {
     public Answer answer(Call call) throws IOException {
         String table = call.read(REQUEST).require(TABLE_NAME);
         call.permission().require(name(), resources.table(table));
-        return writer.answer("TableDescription", states.drop(table));
+        return writer.deleted(states.drop(table));
     }
 }

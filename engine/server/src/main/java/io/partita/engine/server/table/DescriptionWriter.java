@@ -3,6 +3,7 @@ package io.partita.engine.server.table;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.partita.engine.api.backup.BackupId;
 import io.partita.engine.api.backup.Job;
+import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.stream.StreamId;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.IndexProjection;
@@ -53,28 +54,40 @@ public final class DescriptionWriter {
         return json -> {
             json.writeStartObject();
             json.writeFieldName(member);
-            write(json, table, restore);
+            write(json, table, restore, true);
             json.writeEndObject();
         };
     }
 
-    private void write(JsonGenerator json, TableDescription table, @Nullable Job restore) throws IOException {
+    /** The answer to DeleteTable, which lacks keys, indexes and the time of creation. */
+    Answer deleted(TableDescription table) {
+        return json -> {
+            json.writeStartObject();
+            json.writeFieldName("TableDescription");
+            write(json, table, null, false);
+            json.writeEndObject();
+        };
+    }
+
+    private void write(JsonGenerator json, TableDescription table, @Nullable Job restore, boolean hasShape)
+            throws IOException {
         TableSettings settings = table.definition().settings();
         json.writeStartObject();
-        writeAttributes(json, table.definition());
         json.writeStringField("TableName", table.name());
-        KeySchemaWriter.write(json, table.definition().key());
         json.writeStringField("TableStatus", table.status().name());
-        writeTime(json, "CreationDateTime", table.created());
-        json.writeFieldName("ProvisionedThroughput");
-        write(json, settings.throughput());
+        if (hasShape) {
+            writeAttributes(json, table.definition());
+            KeySchemaWriter.write(json, table.definition().key());
+            writeTime(json, "CreationDateTime", table.created());
+            writeIndexes(json, table, IndexDefinition.Scope.LOCAL, "LocalSecondaryIndexes");
+            writeIndexes(json, table, IndexDefinition.Scope.GLOBAL, "GlobalSecondaryIndexes");
+        }
+        writeCapacity(json, settings, Dimension.TABLE);
         json.writeNumberField("TableSizeBytes", table.size().bytes());
         json.writeNumberField("ItemCount", table.size().items());
         json.writeStringField("TableArn", resources.table(table.name()));
         json.writeStringField("TableId", identity(table.name(), table.created()));
         writeBilling(json, table);
-        writeIndexes(json, table, IndexDefinition.Scope.LOCAL, "LocalSecondaryIndexes");
-        writeIndexes(json, table, IndexDefinition.Scope.GLOBAL, "GlobalSecondaryIndexes");
         writeStream(json, table.name(), settings.stream());
         if (settings.infrequentAccess()) {
             json.writeObjectFieldStart("TableClassSummary");
@@ -136,6 +149,19 @@ public final class DescriptionWriter {
         json.writeEndArray();
     }
 
+    private void writeCapacity(JsonGenerator json, TableSettings settings, String index) throws IOException {
+        json.writeFieldName("ProvisionedThroughput");
+        write(json, settings.throughputOf(index));
+        TableParts.writeMaximum(json, settings, index);
+        json.writeObjectFieldStart(TableMembers.WARM.name());
+        json.writeNumberField(
+                TableMembers.WARM_READ_UNITS.name(), settings.warmOf(index).read());
+        json.writeNumberField(
+                TableMembers.WARM_WRITE_UNITS.name(), settings.warmOf(index).write());
+        json.writeStringField("Status", Status.ACTIVE.name());
+        json.writeEndObject();
+    }
+
     private void write(JsonGenerator json, @Nullable Throughput throughput) throws IOException {
         Throughput units = throughput == null ? NO_THROUGHPUT : throughput;
         json.writeStartObject();
@@ -148,13 +174,18 @@ public final class DescriptionWriter {
     }
 
     private static void writeBilling(JsonGenerator json, TableDescription table) throws IOException {
-        if (table.definition().settings().throughput() != null) {
+        boolean isProvisioned = table.definition().settings().throughput() != null;
+        List<Instant> switches = table.definition().settings().capacity().onDemandSince();
+        if (isProvisioned && switches.isEmpty()) {
             return;
         }
         json.writeObjectFieldStart("BillingModeSummary");
-        json.writeStringField("BillingMode", "PAY_PER_REQUEST");
+        json.writeStringField("BillingMode", isProvisioned ? "PROVISIONED" : "PAY_PER_REQUEST");
         if (table.status() != Status.CREATING) {
-            writeTime(json, "LastUpdateToPayPerRequestDateTime", table.created());
+            writeTime(
+                    json,
+                    "LastUpdateToPayPerRequestDateTime",
+                    switches.isEmpty() ? table.created() : switches.get(switches.size() - 1));
         }
         json.writeEndObject();
     }
@@ -192,8 +223,7 @@ public final class DescriptionWriter {
             if (!making && status == Status.CREATING) {
                 json.writeBooleanField("Backfilling", true);
             }
-            json.writeFieldName("ProvisionedThroughput");
-            write(json, table.definition().settings().indexThroughput().get(index.name()));
+            writeCapacity(json, table.definition().settings(), index.name());
         }
         json.writeEndObject();
     }

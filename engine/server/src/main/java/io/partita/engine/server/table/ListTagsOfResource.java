@@ -4,6 +4,7 @@ import io.partita.engine.server.call.Answer;
 import io.partita.engine.server.call.Call;
 import io.partita.engine.server.call.Operation;
 import io.partita.engine.server.call.TagsAnswer;
+import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.wire.Member;
 import io.partita.engine.server.wire.Parameters;
 import io.partita.engine.server.wire.Shapes;
@@ -30,6 +31,9 @@ final class ListTagsOfResource implements Operation {
     public Answer answer(Call call) throws IOException {
         Parameters request = call.read(REQUEST);
         String resource = request.require(TagResource.RESOURCE);
+        if (request.has(NEXT)) {
+            throw ServiceException.validation("NextToken is not valid: this endpoint lists all tags in one page");
+        }
         call.permission().require(name(), resource);
         return new TagsAnswer(tags.of(resource));
     }

@@ -1,5 +1,9 @@
 package io.partita.engine.server.table;
 
+import io.partita.engine.api.billing.CapacityRules;
+import io.partita.engine.api.capacity.CapacityChange;
+import io.partita.engine.api.capacity.Dimension;
+import io.partita.engine.api.capacity.UnitRates;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.KeySchema;
@@ -10,9 +14,7 @@ import io.partita.engine.server.wire.Member;
 import io.partita.engine.server.wire.Parameters;
 import io.partita.engine.server.wire.Structure;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,7 @@ public final class RestoreOverrides implements UnaryOperator<TableDefinition> {
             TableMembers.GLOBAL_INDEXES.named("GlobalSecondaryIndexOverride");
     private static final Member<List<Parameters>> LOCAL =
             TableMembers.LOCAL_INDEXES.named("LocalSecondaryIndexOverride");
+    private static final Member<Parameters> MAXIMUM = TableMembers.ON_DEMAND.named("OnDemandThroughputOverride");
     private static final Member<Parameters> ENCRYPTION = TableMembers.ENCRYPTION.named("SSESpecificationOverride");
 
     private final Parameters request;
@@ -45,14 +48,7 @@ public final class RestoreOverrides implements UnaryOperator<TableDefinition> {
     /** A request with some members of its own, the target and the overrides. */
     public static Structure structure(String type, Member<?>... own) {
         Stream<Member<?>> shared = Stream.of(
-                TARGET,
-                BILLING,
-                UNITS,
-                GLOBAL,
-                LOCAL,
-                ENCRYPTION,
-                Member.unsupported("OnDemandThroughputOverride"),
-                Member.unsupported("VectorIndexOverride"));
+                TARGET, BILLING, UNITS, GLOBAL, LOCAL, ENCRYPTION, MAXIMUM, Member.unsupported("VectorIndexOverride"));
         return Structure.of(type, Stream.concat(Stream.of(own), shared).toArray(Member<?>[]::new));
     }
 
@@ -70,25 +66,36 @@ public final class RestoreOverrides implements UnaryOperator<TableDefinition> {
                 new ArrayList<>(chosen(source, IndexDefinition.Scope.LOCAL, request.get(LOCAL)));
         List<IndexDefinition> global = chosen(source, IndexDefinition.Scope.GLOBAL, request.get(GLOBAL));
         indexes.addAll(global);
-        Map<String, TableSettings.Throughput> ofIndexes = new HashMap<>(settings.indexThroughput());
+        TableDefinition table = source.withIndexes(indexes);
+        CapacityChange capacity = CapacityChange.NONE.withBilling(!byRequest);
+        for (String index : table.capacityHolders()) {
+            TableSettings.Throughput old = settings.throughputOf(index);
+            capacity = capacity.and(CapacityChange.of(
+                    index,
+                    byRequest || old == null ? UnitRates.NONE : old.rates(),
+                    byRequest ? settings.capacity().maximum(index) : UnitRates.NONE,
+                    UnitRates.NONE));
+        }
+        capacity = capacity.and(CapacityChange.of(
+                Dimension.TABLE,
+                units == null
+                        ? UnitRates.NONE
+                        : Declaration.throughput(units, Dimension.TABLE).rates(),
+                DeclaredCapacity.maximum(request.get(MAXIMUM), Dimension.TABLE),
+                UnitRates.NONE));
         for (Parameters index : request.get(GLOBAL, List.of())) {
-            Parameters own = index.get(TableMembers.THROUGHPUT);
-            if (own != null) {
-                String name = index.require(TableMembers.INDEX_NAME);
-                Declaration.checkIndexBilling(name, own, byRequest);
-                ofIndexes.put(name, Declaration.throughputOfIndex(name, own));
+            String name = index.require(TableMembers.INDEX_NAME);
+            if (index.has(TableMembers.THROUGHPUT)) {
+                Declaration.checkIndexBilling(name, index.get(TableMembers.THROUGHPUT), byRequest);
+            }
+            capacity = capacity.and(DeclaredCapacity.of(index, name));
+        }
+        for (IndexDefinition index : global) {
+            if (!capacity.units().containsKey(index.name())) {
+                Declaration.checkIndexBilling(index.name(), null, byRequest);
             }
         }
-        ofIndexes
-                .keySet()
-                .removeIf(name -> byRequest
-                        || global.stream().noneMatch(index -> index.name().equals(name)));
-        global.stream()
-                .filter(index -> !ofIndexes.containsKey(index.name()))
-                .forEach(index -> Declaration.checkIndexBilling(index.name(), null, byRequest));
-        TableSettings.Throughput throughput =
-                byRequest ? null : units == null ? settings.throughput() : Declaration.throughput(units);
-        return source.withIndexes(indexes).withSettings(settings.withThroughput(throughput, ofIndexes));
+        return table.withSettings(CapacityRules.initial(table.withSettings(TableSettings.DEFAULT), capacity));
     }
 
     /** @param wanted null for all of that scope */
@@ -102,7 +109,7 @@ public final class RestoreOverrides implements UnaryOperator<TableDefinition> {
         return wanted.stream()
                 .map(index -> {
                     String name = index.require(TableMembers.INDEX_NAME);
-                    List<String> key = index.require(TableMembers.KEY_SCHEMA).stream()
+                    List<String> key = Declaration.keyOf(index, scope).stream()
                             .map(part -> part.require(TableMembers.KEY_ATTRIBUTE))
                             .toList();
                     IndexProjection projection = Declaration.projection(index.require(TableMembers.PROJECTION));

@@ -1,11 +1,13 @@
 package io.partita.engine.server.table;
 
+import io.partita.engine.api.validation.TableValidation;
 import io.partita.engine.server.wire.Constraint;
 import io.partita.engine.server.wire.ListShape;
 import io.partita.engine.server.wire.Member;
 import io.partita.engine.server.wire.Parameters;
 import io.partita.engine.server.wire.Shapes;
 import io.partita.engine.server.wire.Structure;
+import io.partita.engine.server.wire.TableNames;
 import java.util.List;
 
 /**
@@ -35,6 +37,22 @@ final class TableMembers {
             .with(Constraint.minLength(1))
             .with(Constraint.maxLength(2));
 
+    static final Member<List<Parameters>> GLOBAL_KEY_SCHEMA = Member.of(
+                    "KeySchema", ListShape.of(Structure.element("KeySchemaElement", KEY_ATTRIBUTE, KEY_TYPE)))
+            .notNull()
+            .with(Constraint.minLength(1))
+            .with(Constraint.maxLength(2 * TableValidation.MAX_KEY_PARTS));
+
+    static final Member<Long> MAX_READ_UNITS = Member.of("MaxReadRequestUnits", Shapes.LONG);
+    static final Member<Long> MAX_WRITE_UNITS = Member.of("MaxWriteRequestUnits", Shapes.LONG);
+    static final Member<Parameters> ON_DEMAND =
+            Member.of("OnDemandThroughput", Structure.of("OnDemandThroughput", MAX_READ_UNITS, MAX_WRITE_UNITS));
+
+    static final Member<Long> WARM_READ_UNITS = Member.of("ReadUnitsPerSecond", Shapes.LONG);
+    static final Member<Long> WARM_WRITE_UNITS = Member.of("WriteUnitsPerSecond", Shapes.LONG);
+    static final Member<Parameters> WARM =
+            Member.of("WarmThroughput", Structure.of("WarmThroughput", WARM_READ_UNITS, WARM_WRITE_UNITS));
+
     static final Member<Long> WRITE_UNITS =
             Member.of("WriteCapacityUnits", Shapes.LONG).notNull().with(Constraint.atLeast(1));
     static final Member<Long> READ_UNITS =
@@ -62,12 +80,21 @@ final class TableMembers {
             ListShape.of(Structure.element("LocalSecondaryIndex", INDEX_NAME, KEY_SCHEMA, PROJECTION)));
     static final Member<List<Parameters>> GLOBAL_INDEXES = Member.of(
             "GlobalSecondaryIndexes",
-            ListShape.of(Structure.element("GlobalSecondaryIndex", INDEX_NAME, KEY_SCHEMA, PROJECTION, THROUGHPUT)));
+            ListShape.of(Structure.element(
+                    "GlobalSecondaryIndex", INDEX_NAME, GLOBAL_KEY_SCHEMA, PROJECTION, THROUGHPUT, ON_DEMAND, WARM)));
 
     static final Member<Parameters> CREATE_INDEX = Member.of(
-            "Create", Structure.of("CreateGlobalSecondaryIndexAction", PROJECTION, INDEX_NAME, THROUGHPUT, KEY_SCHEMA));
-    static final Member<Parameters> UPDATE_INDEX =
-            Member.of("Update", Structure.of("UpdateGlobalSecondaryIndexAction", INDEX_NAME, THROUGHPUT));
+            "Create",
+            Structure.of(
+                    "CreateGlobalSecondaryIndexAction",
+                    PROJECTION,
+                    INDEX_NAME,
+                    THROUGHPUT,
+                    GLOBAL_KEY_SCHEMA,
+                    ON_DEMAND,
+                    WARM));
+    static final Member<Parameters> UPDATE_INDEX = Member.of(
+            "Update", Structure.of("UpdateGlobalSecondaryIndexAction", INDEX_NAME, THROUGHPUT, ON_DEMAND, WARM));
     static final Member<Parameters> DELETE_INDEX =
             Member.of("Delete", Structure.of("DeleteGlobalSecondaryIndexAction", INDEX_NAME));
     static final Member<List<Parameters>> INDEX_UPDATES = Member.of(
@@ -86,8 +113,13 @@ final class TableMembers {
             Member.of("StreamSpecification", Structure.of("StreamSpecification", STREAM_ENABLED, STREAM_VIEW));
 
     static final Member<Boolean> ENCRYPTION_ENABLED = Member.of("Enabled", Shapes.FLAG);
-    static final Member<Parameters> ENCRYPTION =
-            Member.of("SSESpecification", Structure.of("SSESpecification", ENCRYPTION_ENABLED));
+    static final Member<Parameters> ENCRYPTION = Member.of(
+            "SSESpecification",
+            Structure.of(
+                    "SSESpecification",
+                    ENCRYPTION_ENABLED,
+                    Member.unsupported("SSEType"),
+                    Member.unsupported("KMSMasterKeyId")));
 
     static final Member<String> TAG_KEY = Member.of("Key", Shapes.TEXT)
             .notNull()
@@ -102,7 +134,7 @@ final class TableMembers {
 
     /** The name of a table. */
     static Member<String> tableName(String member) {
-        return Member.of(member, Shapes.TEXT)
+        return Member.of(member, TableNames.SHAPE)
                 .required()
                 .with(Constraint.minLength(3))
                 .with(Constraint.maxLength(255))

@@ -4,6 +4,8 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.server.call.Operation;
 import io.partita.engine.server.call.Resources;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** The operations on tables. */
@@ -13,10 +15,12 @@ public final class TableOperations {
     public static List<Operation> of(ItemStore store, TableStates states, Resources resources, InstantSource clock) {
         DescriptionWriter writer = new DescriptionWriter(resources, clock);
         Tags tags = new Tags(store, resources);
-        return List.of(
+        List<Operation> operations = new ArrayList<>(new PolicyOperations(store, resources).operations());
+        Collections.addAll(
+                operations,
                 new CreateTable(states, writer, resources),
                 new DescribeTable(store, states, writer, resources),
-                new UpdateTable(store, states, writer, resources, clock),
+                new UpdateTable(store, states, writer, resources),
                 new DeleteTable(states, writer, resources),
                 new ListTables(states, resources),
                 new TagResource(tags),
@@ -26,6 +30,7 @@ public final class TableOperations {
                 new UpdateTimeToLive(store, states, resources, clock),
                 new DescribeLimits(resources),
                 new DescribeEndpoints(resources));
+        return operations;
     }
 
     /** Those that the protocol does not know. */

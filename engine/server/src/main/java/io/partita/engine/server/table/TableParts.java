@@ -1,6 +1,9 @@
 package io.partita.engine.server.table;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.partita.engine.api.capacity.Dimension;
+import io.partita.engine.api.capacity.Direction;
+import io.partita.engine.api.capacity.UnitRates;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSettings;
@@ -24,7 +27,7 @@ public final class TableParts {
             TableMembers.THROUGHPUT,
             TableMembers.ENCRYPTION,
             TableMembers.GLOBAL_INDEXES,
-            Member.unsupported("OnDemandThroughput"),
+            TableMembers.ON_DEMAND,
             Member.unsupported("VectorIndexes"));
 
     private TableParts() {}
@@ -43,11 +46,26 @@ public final class TableParts {
         writeIndexes(json, table);
     }
 
-    /** Writes the name, the key and the billing mode. */
+    /** Writes the name, the key, the billing mode and the maximum. */
     public static void writeBasics(JsonGenerator json, TableDefinition table) throws IOException {
         json.writeStringField("TableName", table.name());
         KeySchemaWriter.write(json, table.key());
         json.writeStringField("BillingMode", table.settings().throughput() == null ? "PAY_PER_REQUEST" : "PROVISIONED");
+        writeMaximum(json, table.settings(), Dimension.TABLE);
+    }
+
+    /** Writes the member {@code OnDemandThroughput} of a table or index, if it has a maximum. */
+    static void writeMaximum(JsonGenerator json, TableSettings settings, String index) throws IOException {
+        UnitRates maximum = settings.capacity().maximum(index);
+        if (!maximum.equals(UnitRates.NONE)) {
+            json.writeObjectFieldStart(TableMembers.ON_DEMAND.name());
+            for (Direction direction : Direction.values()) {
+                if (maximum.get(direction) > 0) {
+                    json.writeNumberField("Max" + direction.word() + "RequestUnits", maximum.get(direction));
+                }
+            }
+            json.writeEndObject();
+        }
     }
 
     /** Writes provisioned units, if there are any. */
@@ -75,6 +93,7 @@ public final class TableParts {
                     KeySchemaWriter.write(json, index.key());
                     DescriptionWriter.writeProjection(json, index.projection());
                     writeUnits(json, table.settings().indexThroughput().get(index.name()));
+                    writeMaximum(json, table.settings(), index.name());
                     json.writeEndObject();
                 }
                 json.writeEndArray();

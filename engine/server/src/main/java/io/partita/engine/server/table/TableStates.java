@@ -144,8 +144,12 @@ public final class TableStates implements AutoCloseable {
         return withState(changed, Status.UPDATING);
     }
 
-    /** Adds an index, which is filled behind the answer; while it is, the store says that the table is being updated. */
-    TableDescription addIndex(TableUpdate.AddIndex add) {
+    /**
+     * Adds an index, which is filled behind the answer; while it is, the store says that the table is being updated.
+     *
+     * @param before changes the settings of the table first, because the capacity of the index depends on its billing mode
+     */
+    TableDescription addIndex(TableUpdate.AddIndex add, Supplier<TableDescription> before) {
         return update(add.table(), () -> {
             if (store.describeTable(add.table())
                     .indexes()
@@ -153,6 +157,7 @@ public final class TableStates implements AutoCloseable {
                 // The store refuses this. The loop below would take the old index for the new one.
                 return store.updateTable(add);
             }
+            TableDescription unused = before.get();
             Future<TableDescription> filled = background.submit(() -> store.updateTable(add));
             while (true) {
                 try {

@@ -45,6 +45,6 @@ final class TagResource implements Operation {
             now.putAll(given);
             return now;
         });
-        return Answer.EMPTY;
+        return Answer.NOTHING;
     }
 }

@@ -25,6 +25,8 @@ final class Tags {
     private static final int MAX_TAGS = 50;
     private static final Pattern RESOURCE = Pattern.compile("arn:aws:dynamodb:.+:\\d+:table/[^/]{3,}");
 
+    private static final Pattern TEXT = Pattern.compile("[\\p{L}\\p{Z}\\p{N}+=._:/@-]*");
+
     private final ItemStore store;
     private final Resources resources;
 
@@ -111,6 +113,17 @@ final class Tags {
         Map<String, String> ofColumns = new LinkedHashMap<>(tags);
         ofColumns.keySet().removeIf(key -> !key.startsWith(ColumnTags.PREFIX));
         return ofColumns;
+    }
+
+    /** @throws ServiceException VALIDATION if the service takes no such tag. Drivers of all releases write their own values as they like */
+    static void check(String key, String value) {
+        if (key.regionMatches(true, 0, "aws:", 0, 4)) {
+            throw ServiceException.validation(Declaration.INVALID + "The prefix aws: of a tag key is reserved");
+        } else if (!TEXT.matcher(key).matches() || !(TEXT.matcher(value).matches() || key.startsWith("partita"))) {
+            throw ServiceException.validation(Declaration.INVALID
+                    + "The key and the value of a tag may have letters, digits, spaces and + - = . _ : / @; the tag "
+                    + key + " has others");
+        }
     }
 
     /** @throws ServiceException VALIDATION if a table cannot have so many */

@@ -43,6 +43,6 @@ final class UntagResource implements Operation {
             now.keySet().removeAll(keys);
             return now;
         });
-        return Answer.EMPTY;
+        return Answer.NOTHING;
     }
 }

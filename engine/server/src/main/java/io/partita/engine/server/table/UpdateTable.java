@@ -15,6 +15,9 @@ import static io.partita.engine.server.table.TableMembers.THROUGHPUT;
 import static io.partita.engine.server.table.TableMembers.UPDATE_INDEX;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.billing.CapacityRules;
+import io.partita.engine.api.capacity.CapacityChange;
+import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.StreamView;
@@ -27,16 +30,14 @@ import io.partita.engine.server.call.Operation;
 import io.partita.engine.server.call.Resources;
 import io.partita.engine.server.error.ErrorType;
 import io.partita.engine.server.error.ServiceException;
+import io.partita.engine.server.wire.Member;
 import io.partita.engine.server.wire.Parameters;
 import io.partita.engine.server.wire.Structure;
 import java.io.IOException;
-import java.time.Instant;
-import java.time.InstantSource;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Changes the settings of a table, switches its stream on or off, and adds or drops a global index. */
@@ -51,21 +52,26 @@ final class UpdateTable implements Operation {
             STREAM,
             ENCRYPTION,
             TABLE_CLASS,
-            DELETION_PROTECTED);
+            DELETION_PROTECTED,
+            TableMembers.ON_DEMAND,
+            TableMembers.WARM,
+            Member.unsupported("ReplicaUpdates"),
+            Member.unsupported("MultiRegionConsistency"),
+            Member.unsupported("GlobalTableWitnessUpdates"),
+            Member.unsupported("GlobalTableSettingsReplicationMode"),
+            Member.unsupported("VectorIndexUpdates"),
+            Member.unsupported("DisassociationProtectionEnabled"));
 
     private final ItemStore store;
     private final TableStates states;
     private final DescriptionWriter writer;
     private final Resources resources;
-    private final InstantSource clock;
 
-    UpdateTable(
-            ItemStore store, TableStates states, DescriptionWriter writer, Resources resources, InstantSource clock) {
+    UpdateTable(ItemStore store, TableStates states, DescriptionWriter writer, Resources resources) {
         this.store = store;
         this.states = states;
         this.writer = writer;
         this.resources = resources;
-        this.clock = clock;
     }
 
     @Override
@@ -82,9 +88,7 @@ final class UpdateTable implements Operation {
         CreateTable.checkSupported(request.get(ENCRYPTION));
         StreamView view = checkStream(request, indexUpdates);
         call.permission().require(name(), resources.table(table));
-        return writer.answer(
-                "TableDescription",
-                request.has(STREAM) ? switchStream(table, view, request) : update(table, request, indexUpdates));
+        return writer.answer("TableDescription", update(table, request, view, indexUpdates));
     }
 
     private static void check(Parameters request, List<Parameters> indexUpdates) {
@@ -93,7 +97,9 @@ final class UpdateTable implements Operation {
                 || request.has(TABLE_CLASS)
                 || request.has(DELETION_PROTECTED)
                 || request.has(STREAM)
-                || request.has(ENCRYPTION);
+                || request.has(ENCRYPTION)
+                || request.has(TableMembers.ON_DEMAND)
+                || request.has(TableMembers.WARM);
         if (!settings && indexUpdates.isEmpty()) {
             throw ServiceException.validation(
                     "At least one of ProvisionedThroughput, BillingMode, UpdateStreamEnabled, GlobalSecondaryIndexUpdates"
@@ -102,9 +108,7 @@ final class UpdateTable implements Operation {
             throw ServiceException.validation(
                     Declaration.INVALID + "ProvisionedThroughput must be specified when BillingMode is PROVISIONED");
         }
-        if (request.has(THROUGHPUT)) {
-            Declaration.throughput(request.require(THROUGHPUT));
-        }
+        CapacityChange unused = DeclaredCapacity.of(request, Dimension.TABLE);
         Set<String> names = new HashSet<>();
         indexUpdates.forEach(update -> check(update, names));
     }
@@ -126,24 +130,8 @@ final class UpdateTable implements Operation {
         return view;
     }
 
-    private TableDescription switchStream(String table, @Nullable StreamView view, Parameters request) {
-        TableDescription now = states.describe(table);
-        TableSettings settings = settings(request, List.of(), now);
-        return states.update(table, () -> {
-            TableDescription switched = store.updateTable(new TableUpdate.SwitchStream(table, view));
-            return settings.equals(now.definition().settings())
-                    ? switched
-                    : store.updateTable(new TableUpdate.Configure(table, settings));
-        });
-    }
-
     private static void check(Parameters update, Set<String> names) {
-        Parameters action = action(update);
-        String index = action.require(INDEX_NAME);
-        Parameters throughput = update.has(DELETE_INDEX) ? null : action.get(THROUGHPUT);
-        if (throughput != null) {
-            Declaration.throughputOfIndex(index, throughput);
-        }
+        String index = action(update).require(INDEX_NAME);
         if (!names.add(index)) {
             throw ServiceException.validation(Declaration.INVALID
                     + "Only one global secondary index update per index is allowed simultaneously. Index: " + index);
@@ -162,7 +150,8 @@ final class UpdateTable implements Operation {
                 + " GlobalSecondaryIndexUpdate.Delete must not be null");
     }
 
-    private TableDescription update(String table, Parameters request, List<Parameters> indexUpdates) {
+    private TableDescription update(
+            String table, Parameters request, @Nullable StreamView view, List<Parameters> indexUpdates) {
         List<Parameters> changes = indexUpdates.stream()
                 .filter(update -> !update.has(UPDATE_INDEX))
                 .toList();
@@ -172,91 +161,88 @@ final class UpdateTable implements Operation {
                     "Subscriber limit exceeded: Only 1 online index can be created or deleted simultaneously per table");
         }
         TableDescription now = states.describe(table);
-        TableSettings settings = settings(request, indexUpdates, now);
-        if (changes.isEmpty()) {
-            return states.update(table, () -> store.updateTable(new TableUpdate.Configure(table, settings)));
+        CapacityChange capacity = capacity(request, indexUpdates, now);
+        TableSettings after = CapacityRules.changed(now.definition(), capacity, now.created(), now.created());
+        TableUpdate shape = request.has(STREAM)
+                ? new TableUpdate.SwitchStream(table, view)
+                : changes.isEmpty() ? null : indexChange(now, changes.get(0), request, after.throughput() == null);
+        Supplier<TableDescription> settings = () -> configure(now, request, capacity);
+        if (shape instanceof TableUpdate.AddIndex add) {
+            return states.addIndex(add, settings);
+        } else if (shape != null) {
+            return states.update(table, () -> {
+                TableDescription changed = store.updateTable(shape);
+                return hasSettings(request) || !capacity.equals(CapacityChange.NONE) ? settings.get() : changed;
+            });
         }
-        Parameters created = changes.get(0).get(CREATE_INDEX);
-        TableDescription updated = created != null
-                ? addIndex(now, created, request, settings)
-                : dropIndex(now, changes.get(0).require(DELETE_INDEX).require(INDEX_NAME));
-        if (!settings.equals(now.definition().settings())) {
-            store.updateTable(new TableUpdate.Configure(table, settings));
-        }
-        return updated;
+        // As at Amazon, a table stays ACTIVE while only its maximum or its warm throughput changes.
+        boolean isInstant = !hasSettings(request)
+                && capacity.provisioned() == null
+                && capacity.units().isEmpty()
+                && !capacity.equals(CapacityChange.NONE);
+        return isInstant && now.status() == TableDescription.Status.ACTIVE
+                ? settings.get()
+                : states.update(table, settings);
     }
 
-    private TableDescription addIndex(
-            TableDescription now, Parameters created, Parameters request, TableSettings settings) {
-        String name = created.require(INDEX_NAME);
-        Declaration.checkIndexBilling(name, created.get(THROUGHPUT), settings.throughput() == null);
+    private static boolean hasSettings(Parameters request) {
+        return request.has(DELETION_PROTECTED) || request.has(TABLE_CLASS);
+    }
+
+    private TableDescription configure(TableDescription now, Parameters request, CapacityChange capacity) {
+        TableDescription changed = capacity.equals(CapacityChange.NONE)
+                ? store.describeTable(now.name())
+                : store.updateTable(new TableUpdate.ChangeCapacity(now.name(), capacity));
+        TableSettings before = changed.definition().settings();
+        TableSettings wanted = before.withDeletionProtected(request.get(DELETION_PROTECTED, before.deletionProtected()))
+                .withInfrequentAccess(Declaration.infrequentAccess(request, before.infrequentAccess()));
+        return wanted.equals(before) ? changed : store.updateTable(new TableUpdate.Configure(now.name(), wanted));
+    }
+
+    private static TableUpdate indexChange(
+            TableDescription now, Parameters change, Parameters request, boolean isOnDemand) {
+        Parameters created = change.get(CREATE_INDEX);
+        String name = action(change).require(INDEX_NAME);
+        if (created == null) {
+            requireIndex(now, name);
+            return new TableUpdate.DropIndex(now.name(), name);
+        }
+        Declaration.checkIndexBilling(name, created.get(THROUGHPUT), isOnDemand);
         IndexDefinition index = new Declaration(request.get(ATTRIBUTE_DEFINITIONS, List.of()))
                 .index(created, IndexDefinition.Scope.GLOBAL);
-        return states.addIndex(new TableUpdate.AddIndex(now.name(), index));
+        return new TableUpdate.AddIndex(now.name(), index, DeclaredCapacity.of(created, name));
     }
 
-    private TableDescription dropIndex(TableDescription now, String index) {
+    private static void requireIndex(TableDescription now, String index) {
         if (now.definition().index(index).filter(IndexDefinition::isGlobal).isEmpty()) {
             throw ServiceException.notFound();
         }
-        return states.update(now.name(), () -> store.updateTable(new TableUpdate.DropIndex(now.name(), index)));
     }
 
-    private TableSettings settings(Parameters request, List<Parameters> indexUpdates, TableDescription now) {
-        TableSettings before = now.definition().settings();
-        TableSettings settings = before.withDeletionProtected(
-                        request.get(DELETION_PROTECTED, before.deletionProtected()))
-                .withInfrequentAccess(Declaration.infrequentAccess(request, before.infrequentAccess()));
-        String mode = request.get(BILLING_MODE, before.throughput() == null ? "PAY_PER_REQUEST" : "PROVISIONED");
-        if (mode.equals("PAY_PER_REQUEST")) {
-            if (request.has(THROUGHPUT)) {
-                throw Declaration.unitsOfRequests();
+    /** What the request changes of the table, and of the indexes that it has. */
+    private static CapacityChange capacity(Parameters request, List<Parameters> indexUpdates, TableDescription now) {
+        CapacityChange change = DeclaredCapacity.of(request, Dimension.TABLE)
+                .withBilling(DeclaredCapacity.isProvisioned(request.get(BILLING_MODE)));
+        for (Parameters update : indexUpdates) {
+            Parameters action = update.get(UPDATE_INDEX);
+            if (action != null) {
+                CapacityChange ofIndex = DeclaredCapacity.of(action, action.require(INDEX_NAME));
+                requireIndex(now, action.require(INDEX_NAME));
+                change = change.and(ofIndex);
             }
-            return settings.withThroughput(null, Map.of());
         }
-        return settings.withThroughput(
-                throughput(request.get(THROUGHPUT), before.throughput()), indexThroughput(indexUpdates, now));
-    }
-
-    private @Nullable Throughput throughput(@Nullable Parameters wanted, @Nullable Throughput now) {
-        if (wanted == null) {
-            return now;
-        }
-        Throughput throughput = Declaration.throughput(wanted);
-        if (now != null && throughput.equals(now.units())) {
+        Throughput current = now.definition().settings().throughput();
+        if (current != null
+                && current.rates().equals(change.units().get(Dimension.TABLE))
+                && !Boolean.FALSE.equals(change.provisioned())) {
             throw ServiceException.validation("The provisioned throughput for the table will not change. The requested"
                     + " value equals the current value. Current ReadCapacityUnits provisioned for the table: "
-                    + now.readUnits() + ". Requested ReadCapacityUnits: " + throughput.readUnits()
-                    + ". Current WriteCapacityUnits provisioned for the table: " + now.writeUnits()
-                    + ". Requested WriteCapacityUnits: " + throughput.writeUnits()
+                    + current.readUnits() + ". Requested ReadCapacityUnits: " + current.readUnits()
+                    + ". Current WriteCapacityUnits provisioned for the table: " + current.writeUnits()
+                    + ". Requested WriteCapacityUnits: " + current.writeUnits()
                     + ". Refer to the Amazon DynamoDB Developer Guide for current limits and how to request higher"
                     + " limits.");
         }
-        return now == null ? throughput : changed(now, throughput);
-    }
-
-    private Throughput changed(Throughput from, Throughput to) {
-        return from.changedTo(to, Instant.ofEpochMilli(clock.millis()));
-    }
-
-    private Map<String, Throughput> indexThroughput(List<Parameters> indexUpdates, TableDescription now) {
-        Map<String, Throughput> throughput =
-                new HashMap<>(now.definition().settings().indexThroughput());
-        for (Parameters update : indexUpdates) {
-            Parameters action = action(update);
-            Parameters units = update.has(DELETE_INDEX) ? null : action.get(THROUGHPUT);
-            if (update.has(UPDATE_INDEX)
-                    && now.definition().index(action.require(INDEX_NAME)).isEmpty()) {
-                throw ServiceException.notFound();
-            } else if (units != null) {
-                throughput.merge(
-                        action.require(INDEX_NAME),
-                        Declaration.throughputOfIndex(action.require(INDEX_NAME), units),
-                        this::changed);
-            } else {
-                throughput.remove(action.require(INDEX_NAME));
-            }
-        }
-        return throughput;
+        return change;
     }
 }

@@ -10,7 +10,10 @@ public final class KeySchemaWriter {
     private KeySchemaWriter() {}
 
     public static void write(JsonGenerator json, KeySchema key) throws IOException {
-        write(json, key.attributes().stream().map(KeySchema.KeyAttribute::name).toList());
+        write(
+                json,
+                key.attributes().stream().map(KeySchema.KeyAttribute::name).toList(),
+                key.partitions().size());
     }
 
     /**
@@ -19,11 +22,15 @@ public final class KeySchemaWriter {
      * @param names of the partition key, and of the sort key if there is one
      */
     public static void write(JsonGenerator json, List<String> names) throws IOException {
+        write(json, names, 1);
+    }
+
+    private static void write(JsonGenerator json, List<String> names, int partitions) throws IOException {
         json.writeArrayFieldStart("KeySchema");
         for (int i = 0; i < names.size(); i++) {
             json.writeStartObject();
             json.writeStringField("AttributeName", names.get(i));
-            json.writeStringField("KeyType", i == 0 ? "HASH" : "RANGE");
+            json.writeStringField("KeyType", i < partitions ? "HASH" : "RANGE");
             json.writeEndObject();
         }
         json.writeEndArray();

@@ -2,6 +2,7 @@ package io.partita.engine.server.wire;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.partita.engine.server.error.ServiceException;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -10,8 +11,10 @@ import java.util.Map;
 public final class MapShape<T> implements Shape<Map<String, T>> {
     private final String type;
     private final Shape<T> value;
+    private final boolean isByTable;
 
-    private MapShape(String type, Shape<T> value) {
+    private MapShape(String type, Shape<T> value, boolean isByTable) {
+        this.isByTable = isByTable;
         this.type = type;
         this.value = value;
     }
@@ -22,7 +25,12 @@ public final class MapShape<T> implements Shape<Map<String, T>> {
      * @param type the Java type of the values, which the service names to who sends a list
      */
     public static <T> MapShape<T> of(String type, Shape<T> value) {
-        return new MapShape<>(typeOf(type), value);
+        return new MapShape<>(typeOf(type), value, false);
+    }
+
+    /** The same with the names or ARNs of tables as its keys. */
+    public MapShape<T> byTable() {
+        return new MapShape<>(type, value, true);
     }
 
     /** The Java type of a map, given that of its values. */
@@ -35,10 +43,10 @@ public final class MapShape<T> implements Shape<Map<String, T>> {
         Beginning.ofObject(json, type, Beginning.OF_MEMBER);
         Map<String, T> entries = new LinkedHashMap<>();
         while (json.nextToken() != JsonToken.END_OBJECT) {
-            String name = json.currentName();
+            String name = isByTable ? TableNames.nameOf(json, json.currentName()) : json.currentName();
             T read = json.nextToken() == JsonToken.VALUE_NULL ? null : value.read(json);
-            if (read != null) {
-                entries.put(name, read);
+            if (read != null && entries.put(name, read) != null && isByTable) {
+                throw ServiceException.validation("RequestItems names the table " + name + " twice");
             }
         }
         return entries;

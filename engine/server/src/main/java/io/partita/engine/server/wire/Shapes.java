@@ -21,6 +21,13 @@ public final class Shapes {
 
     public static final Shape<Long> LONG = json -> whole(json, "Long", Long.MIN_VALUE, Long.MAX_VALUE);
 
+    public static final Shape<Double> FRACTION = json -> {
+        if (json.currentToken().isNumeric()) {
+            return json.getDoubleValue();
+        }
+        throw notConvertible(json, "Double");
+    };
+
     public static final Shape<Boolean> FLAG = Shapes::flag;
 
     /** Seconds since 1970, with a fraction. What is before 1970 or after the year 9999 counts as that bound. */

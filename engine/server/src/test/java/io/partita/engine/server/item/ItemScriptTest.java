@@ -141,7 +141,14 @@ class ItemScriptTest {
         StringWriter text = new StringWriter();
         try (JsonParser body = JSON.createParser(request.substring(name.length() + 1));
                 JsonGenerator json = JSON.createGenerator(text)) {
-            operation.answer(new Call(body, permission, true, null)).write(json);
+            operation
+                    .answer(new Call(
+                            body,
+                            permission,
+                            true,
+                            new Call.Client(null, false),
+                            new Resources("us-east-1", "000000000000")))
+                    .write(json);
         } catch (ServiceException | StoreException refused) {
             return "! " + refused.getMessage();
         }

@@ -84,11 +84,11 @@ public final class KeyEncoding {
 
     /**
      * The hash of a partition key value: uniform over all 64 bits, and the same for ever and on every machine.
-     * It is the {@link XxHash64} of the encoded value.
+     * It is the {@link XxHash64} of the encoded value. A list stands for the values of a partition key of several attributes.
      */
     public static long hash(AttributeValue partition) {
         KeyBuffer buffer = new KeyBuffer();
-        append(buffer, partition);
+        appendParts(buffer, partition);
         return XxHash64.hash(buffer.array(), 0, buffer.length());
     }
 
@@ -96,10 +96,18 @@ public final class KeyEncoding {
     public static void appendWithHash(KeyBuffer buffer, AttributeValue partition) {
         int start = buffer.length();
         buffer.writeLong(0);
-        append(buffer, partition);
+        appendParts(buffer, partition);
         int end = buffer.length();
         long hash = XxHash64.hash(buffer.array(), start + Long.BYTES, end - start - Long.BYTES);
         buffer.setLong(start, hash);
+    }
+
+    private static void appendParts(KeyBuffer buffer, AttributeValue partition) {
+        if (partition instanceof AttributeValue.ListValue parts) {
+            parts.elements().forEach(part -> append(buffer, part));
+        } else {
+            append(buffer, partition);
+        }
     }
 
     static StoreException corrupt(String what) {

@@ -44,6 +44,11 @@ final class BendableRequest {
                 "algorithm", "AWS4-HMAC-SHA256",
                 "method", "POST",
                 "skew", "PT0S"));
+        if (operation.startsWith("Scaling.")) {
+            headers.put("Content-Type", "application/x-amz-json-1.1");
+            headers.put("X-Amz-Target", operation.replace("Scaling.", "AnyScaleFrontendService."));
+            fields.put("service", "application-autoscaling");
+        }
     }
 
     /**

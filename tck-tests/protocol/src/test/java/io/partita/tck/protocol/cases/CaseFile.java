@@ -15,7 +15,7 @@ import java.util.List;
  *       answer, see {@link Expectation}
  * </ul>
  *
- * An operation on streams is written as {@code Streams.GetRecords}. See also {@link EarlierAnswers}. The requests of a file go to one server, one after the other.
+ * An operation on streams is written as {@code Streams.GetRecords}, and one of Application Auto Scaling as {@code Scaling.PutScalingPolicy}. See also {@link EarlierAnswers}. The requests of a file go to one server, one after the other.
  */
 final class CaseFile {
     private final String file;

@@ -16,7 +16,8 @@ final class EarlierAnswers {
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{([A-Z]\\w+)(?: ([1-9]))?}");
     private static final Pattern MEMBER = Pattern.compile("\"([A-Z]\\w+)\":\"([^\"\\\\]*+)\"");
 
-    private static final Pattern MADE_UP = Pattern.compile("/(backup|export|import)/<any>|\"NextToken\":\"<any>");
+    private static final Pattern MADE_UP =
+            Pattern.compile("/(backup|export|import)/<any>|\"(NextToken|RevisionId)\":\"<any>");
 
     private final Map<String, List<String>> members = new HashMap<>();
 

@@ -61,7 +61,7 @@ final class Expectation {
     }
 
     boolean isError() {
-        return !expected.isSetUp() && !expected.answer().startsWith("200 ");
+        return !expected.isSetUp() && !expected.answer().startsWith("200");
     }
 
     /** The type of the error without its namespace, and its text, or an empty text. */
@@ -90,7 +90,9 @@ final class Expectation {
     }
 
     private static String namespace(String type) {
-        if (SERVICE.contains(type)) {
+        if (type.equals("ObjectNotFoundException")) {
+            return "";
+        } else if (SERVICE.contains(type)) {
             return "com.amazon.coral.service#";
         }
         return type.equals("ValidationException") ? "com.amazon.coral.validate#" : "com.amazonaws.dynamodb.v20120810#";

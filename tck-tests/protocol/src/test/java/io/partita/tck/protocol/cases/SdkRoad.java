@@ -109,7 +109,9 @@ final class SdkRoad implements Road {
     }
 
     private static void checkAnswer(Case each, SdkPojo answer) throws IOException {
-        Object wanted = Json.parse(each.answer().substring("200 ".length()));
+        Object wanted = each.answer().startsWith("200:")
+                ? Map.of()
+                : Json.parse(each.answer().substring("200 ".length()));
         assertThat(Expectation.comparable(SdkValues.toJson(answer), wanted))
                 .as(each.place() + " " + each.request())
                 .isEqualTo(Expectation.comparable(wanted, wanted));

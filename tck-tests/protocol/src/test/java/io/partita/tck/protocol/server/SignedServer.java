@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 
 /** A server with one user, who may do everything and signs with a key of their own. It has one bucket, {@code bucket}. */
@@ -60,6 +61,10 @@ public final class SignedServer implements AutoCloseable {
 
     public String secret() {
         return key.secret();
+    }
+
+    public List<String> tables() {
+        return store.listTables();
     }
 
     /** What a client in another process is told. */

@@ -1,4 +1,4 @@
-package io.partita.engine.partitions.catalog;
+package io.partita.engine.api.document;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.BooleanValue;
@@ -29,6 +29,21 @@ public record StoredMap(Map<String, AttributeValue> entries) {
             return number.value().longValueExact();
         }
         throw missing(name);
+    }
+
+    public double fraction(String name) {
+        if (entries.get(name) instanceof NumberValue number) {
+            return number.value().doubleValue();
+        }
+        throw missing(name);
+    }
+
+    public AttributeValue value(String name) {
+        AttributeValue value = entries.get(name);
+        if (value == null) {
+            throw missing(name);
+        }
+        return value;
     }
 
     public int integer(String name) {

@@ -1,0 +1,26 @@
+package io.partita.engine.partitions.capacity;
+
+import io.partita.engine.partitions.replicaset.ReplicaSets;
+import io.partita.engine.partitions.routing.CatalogChanges;
+import io.partita.engine.partitions.routing.CatalogSource;
+import io.partita.engine.partitions.routing.TableControl;
+import java.time.InstantSource;
+import java.util.function.IntUnaryOperator;
+import java.util.function.LongSupplier;
+
+/**
+ * The parts of a database that capacity works with.
+ *
+ * @param catalog without the hidden tables
+ * @param clock dates changes; rates and alarms depend only on {@code nanoTime}
+ * @param chance a number from 0 to below a bound, on any thread
+ */
+public record CapacityContext(
+        CapacityOptions options,
+        CatalogSource catalog,
+        TableControl tables,
+        CatalogChanges changes,
+        ReplicaSets sets,
+        InstantSource clock,
+        LongSupplier nanoTime,
+        IntUnaryOperator chance) {}

@@ -1,0 +1,145 @@
+package io.partita.engine.server.access;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.table.ResourcePolicy;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.server.call.Permission;
+import io.partita.engine.server.call.Resources;
+import io.partita.engine.server.error.ErrorType;
+import io.partita.engine.server.error.ServiceException;
+import io.partita.engine.server.http.HttpCall;
+import io.partita.engine.server.policy.Access;
+import io.partita.engine.server.policy.Action;
+import io.partita.engine.server.policy.BuiltInPolicies;
+import io.partita.engine.server.policy.Permissions;
+import io.partita.engine.server.policy.Policy;
+import io.partita.engine.server.policy.PolicyException;
+import io.partita.engine.server.policy.Principal;
+import io.partita.engine.server.protocol.Authentication;
+import io.partita.engine.server.protocol.Authentication.Caller;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Adds the policies of tables and streams to what another authentication allows. They also apply on a server without users. Safe for many threads. */
+public final class ResourceAuthentication implements Authentication {
+    /** Stands for the root of the account, who can always delete a resource policy. */
+    private static final String ROOT_USER = "admin";
+
+    private static final int MOST_POLICIES = 1024;
+
+    private final Authentication users;
+    private final ItemStore store;
+    private final Resources resources;
+    private final Permissions anonymous;
+    private final Map<String, Policy> parsed = new ConcurrentHashMap<>();
+
+    public ResourceAuthentication(Authentication users, ItemStore store, Resources resources) {
+        this.users = users;
+        this.store = store;
+        this.resources = resources;
+        this.anonymous = Permissions.of(
+                new Principal(resources.account(), "anonymous"),
+                List.of(BuiltInPolicies.byName().get("full-access")));
+    }
+
+    @Override
+    public Caller authenticate(HttpCall call) {
+        Caller caller = users.authenticate(call);
+        return new Caller(caller.name(), new UnderPolicies(caller.permission(), call));
+    }
+
+    /** The policy of a table is also that of its indexes. Backups and exports have none. */
+    private @Nullable Policy policyOf(String resource) {
+        String path = resources.tableOf(resource);
+        int slash = path == null ? -1 : path.indexOf('/');
+        boolean isStream = slash >= 0 && path.startsWith("/stream/", slash);
+        if (path == null || path.equals("*") || (slash >= 0 && !isStream && !path.startsWith("/index/", slash))) {
+            return null;
+        }
+        TableDefinition table = definition(slash < 0 ? path : path.substring(0, slash));
+        ResourcePolicy policy = table == null
+                ? null
+                : table.settings()
+                        .policies()
+                        .get(isStream ? path.substring(slash + "/stream/".length()) : ResourcePolicy.OF_TABLE);
+        return policy == null ? null : parse(policy.text(), resource);
+    }
+
+    private @Nullable TableDefinition definition(String table) {
+        TableDefinition known = store.knownDefinition(table);
+        try {
+            return known == null ? store.definition(table) : known;
+        } catch (StoreException failure) {
+            if (failure.code() != ErrorCode.RESOURCE_NOT_FOUND) {
+                throw failure;
+            }
+            return null;
+        }
+    }
+
+    private Policy parse(String text, String resource) {
+        if (parsed.size() >= MOST_POLICIES) {
+            parsed.clear();
+        }
+        try {
+            return parsed.computeIfAbsent(text, any -> Policy.parseOfResource(text, null));
+        } catch (PolicyException unreadable) {
+            throw new ServiceException(
+                    ErrorType.ACCESS_DENIED,
+                    "The resource policy of " + resource + " cannot be read; the user " + ROOT_USER + " can delete it");
+        }
+    }
+
+    private final class UnderPolicies implements Permission {
+        private final Permission own;
+        private final HttpCall call;
+
+        UnderPolicies(Permission own, HttpCall call) {
+            this.own = own;
+            this.call = call;
+        }
+
+        private Permission under(@Nullable Policy policy) {
+            return policy == null
+                    ? own
+                    : new PolicyPermission(
+                            (own instanceof PolicyPermission user ? user.permissions() : anonymous).under(policy),
+                            call.peer());
+        }
+
+        private boolean isRoot() {
+            return !(own instanceof PolicyPermission user)
+                    || user.permissions().principal().userName().equals(ROOT_USER);
+        }
+
+        @Override
+        public void check(Access access) {
+            boolean isExempt = access.action() == Action.DELETE_RESOURCE_POLICY && isRoot();
+            under(isExempt ? null : policyOf(access.resource())).check(access);
+        }
+
+        @Override
+        public void checkWholeTable(String resource) {
+            under(policyOf(resource)).checkWholeTable(resource);
+        }
+
+        /** The store renames no table that has a policy. */
+        @Override
+        public void checkRenaming(String oldResource, String newResource) {
+            own.checkRenaming(oldResource, newResource);
+        }
+
+        @Override
+        public void checkKeepsPolicyAccess(String resource, Policy policy) {
+            if (!under(policy).allows(Access.of(Action.PUT_RESOURCE_POLICY, resource))) {
+                throw new ServiceException(
+                        ErrorType.ACCESS_DENIED,
+                        "The new resource policy will not allow you to update the resource policy in the future. To attach it nevertheless, use PutResourcePolicy with ConfirmRemoveSelfResourceAccess");
+            }
+        }
+    }
+}
