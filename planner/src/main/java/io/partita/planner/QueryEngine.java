@@ -90,7 +90,7 @@ public final class QueryEngine implements AutoCloseable {
     /** Sends what a transaction has come down to, as {@link Commit#send} says. */
     public void send(Commit commit, SessionOptions options) {
         try {
-            commit.send(new PatientStore(store, pause, () -> Execution.of(options)));
+            commit.send(PatientStore.forCommit(store, pause, options));
         } catch (QueryException failure) {
             if (!OutdatedPlans.isRefusal(failure)) {
                 throw failure;

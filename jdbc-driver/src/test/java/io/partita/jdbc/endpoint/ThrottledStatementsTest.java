@@ -75,10 +75,32 @@ class ThrottledStatementsTest {
                     .hasMessageContaining("provisioned throughput");
             assertThat(numbers(statement, "SELECT COUNT(*) FROM tiny")).containsExactly(written);
 
-            assertThat(statement.executeUpdate("INSERT INTO tiny VALUES (-1, 'a'), (-2, 'b')"))
-                    .isEqualTo(2);
+            for (int id = 1_000; statement.getWarnings() == null || id == 1_000; id++) {
+                assertThat(statement.executeUpdate("INSERT INTO tiny VALUES (" + id + ", 'a'), (-" + id + ", 'b')"))
+                        .isEqualTo(2);
+            }
             assertThat(statement.getWarnings().getSQLState()).isEqualTo("01P15");
+
+            connection.setAutoCommit(false);
+            statement.executeUpdate("UPSERT INTO tiny VALUES (-1, 'the commit waits')");
+            connection.commit();
+            connection.setAutoCommit(true);
+
+            assertThat(cell(statement, "SHOW CAPACITY tiny", "throttled")).isPositive();
+            assertThat(cell(statement, "SHOW CAPACITY items", "units")).isEqualTo(200);
         }
+    }
+
+    /** A number of the row about writes. */
+    private static long cell(Statement statement, String show, String column) throws SQLException {
+        try (ResultSet rows = statement.executeQuery(show)) {
+            while (rows.next()) {
+                if (rows.getString("direction").equals("write")) {
+                    return rows.getLong(column);
+                }
+            }
+        }
+        throw new AssertionError(show + " has no row about writes");
     }
 
     private static List<Integer> numbers(Statement statement, String query) throws SQLException {

@@ -16,6 +16,8 @@ import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.TransactGetRequest;
 import io.partita.engine.api.request.TransactWriteRequest;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.request.WriteResponse;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
@@ -28,22 +30,28 @@ import java.util.function.Supplier;
  */
 public final class PatientStore extends ForwardingStore {
     private final Workers.Pause pause;
-    private final Supplier<Execution> execution;
+    private final SessionOptions options;
+    private final boolean isForCommit;
+
+    private PatientStore(ItemStore store, Workers.Pause pause, SessionOptions options, boolean isForCommit) {
+        super(store);
+        this.pause = pause;
+        this.options = options;
+        this.isForCommit = isForCommit;
+    }
 
     /** A store for all statements: each call waits as the execution of its thread says. */
     public PatientStore(ItemStore store, Workers.Pause pause) {
-        this(
-                store,
-                pause,
-                () -> CallLimit.current() instanceof Execution current
-                        ? current
-                        : Execution.of(SessionOptions.DEFAULT));
+        this(store, pause, SessionOptions.DEFAULT, false);
     }
 
-    public PatientStore(ItemStore store, Workers.Pause pause, Supplier<Execution> execution) {
-        super(store);
-        this.pause = pause;
-        this.execution = execution;
+    /** A store for the commit of a transaction, which also waits if it comes down to a single write. */
+    public static PatientStore forCommit(ItemStore store, Workers.Pause pause, SessionOptions options) {
+        return new PatientStore(store, pause, options, true);
+    }
+
+    private Execution execution() {
+        return CallLimit.current() instanceof Execution current ? current : Execution.of(options);
     }
 
     private <T> T patiently(Supplier<String> table, boolean isOfMany, Supplier<T> request) {
@@ -55,7 +63,7 @@ public final class PatientStore extends ForwardingStore {
                 if (!CapacityWait.mayCure(failure)) {
                     throw failure;
                 }
-                wait = wait == null ? new CapacityWait(pause, execution.get(), isOfMany) : wait;
+                wait = wait == null ? new CapacityWait(pause, execution(), isOfMany) : wait;
                 if (!pause(wait, table.get())) {
                     throw failure;
                 }
@@ -97,13 +105,17 @@ public final class PatientStore extends ForwardingStore {
     }
 
     @Override
+    public WriteResponse write(WriteRequest request) {
+        return isForCommit ? patiently(request::table, true, () -> super.write(request)) : super.write(request);
+    }
+
+    @Override
     public BatchWriteResponse batchWrite(BatchWriteRequest request) {
         return patiently(() -> request.writes().get(0).table(), true, () -> super.batchWrite(request));
     }
 
     @Override
     public Consumed commit(TransactWriteRequest request) {
-        return patiently(
-                () -> request.writes().get(0).table(), request.writes().size() > 1, () -> super.commit(request));
+        return patiently(() -> request.writes().get(0).table(), true, () -> super.commit(request));
     }
 }

@@ -10,6 +10,7 @@ import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.ResourcePolicy;
 import io.partita.engine.api.table.StreamSettings;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
@@ -128,15 +129,25 @@ public final class DatabaseRestore {
         if (!settings.withStream(StreamSettings.NONE).equals(TableSettings.DEFAULT)) {
             store.updateTable(new TableUpdate.Configure(name, settings));
         }
-        if (!settings.capacity().maxima().isEmpty()) {
+        if (!settings.capacity().maxima().isEmpty()
+                || !settings.capacity().warm().isEmpty()) {
             store.updateTable(new TableUpdate.ChangeCapacity(
-                    name, new CapacityChange(null, Map.of(), settings.capacity().maxima(), Map.of())));
+                    name,
+                    new CapacityChange(
+                            null,
+                            Map.of(),
+                            settings.capacity().maxima(),
+                            settings.capacity().warm())));
         }
         settings.capacity().targets().forEach((dimension, target) -> {
             if (settings.throughput() != null) {
                 store.updateTable(new TableUpdate.Scale(name, dimension, target));
             }
         });
+        ResourcePolicy policy = settings.policies().get(ResourcePolicy.OF_TABLE);
+        if (policy != null) {
+            store.updateTable(new TableUpdate.SetPolicy(name, ResourcePolicy.OF_TABLE, policy.text(), null));
+        }
         if (settings.stream().isOn()) {
             store.updateTable(
                     new TableUpdate.SwitchStream(name, settings.stream().view()));

@@ -107,7 +107,7 @@ class ThrottlingOverHttpTest {
         assertThat(send("GetItem", "{\"TableName\":\"tiny\",\"Key\":" + item + "}"))
                 .isEqualTo("{}");
         assertThat(server.management("/metrics").body())
-                .containsPattern("partita_throttled_total\\{direction=\"write\"[^}]*} [1-9]");
+                .containsPattern("partita_throttled_total\\{[^}]*direction=\"write\"[^}]*} [1-9]");
     }
 
     @Test

@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store that meters the requests of its clients, and throttles them if its options say so. A refusal comes before any log or other node is asked, so
+ * A store that meters the requests of its clients, and throttles them if its options say so. A refusal comes before any partition is asked, so
  * a throttled write has written nothing and costs other tables next to nothing. Index maintenance, expiry and backups do not pass through here. Safe
  * for any number of threads.
  */
@@ -235,7 +235,15 @@ public final class CapacityStore extends ForwardingStore {
                 : request.writes().stream()
                         .map(write -> admission.write(write, 2))
                         .toList();
-        admission.admitTogether(claims);
+        try {
+            admission.admitTogether(claims);
+        } catch (StoreException refusal) {
+            // A refusal says that nothing was written, which is false for the repeat of a committed transaction.
+            if (!store.isRepeat(request, limit)) {
+                throw refusal;
+            }
+            return store.transactWrite(request, limit);
+        }
         TransactWriteResponse response = unlessFailed(claims, () -> store.transactWrite(request, limit));
         settle(claims, i -> response.writes().get(i).consumed());
         return response;

@@ -75,6 +75,10 @@ final class TokenBuckets {
             pool += filled - shares[i];
             limits[i] = Math.min(limits[i] + seconds * rates.partitionUnits(), rates.partitionUnits());
         }
+        // Debts are paid before the pool overflows, or a hot partition would repay them from its own share alone.
+        for (int i = 0; i < shares.length; i++) {
+            take(i, 0);
+        }
         pool = Math.min(pool, rates.units() * rates.poolSeconds());
     }
 

@@ -156,11 +156,19 @@ public final class Catalog {
         return with(next, new Table(id, definition, revision, partitions, indexes));
     }
 
-    public Catalog withoutTable(Table table) {
+    private Catalog withoutTable(Table table) {
         Map<Integer, Table> others = new HashMap<>(byId);
         others.remove(table.id());
         return new Catalog(
                 new Counters(counters.nextId(), counters.version() + 1), tombstones, others.values(), streams);
+    }
+
+    /** Without a dropped table. Resource policies end with their table, so the streams that they guard end too. */
+    public Catalog withDropped(Table table) {
+        Catalog next = withoutTable(table);
+        return table.definition().settings().policies().isEmpty()
+                ? next
+                : new Catalog(next.counters, tombstones, next.tables, streams.without(table.name()));
     }
 
     /** With a copy of a table as another catalog has it, in the place of the one that was here. */

@@ -59,6 +59,11 @@ public record TableStreams(List<TableStream> all) {
         return new TableStreams(next);
     }
 
+    TableStreams without(String table) {
+        return new TableStreams(
+                all.stream().filter(stream -> !stream.name().equals(table)).toList());
+    }
+
     /** Without expired shards, and without the streams that have no others. */
     public TableStreams aged(long nowMillis) {
         return new TableStreams(all.stream()

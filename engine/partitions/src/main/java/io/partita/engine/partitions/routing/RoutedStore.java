@@ -181,6 +181,11 @@ public final class RoutedStore implements ItemStore {
         return transactionWrites.write(request, limit);
     }
 
+    /** Whether a transaction repeats one that was committed, or may still be. This costs a command of the log. */
+    public boolean isRepeat(TransactWriteRequest request, TransactionLimit limit) {
+        return transactionWrites.isRepeat(request, limit);
+    }
+
     @Override
     public List<GetResponse> transactGet(TransactGetRequest request) {
         coordinator.checkAllowed();

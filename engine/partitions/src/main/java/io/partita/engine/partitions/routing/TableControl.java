@@ -6,6 +6,7 @@ import io.partita.engine.api.capacity.ScalingTarget;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.stream.StreamId;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.ResourcePolicy;
 import io.partita.engine.api.table.SchemaAttempts;
@@ -126,7 +127,7 @@ public final class TableControl {
                     table -> CapacityRules.withTarget(table.definition(), scale.dimension(), scale.target(), now()));
         } else if (update instanceof TableUpdate.SetPolicy policy) {
             requireCommitTimes("Resource policies need");
-            reconfigure(policy.table(), table -> withPolicy(table.definition().settings(), policy));
+            reconfigure(policy.table(), table -> withPolicy(table, policy));
         }
         return changed(update.table());
     }
@@ -143,8 +144,7 @@ public final class TableControl {
             if (table.schemaVersion() != alter.version()) {
                 return false;
             }
-            if (!alter.name().equals(table.name())
-                    && !table.definition().settings().policies().isEmpty()) {
+            if (!alter.name().equals(table.name()) && !livePolicies(table).isEmpty()) {
                 throw StoreException.validation("Table " + table.name()
                         + " has a resource policy, which would not apply under another name; delete the policy first");
             }
@@ -202,8 +202,18 @@ public final class TableControl {
         return Instant.ofEpochMilli(clock.millis());
     }
 
-    private TableSettings withPolicy(TableSettings settings, TableUpdate.SetPolicy change) {
-        Map<String, ResourcePolicy> policies = new HashMap<>(settings.policies());
+    /** The policies of a table, without those of streams that have expired. */
+    private Map<String, ResourcePolicy> livePolicies(Table table) {
+        Map<String, ResourcePolicy> policies =
+                new HashMap<>(table.definition().settings().policies());
+        policies.keySet()
+                .removeIf(label -> !label.equals(ResourcePolicy.OF_TABLE)
+                        && catalog.catalog().streams().find(new StreamId(table.name(), label)) == null);
+        return policies;
+    }
+
+    private TableSettings withPolicy(Table table, TableUpdate.SetPolicy change) {
+        Map<String, ResourcePolicy> policies = livePolicies(table);
         ResourcePolicy old = policies.remove(change.stream());
         long revision = old == null ? 0 : old.revision();
         if (change.expected() != null && change.expected() != revision) {
@@ -215,7 +225,7 @@ public final class TableControl {
                             ? old
                             : new ResourcePolicy(change.text(), Math.max(clock.millis(), revision + 1)));
         }
-        return settings.withPolicies(policies);
+        return table.definition().settings().withPolicies(policies);
     }
 
     /** @throws StoreException NOT_SUPPORTED if one of these settings is given while a node has an older release */

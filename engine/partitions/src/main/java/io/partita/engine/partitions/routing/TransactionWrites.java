@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -74,14 +75,25 @@ final class TransactionWrites {
         }
     }
 
+    /** Whether a request repeats one that was committed, or may still be. */
+    boolean isRepeat(TransactWriteRequest request, TransactionLimit limit) {
+        return request.token() != null
+                && tables.following(() -> coordinator.knows(
+                        Objects.requireNonNull(repeatable(request.token(), parts(prepare(request.writes(), limit))))));
+    }
+
+    private static List<Part> parts(List<PreparedWrite> writes) {
+        return writes.stream()
+                .map(write -> new Part(write.replicaSetId(), write.command()))
+                .toList();
+    }
+
     private TransactWriteResponse writeOnce(TransactWriteRequest request, TransactionLimit limit) {
         List<PreparedWrite> writes = prepare(request.writes(), limit);
         if (writes.size() > TransactWriteRequest.MAX_WRITES) {
             checkStoredSize(writes, limit);
         }
-        List<Part> parts = writes.stream()
-                .map(write -> new Part(write.replicaSetId(), write.command()))
-                .toList();
+        List<Part> parts = parts(writes);
         Result result = coordinator.write(parts, repeatable(request.token(), parts), ranges.guards(request.reads()));
         if (result instanceof Result.WrittenTogether together) {
             List<WriteResponse> responses = new ArrayList<>(writes.size());

@@ -19,11 +19,13 @@ import io.partita.engine.partitions.replicaset.ReplicaSets;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Commits transactions that this process was asked for. Safe for any number of threads if the random generator is. */
@@ -131,12 +133,24 @@ public final class Coordinator {
         Integer earlier = homes.earlierOf(request.token());
         Result known = earlier == null
                 ? Result.Done.DONE
-                : settling(
-                        new TokenHome(request, earlier, homes.epoch()),
-                        home -> ledger.open(earlier, home.step(new TransactionCommand.CheckToken(request))));
+                : settling(new TokenHome(request, earlier, homes.epoch()), this::check);
         return known instanceof Result.Repeated
                 ? known
                 : settling(new TokenHome(request, homes.of(request.token()), homes.epoch()), attempt);
+    }
+
+    /** Whether a request with this token was committed, or may still be. */
+    public boolean knows(RepeatableRequest request) {
+        ClusterState state = cluster.get();
+        TokenHomes homes = state.tokenHomes();
+        return state.featureLevel() >= FeatureLevel.COMMIT_TIMES
+                && Stream.of(homes.earlierOf(request.token()), homes.of(request.token()))
+                        .filter(Objects::nonNull)
+                        .anyMatch(id -> !(check(new TokenHome(request, id, homes.epoch())) instanceof Result.Done));
+    }
+
+    private Result check(TokenHome home) {
+        return ledger.open(home.replicaSetId(), home.step(new TransactionCommand.CheckToken(home.request())));
     }
 
     /** Makes an attempt, and another one after it has ended the claim of an earlier request. */

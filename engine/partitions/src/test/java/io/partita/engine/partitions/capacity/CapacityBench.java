@@ -20,6 +20,7 @@ import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSettings;
+import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.PartitionMap;
 import io.partita.engine.partitions.catalog.Placement;
 import io.partita.engine.partitions.command.CatalogCommand;
@@ -123,6 +124,10 @@ final class CapacityBench implements AutoCloseable {
 
     TableSettings settings() {
         return store().definition(TABLE).settings();
+    }
+
+    Catalog catalog() {
+        return replica.catalog();
     }
 
     PartitionMap partitions() {

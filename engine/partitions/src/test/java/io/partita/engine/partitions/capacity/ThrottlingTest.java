@@ -35,11 +35,15 @@ import io.partita.engine.api.request.BatchWriteRequest;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.ReadOptions;
+import io.partita.engine.api.request.RequestToken;
+import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.IndexProjection;
+import io.partita.engine.api.table.ResourcePolicy;
+import io.partita.engine.api.table.StreamView;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
@@ -297,5 +301,38 @@ final class ThrottlingTest {
             bench.date = bench.date.plus(jump);
             assertThat(rates(40, spread(0, 1))[0]).isCloseTo(10, withinPercentage(5));
         }
+    }
+
+    @Test
+    void theRepeatOfACommittedTransactionIsNotRefused() {
+        bench.create(units(1, 1));
+        List<WriteRequest> writes =
+                IntStream.range(0, 10).mapToObj(i -> CapacityBench.put("k" + i)).toList();
+        TransactWriteRequest request = new TransactWriteRequest(writes, new RequestToken("first"));
+        store.transactWrite(request);
+        assertThatThrownBy(() -> store.transactWrite(new TransactWriteRequest(writes, new RequestToken("second"))))
+                .isInstanceOfSatisfying(
+                        StoreException.class,
+                        failure -> assertThat(failure.code()).isEqualTo(ErrorCode.TRANSACTION_CANCELED));
+        assertThat(store.transactWrite(request).consumed().writeUnits()).isZero();
+    }
+
+    @Test
+    void largeItemsOfOneKeyGetAllUnitsOfATableOnDemand() {
+        bench.create(CapacityChange.of(Dimension.TABLE, UnitRates.NONE, new UnitRates(0, 10), UnitRates.NONE));
+        WriteRequest large = new WriteRequest.Put(
+                TABLE, Samples.item("pk", "hot", "text", "x".repeat(102_000)), WriteOptions.DEFAULT);
+        assertThat(rates(500, () -> CapacityBench.refusal(() -> store.write(large)) == null ? 100 : 0)[0])
+                .isCloseTo(10, withinPercentage(5));
+    }
+
+    @Test
+    void theStreamsOfATableWithAPolicyEndWithIt() {
+        bench.create(units(1, 1));
+        store.updateTable(new TableUpdate.SwitchStream(TABLE, StreamView.NEW_IMAGE));
+        store.updateTable(new TableUpdate.SetPolicy(TABLE, ResourcePolicy.OF_TABLE, "{}", null));
+        assertThat(bench.catalog().streams().all()).hasSize(1);
+        store.deleteTable(TABLE);
+        assertThat(bench.catalog().streams().all()).isEmpty();
     }
 }

@@ -99,7 +99,7 @@ final class CatalogEncodingTest {
                 .withTable(definition("first"), CREATED, 2, Placement.EMBEDDED)
                 .withTable(definition("second"), CREATED, 2, Placement.EMBEDDED);
         write(Catalog.EMPTY, two);
-        Catalog one = two.withoutTable(table(two, "first"));
+        Catalog one = two.withDropped(table(two, "first"));
         WriteBatch batch = new WriteBatch();
         CatalogEncoding.write(batch, two, one);
         // The counters, the row of the table that is gone, and that nothing has been given up.
@@ -115,7 +115,7 @@ final class CatalogEncodingTest {
         Catalog catalog = Catalog.EMPTY.withTable(definition("table"), CREATED, 3, Placement.EMBEDDED);
         int first = table(catalog, "table").id();
         int partition = table(catalog, "table").partitions().partitions().get(0).id();
-        Catalog again = catalog.withoutTable(table(catalog, "table"))
+        Catalog again = catalog.withDropped(table(catalog, "table"))
                 .withTable(definition("table"), CREATED, 3, Placement.EMBEDDED);
         assertThat(table(again, "table").id()).isGreaterThan(first);
         assertThat(again.place(partition)).isNull();

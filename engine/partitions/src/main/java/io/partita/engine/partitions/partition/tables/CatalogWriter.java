@@ -139,7 +139,7 @@ public final class CatalogWriter {
     }
 
     private void dropTable(Table table) {
-        catalog.stage(catalog.staged().withoutTable(table));
+        catalog.stage(catalog.staged().withDropped(table));
         removal.table(table);
     }
 
