@@ -126,7 +126,9 @@ final class RandomStatements {
                 dice.chance(50)
                         ? new Statement.ShowBackups(dice.maybe(50, dice::name), NONE)
                         : new Statement.ShowCapacity(
-                                Statement.CapacityView.values()[dice.number(3)], dice.maybe(50, dice::name), NONE);
+                                List.of(Statement.CapacityView.values()).get(dice.number(3)),
+                                dice.maybe(50, dice::name),
+                                NONE);
             case 3 ->
                 new Statement.Restore(
                         dice.name(),

@@ -54,7 +54,7 @@ public final class CapacityEncoding {
                                                 "cause", AttributeValue.of(activity.cause()))))));
     }
 
-    /** @throws IllegalArgumentException if the document is something else, as all methods here that read one */
+    /** Reads a document. Like all methods here that read one, it throws IllegalArgumentException if the document is something else. */
     public static CapacitySettings settings(StoredMap document) {
         return new CapacitySettings(
                 rates(document.documents("maxima")),

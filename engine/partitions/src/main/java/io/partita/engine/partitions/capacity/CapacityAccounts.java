@@ -91,7 +91,7 @@ final class CapacityAccounts {
         long second = seconds();
         List<UsageReport> reports = new ArrayList<>();
         for (Map<Integer, CapacityAccount> ofDirection : accounts.values()) {
-            for (CapacityAccount account : ofDirection.values()) {
+            for (CapacityAccount account : List.copyOf(ofDirection.values())) {
                 UsageReport report = account.endRound(second);
                 Table table = catalog.table(account.table);
                 if (report != null) {

@@ -95,7 +95,7 @@ public final class RoutedStore implements ItemStore {
         return itemReads.batchGet(request);
     }
 
-    /** @throws StoreException if {@link #batchGet} would refuse the request as a whole */
+    /** Throws if {@link #batchGet} would refuse the request as a whole. */
     public void check(BatchGetRequest request) {
         itemReads.checked(request);
     }

@@ -228,7 +228,7 @@ final class ThrottlingTest {
                 IntStream.range(0, 200).mapToObj(i -> put("large" + i)).toList(), null);
         assertThatThrownBy(() -> store.commit(large)).hasMessageStartingWith(RefusalTexts.BEYOND_CAPACITY);
         assertThat(store.describeTable(TABLE).size().items()).isEqualTo(40);
-        bench.idle(Duration.ofSeconds(120));
+        bench.idle(Duration.ofMinutes(2));
         assertThat(store.commit(large).writeUnits()).isEqualTo(400);
     }
 

@@ -43,7 +43,7 @@ public record MissingOperation(String name, String feature) implements Operation
                 .toList();
     }
 
-    /** @param feature what the server lacks, perhaps with a cure */
+    /** The operations of a feature that the server lacks; its words may end with a cure. */
     public static List<Operation> of(String feature, String... names) {
         return Stream.of(names)
                 .<Operation>map(name -> new MissingOperation(name, feature))

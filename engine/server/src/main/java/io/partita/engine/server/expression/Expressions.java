@@ -184,7 +184,7 @@ public final class Expressions {
         }
     }
 
-    /** @throws ServiceException VALIDATION if an operand of list_append is another one, which the service refuses */
+    /** Refuses list_append as an operand of list_append, as the service does. */
     public static void checkAppends(Update update) {
         for (Update.Action action : update.actions()) {
             Update.Value value = action instanceof Update.SetTo set ? set.value() : null;
