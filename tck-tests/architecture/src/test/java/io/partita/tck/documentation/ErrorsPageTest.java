@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.error.Throttling;
 import io.partita.engine.server.error.CancellationReason;
 import io.partita.engine.server.error.ErrorType;
 import io.partita.jdbc.error.SqlErrors;
@@ -44,6 +45,7 @@ class ErrorsPageTest {
                 Warning.HIDDEN_ATTRIBUTE,
                 Warning.NOT_ATOMIC,
                 Warning.NOT_LOCKED,
+                Warning.THROTTLED,
                 Warning.SHORT_NAME,
                 Warning.IMPLIED_KEY,
                 Warning.COMMITTED_FIRST,
@@ -70,6 +72,10 @@ class ErrorsPageTest {
             reasons.add(CancellationReason.of(new StoreException(code, "of the store"))
                     .code());
         }
+
+        reasons.add(CancellationReason.of(
+                        new StoreException(new Throttling(Throttling.Cause.PROVISIONED, true, "table", null, true)))
+                .code());
 
         assertThat(rows("## Codes within an answer")).isEqualTo(reasons);
     }
