@@ -3,6 +3,8 @@ package io.partita.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.engine.api.backup.RestoreRequest;
+import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.table.ResourcePolicy;
 import io.partita.jdbc.open.ConnectionUrl;
 import io.partita.jdbc.open.SharedStores;
 import io.partita.jdbc.open.StoreLease;
@@ -100,6 +102,32 @@ final class BackupCommandTest {
     }
 
     @Test
+    void aRestoredDatabaseHasItsCapacityAndItsResourcePolicies() throws SQLException {
+        Path restored = directory.resolve("restored");
+        sql(
+                data,
+                "ALTER TABLE notes SET (read_units = 50, min_write_units = 5, max_write_units = 20); ALTER TABLE orders SET (max_read_units = 7)");
+        try (StoreLease lease = lease(data)) {
+            lease.items().updateTable(new TableUpdate.SetPolicy("notes", ResourcePolicy.OF_TABLE, "{}", null));
+        }
+        done("backup", "create", "--url", data);
+        done("backup", "restore", "--archive", archive, "--url", restored);
+
+        String shown = "SHOW CREATE TABLE notes; SHOW CREATE TABLE orders";
+        // The warm throughput grows again with use.
+        assertThat(sql(restored, shown)).isEqualTo(sql(data, shown).replaceAll(", warm_\\w+ = \\d+", ""));
+        try (StoreLease lease = lease("jdbc:partita:file:" + restored)) {
+            assertThat(lease.items().definition("notes").settings().policies())
+                    .containsOnlyKeys(ResourcePolicy.OF_TABLE);
+        }
+    }
+
+    private static StoreLease lease(String url) throws SQLException {
+        return SharedStores.OF_THIS_JVM.lease(
+                ConnectionUrl.parse(url, new Properties()).target());
+    }
+
+    @Test
     void aTableThatIsRestoredAloneGoesOnWithItsNumbers() {
         Path restored = directory.resolve("restored");
         done("backup", "restore", "orders", "--archive", archive, "--url", restored);
@@ -122,8 +150,7 @@ final class BackupCommandTest {
 
     @Test
     void aTableThatTheStoreHasRestoredKeepsTheSequenceOfItsSource() throws SQLException {
-        try (StoreLease lease = SharedStores.OF_THIS_JVM.lease(
-                ConnectionUrl.parse(data, new Properties()).target())) {
+        try (StoreLease lease = lease(data)) {
             lease.items().backups().restore(RestoreRequest.at("orders", null, "newer"));
         }
 

@@ -129,25 +129,16 @@ public final class DatabaseRestore {
         if (!settings.withStream(StreamSettings.NONE).equals(TableSettings.DEFAULT)) {
             store.updateTable(new TableUpdate.Configure(name, settings));
         }
-        if (!settings.capacity().maxima().isEmpty()
-                || !settings.capacity().warm().isEmpty()) {
+        if (!settings.capacity().maxima().isEmpty()) {
             store.updateTable(new TableUpdate.ChangeCapacity(
-                    name,
-                    new CapacityChange(
-                            null,
-                            Map.of(),
-                            settings.capacity().maxima(),
-                            settings.capacity().warm())));
+                    name, new CapacityChange(null, Map.of(), settings.capacity().maxima(), Map.of())));
         }
         settings.capacity().targets().forEach((dimension, target) -> {
             if (settings.throughput() != null) {
                 store.updateTable(new TableUpdate.Scale(name, dimension, target));
             }
         });
-        ResourcePolicy policy = settings.policies().get(ResourcePolicy.OF_TABLE);
-        if (policy != null) {
-            store.updateTable(new TableUpdate.SetPolicy(name, ResourcePolicy.OF_TABLE, policy.text(), null));
-        }
+
         if (settings.stream().isOn()) {
             store.updateTable(
                     new TableUpdate.SwitchStream(name, settings.stream().view()));
@@ -157,6 +148,11 @@ public final class DatabaseRestore {
         }
         if (source.recoveryDays() > 0) {
             store.backups().keepHistory(name, source.recoveryDays());
+        }
+        // Last, because it may deny the other changes.
+        ResourcePolicy policy = settings.policies().get(ResourcePolicy.OF_TABLE);
+        if (policy != null) {
+            store.updateTable(new TableUpdate.SetPolicy(name, ResourcePolicy.OF_TABLE, policy.text(), null));
         }
     }
 }
