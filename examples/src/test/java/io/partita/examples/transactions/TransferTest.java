@@ -150,9 +150,9 @@ class TransferTest {
 
     @Test
     void jdbiDecidesByWhatItHasRead() throws Exception {
-        atOnce(() -> JdbiTransfer.transfer(pool, "ann", "bob", 7), () -> JdbiTransfer.transfer(pool, "bob", "ann", 7));
-        assertThat(Accounts.balances(pool)).isEqualTo("ann 30, bob 170");
-        assertThat(JdbiTransfer.transfer(pool, "ann", "bob", 31)).isFalse();
-        assertThat(Accounts.balances(pool)).isEqualTo("ann 30, bob 170");
+        atOnce(() -> JdbiTransfer.transfer(pool, "ann", "bob", 4), () -> JdbiTransfer.transfer(pool, "bob", "ann", 4));
+        assertThat(Accounts.balances(pool)).isEqualTo("ann 60, bob 140");
+        assertThat(JdbiTransfer.transfer(pool, "ann", "bob", 61)).isFalse();
+        assertThat(Accounts.balances(pool)).isEqualTo("ann 60, bob 140");
     }
 }
