@@ -288,4 +288,15 @@ final class ShareCommitTest {
                 .isEqualTo(ErrorCode.UNAVAILABLE);
         assertDone(1, null);
     }
+
+    @Test
+    void theFirstHomeRefusesACoordinatorThatHasMissedTheMoveOfTokens() {
+        cluster.apply(0, new TransactionCommand.InEpoch(1, new TransactionCommand.ReportRemains()));
+        ItemStore stale = cluster.router(cluster.sets::get, ThreeSets.NOW, STATE.withTokenHomes(TokenHomes.INITIAL));
+
+        assertThatThrownBy(() -> stale.commit(request)).isInstanceOf(StoreException.class);
+        assertDone(0, null);
+        router.commit(request);
+        assertDone(1, null);
+    }
 }

@@ -82,7 +82,9 @@ public final class TransactionWriter {
             ledger.enter(home.epoch());
             return dispatch(number, home.step());
         } else if (command instanceof ClaimToken
+                || command instanceof CheckToken
                 || command instanceof BeginTransaction
+                || (command instanceof PrepareShare piece && piece.request() != null)
                 || (command instanceof WriteTogether together && together.request() != null)) {
             ledger.enter(0);
         }
