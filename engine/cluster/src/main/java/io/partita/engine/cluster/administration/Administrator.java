@@ -82,7 +82,7 @@ public final class Administrator {
                         Work.CreateSet.class, formation,
                         Work.CompleteSet.class, completion,
                         Work.ReplaceMember.class, new ReplicaReplacement(metadata, groups),
-                        Work.RebuildMember.class, new ReplicaRebuilding(groups, watch),
+                        Work.RebuildMember.class, new ReplicaRebuilding(metadata, groups, watch),
                         Work.DecommissionNode.class, new NodeRemoval(metadata),
                         Work.RetireSet.class, retirement,
                         Work.MovePartition.class, new PartitionMove(metadata)));

@@ -1,5 +1,6 @@
 package io.partita.engine.cluster.administration;
 
+import io.partita.engine.partitions.command.MetadataCommand;
 import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
@@ -20,10 +21,12 @@ final class ReplicaRebuilding implements Worker {
     /** A node that has been silent for longer may be lost. */
     private static final Duration LONGEST_SILENCE = Duration.ofSeconds(3);
 
+    private final Metadata metadata;
     private final GroupMembership groups;
     private final HeartbeatWatch watch;
 
-    ReplicaRebuilding(GroupMembership groups, HeartbeatWatch watch) {
+    ReplicaRebuilding(Metadata metadata, GroupMembership groups, HeartbeatWatch watch) {
+        this.metadata = metadata;
         this.groups = groups;
         this.watch = watch;
     }
@@ -45,14 +48,23 @@ final class ReplicaRebuilding implements Worker {
                     return new TaskProgress.Waiting("node " + other + " does not answer, and the group needs it first");
                 }
             }
-            groups.change(set.id(), others);
+            changeGroup(set, others);
             return new TaskProgress.Advanced(
                     "the group continues without the damaged replica, and the node deletes it");
         } else if (task.step() == Work.RebuildMember.REMOVAL) {
             return new TaskProgress.Waiting("the node deletes the damaged replica");
         }
-        groups.change(set.id(), set.nodes());
+        changeGroup(set, set.nodes());
         return TaskProgress.Finished.FINISHED;
+    }
+
+    /**
+     * Raises the version of the set first. That fails for a former leader whose state is from before the end of the
+     * task, and which would remove the rebuilt replica again.
+     */
+    private void changeGroup(ReplicaSetMembers set, List<String> nodes) {
+        metadata.change(new MetadataCommand.ChangeSet(set.id(), set.nodes(), set.state(), set.version()));
+        groups.change(set.id(), nodes);
     }
 
     private static boolean isMember(ReplicaSetMembers set, @Nullable ClusterNode node) {

@@ -223,7 +223,7 @@ final class AdministratorTest {
     @Test
     void aDamagedReplicaIsMadeAnewWhereItIs() {
         long seed = Seeds.fresh();
-        for (int run = 0; run < 10; run++) {
+        for (int run = 0; run < 300; run++) {
             SimulatedCluster cluster = grown(seed + run);
             List<String> nodes = groups.get(1);
             damaged.put(nodes.get(0), List.of(new ReplicaDamage(1, nodes.get(0), false)));
