@@ -246,6 +246,9 @@ abstract class ConnectionState implements Connection, SelfWrapper {
     @Override
     public final @Nullable String getClientInfo(@Nullable String name) throws SQLException {
         requireOpen();
+        if (ClientInfoName.MAY_DROP_ALL.equals(name)) {
+            return String.valueOf(mayDropAll());
+        }
         return name == null ? null : clientInfo.getProperty(name);
     }
 
@@ -287,4 +290,7 @@ abstract class ConnectionState implements Connection, SelfWrapper {
     private static SQLFeatureNotSupportedException procedures() {
         return SqlErrors.unsupported("prepareCall: there are no stored procedures; prepareCall");
     }
+
+    /** Whether dropping every table that the connection lists is known to spare those of other applications. */
+    abstract boolean mayDropAll();
 }

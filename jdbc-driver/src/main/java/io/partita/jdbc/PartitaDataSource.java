@@ -171,6 +171,22 @@ public class PartitaDataSource extends Unwrappable implements DataSource {
         return Integer.parseInt(get(ConnectionProperty.THROTTLE_TIMEOUT));
     }
 
+    public void setTablePrefix(@Nullable String value) {
+        put(properties, ConnectionProperty.TABLE_PREFIX, value);
+    }
+
+    public String getTablePrefix() {
+        return get(ConnectionProperty.TABLE_PREFIX);
+    }
+
+    public void setAllowDropAll(boolean value) {
+        put(properties, ConnectionProperty.ALLOW_DROP_ALL, String.valueOf(value));
+    }
+
+    public boolean isAllowDropAll() {
+        return Boolean.parseBoolean(get(ConnectionProperty.ALLOW_DROP_ALL));
+    }
+
     public void setArchive(@Nullable String value) {
         put(properties, ConnectionProperty.ARCHIVE, value);
     }

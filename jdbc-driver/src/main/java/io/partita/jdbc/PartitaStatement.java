@@ -22,4 +22,19 @@ public interface PartitaStatement extends Statement {
      */
     @Nullable
     String plan() throws SQLException;
+
+    /** Takes the progress of statements that read or rewrite all rows of a table, such as ALTER TABLE. */
+    @FunctionalInterface
+    interface ProgressListener {
+        /**
+         * Called by the executing thread.
+         *
+         * @param task such as {@code checking orders}
+         * @param total an estimate of all rows
+         */
+        void at(String task, long rows, long total);
+    }
+
+    /** Sets the listener of the next executions. */
+    void setProgressListener(ProgressListener listener);
 }

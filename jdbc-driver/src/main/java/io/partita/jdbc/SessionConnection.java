@@ -43,6 +43,7 @@ import org.jspecify.annotations.Nullable;
 final class SessionConnection extends TransactedConnection {
     private final ConnectionUrl url;
     private final StoreLease store;
+    private final QueryEngine engine;
     private final LongSupplier nanoClock;
     private final AtomicBoolean closed = new AtomicBoolean();
     // Weak, because a statement that its user forgot has nothing left to close.
@@ -54,9 +55,11 @@ final class SessionConnection extends TransactedConnection {
     SessionConnection(ConnectionUrl url, StoreLease store, LongSupplier nanoClock) {
         super(
                 url.settings().is(ConnectionProperty.READ_ONLY),
-                new SessionTransactions(store.engine(), url.target(), nanoClock));
+                new SessionTransactions(
+                        store.engine(url.settings().text(ConnectionProperty.TABLE_PREFIX)), url.target(), nanoClock));
         this.url = url;
         this.store = store;
+        this.engine = store.engine(url.settings().text(ConnectionProperty.TABLE_PREFIX));
         this.nanoClock = nanoClock;
         this.settings = url.settings();
         this.options = url.settings().options();
@@ -65,7 +68,14 @@ final class SessionConnection extends TransactedConnection {
     // ---- what statements ask ----
 
     QueryEngine engine() {
-        return store.engine();
+        return engine;
+    }
+
+    @Override
+    boolean mayDropAll() {
+        return settings.is(ConnectionProperty.ALLOW_DROP_ALL)
+                || !settings.text(ConnectionProperty.TABLE_PREFIX).isEmpty()
+                || engine.catalog().isOnPartita();
     }
 
     /** The same object until a property is changed. */

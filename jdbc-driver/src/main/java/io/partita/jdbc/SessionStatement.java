@@ -42,6 +42,7 @@ class SessionStatement extends StatementSettings implements PartitaStatement {
     private final SessionConnection connection;
     private final ReentrantLock lock = new ReentrantLock();
     private volatile @Nullable Execution execution;
+    private volatile ProgressListener progressListener = (task, rows, total) -> {};
     private volatile boolean closed;
     private volatile boolean closesOnCompletion;
     private @Nullable CursorResultSet results;
@@ -185,6 +186,8 @@ class SessionStatement extends StatementSettings implements PartitaStatement {
         keys = null;
         Execution begun =
                 newExecution(connection.options(), connection.settings().timeZone(), connection.nanoClock());
+        ProgressListener listener = progressListener;
+        begun.onProgress(progress -> listener.at(progress.task(), progress.rows(), progress.total()));
         execution = begun;
         return begun;
     }
@@ -604,5 +607,10 @@ class SessionStatement extends StatementSettings implements PartitaStatement {
     @Override
     public final String enquoteNCharLiteral(@Nullable String text) throws SQLException {
         return Quoting.literal(text);
+    }
+
+    @Override
+    public final void setProgressListener(ProgressListener listener) {
+        progressListener = listener;
     }
 }

@@ -104,7 +104,48 @@ final class StoreMetaData extends EmptyListings {
     @Override
     public ResultSet getPrimaryKeys(@Nullable String catalog, @Nullable String schema, @Nullable String table)
             throws SQLException {
-        return list(catalog, schema, ListingColumns.PRIMARY_KEYS, tables -> tables.primaryKeys(table));
+        return list(
+                catalog,
+                schema,
+                ListingColumns.PRIMARY_KEYS,
+                tables -> tables.keys().primaryKeys(table));
+    }
+
+    @Override
+    public ResultSet getImportedKeys(@Nullable String catalog, @Nullable String schema, @Nullable String table)
+            throws SQLException {
+        return list(
+                catalog,
+                schema,
+                ListingColumns.FOREIGN_KEYS,
+                tables -> tables.keys().importedKeys(table));
+    }
+
+    @Override
+    public ResultSet getExportedKeys(@Nullable String catalog, @Nullable String schema, @Nullable String table)
+            throws SQLException {
+        return list(
+                catalog,
+                schema,
+                ListingColumns.FOREIGN_KEYS,
+                tables -> tables.keys().exportedKeys(table));
+    }
+
+    @Override
+    public ResultSet getCrossReference(
+            @Nullable String parentCatalog,
+            @Nullable String parentSchema,
+            @Nullable String parentTable,
+            @Nullable String foreignCatalog,
+            @Nullable String foreignSchema,
+            @Nullable String foreignTable)
+            throws SQLException {
+        boolean isHere = SearchPattern.matchesNothing(parentCatalog) && SearchPattern.matchesNothing(parentSchema);
+        return list(
+                foreignCatalog,
+                foreignSchema,
+                ListingColumns.FOREIGN_KEYS,
+                tables -> tables.keys().crossReference(isHere ? parentTable : null, foreignTable));
     }
 
     @Override
@@ -115,7 +156,11 @@ final class StoreMetaData extends EmptyListings {
             boolean unique,
             boolean approximate)
             throws SQLException {
-        return list(catalog, schema, ListingColumns.INDEX_INFO, tables -> tables.indexes(table, unique));
+        return list(
+                catalog,
+                schema,
+                ListingColumns.INDEX_INFO,
+                tables -> tables.keys().indexes(table, unique));
     }
 
     @Override

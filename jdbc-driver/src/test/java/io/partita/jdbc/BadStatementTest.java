@@ -41,7 +41,7 @@ class BadStatementTest {
         DROP TABLE nowhere                                           | 42P01 | there is no table "nowhere"
         DROP INDEX nope ON orders                                    | 42704 | has no index nope
         CREATE TABLE orders (id STRING PARTITION KEY)                | 42P07 | already
-        CREATE TABLE other (id BOOLEAN)                              | 42000 | PARTITION KEY
+        CREATE TABLE other (id BOOLEAN PARTITION KEY)                | 42000 | key column id
         SELECT nothing(1) AS x                                       | 42883 | no function nothing
         SELECT * FROM orders                                         | 54P01 | SCAN(allow)
         SELECT * FROM orders WHERE customer = 1                      | 42804 | write a string

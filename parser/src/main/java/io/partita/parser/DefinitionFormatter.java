@@ -1,75 +1,26 @@
 package io.partita.parser;
 
+import io.partita.parser.syntax.ConstraintClause;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Statement;
-import io.partita.parser.syntax.Statement.AddColumn;
-import io.partita.parser.syntax.Statement.AddIndex;
 import io.partita.parser.syntax.Statement.AlterTable;
-import io.partita.parser.syntax.Statement.Alteration;
 import io.partita.parser.syntax.Statement.ColumnDeclaration;
 import io.partita.parser.syntax.Statement.CreateIndex;
 import io.partita.parser.syntax.Statement.CreateSequence;
 import io.partita.parser.syntax.Statement.CreateTable;
 import io.partita.parser.syntax.Statement.CreateView;
-import io.partita.parser.syntax.Statement.DropColumn;
 import io.partita.parser.syntax.Statement.DropIndex;
-import io.partita.parser.syntax.Statement.DropNotNull;
-import io.partita.parser.syntax.Statement.DropTableIndex;
 import io.partita.parser.syntax.Statement.IndexColumn;
 import io.partita.parser.syntax.Statement.IndexDeclaration;
 import io.partita.parser.syntax.Statement.IndexKind;
-import io.partita.parser.syntax.Statement.KeyConstraint;
 import io.partita.parser.syntax.Statement.KeyRole;
 import io.partita.parser.syntax.Statement.Numbering;
 import io.partita.parser.syntax.Statement.Option;
 import io.partita.parser.syntax.Statement.ProjectionClause;
-import io.partita.parser.syntax.Statement.RenameTo;
-import io.partita.parser.syntax.Statement.SetDefault;
-import io.partita.parser.syntax.Statement.SetOptions;
 import java.util.List;
 
 /** The statements that define tables, indexes and views. */
 final class DefinitionFormatter {
-    private static final Dispatch<DefinitionFormatter, Alteration> ALTERATIONS =
-            Dispatch.<DefinitionFormatter, Alteration>over(Alteration.class)
-                    .on(AddColumn.class, (f, add) -> {
-                        f.sql.add("ADD COLUMN ");
-                        f.column(add.column());
-                    })
-                    .on(DropColumn.class, (f, drop) -> f.sql.add("DROP COLUMN ").name(drop.column()))
-                    .on(AddIndex.class, (f, add) -> {
-                        f.sql.add("ADD ");
-                        f.index(add.index());
-                    })
-                    .on(
-                            DropTableIndex.class,
-                            (f, drop) -> f.sql.add("DROP INDEX ").name(drop.index()))
-                    .on(SetOptions.class, (f, set) -> {
-                        f.sql.add("SET ");
-                        f.options(set.options());
-                    })
-                    .on(Statement.SetIndexOptions.class, (f, set) -> {
-                        f.sql.add("ALTER INDEX ").name(set.index()).add(" SET ");
-                        f.options(set.options());
-                    })
-                    .on(RenameTo.class, (f, rename) -> f.sql.add("RENAME TO ").name(rename.name()))
-                    .on(
-                            KeyConstraint.class,
-                            (f, key) -> f.sql.add(key.primary() ? "ADD PRIMARY KEY" : "ADD UNIQUE")
-                                    .columns(key.columns()))
-                    .on(SetDefault.class, (f, set) -> {
-                        f.sql.add("ALTER COLUMN ")
-                                .name(set.column())
-                                .add(set.value().isPresent() ? " SET" : " DROP DEFAULT");
-                        set.value().ifPresent(f::defaultValue);
-                    })
-                    .on(
-                            DropNotNull.class,
-                            (f, drop) -> f.sql.add("ALTER COLUMN ")
-                                    .name(drop.column())
-                                    .add(" DROP NOT NULL"))
-                    .complete();
-
     private final Formatters formatters;
     private final SqlText sql;
 
@@ -85,52 +36,92 @@ final class DefinitionFormatter {
                 .add(" (");
         int start = sql.length();
         sql.list(table.columns(), this::column);
-        if (!table.primaryKey().isEmpty()) {
+        for (ConstraintClause constraint : table.constraints()) {
             separate(start);
-            sql.add("PRIMARY KEY").columns(table.primaryKey());
-        }
-        for (KeyConstraint unique : table.uniqueKeys()) {
-            separate(start);
-            sql.add("UNIQUE").columns(unique.columns());
+            new ConstraintFormatter(formatters).constraint(constraint, true, false);
         }
         for (IndexDeclaration index : table.indexes()) {
             separate(start);
             index(index);
         }
-        sql.add(")");
+        sql.add(")")
+                .addIf(!table.following().isEmpty(), " ")
+                .list(table.following(), new AlterationFormatter(formatters)::alteration);
         with(table.options());
+    }
+
+    void createTableAs(Statement.CreateTableAs table) {
+        sql.add("CREATE TABLE ")
+                .addIf(table.ifNotExists(), "IF NOT EXISTS ")
+                .name(table.table())
+                .columns(table.columns());
+        with(table.options());
+        sql.add(" AS ");
+        formatters.queries().query(table.query());
+        sql.addIf(!table.withData(), " WITH NO DATA");
     }
 
     private void separate(int start) {
         sql.addIf(sql.length() > start, ", ");
     }
 
-    private void column(ColumnDeclaration column) {
+    void column(ColumnDeclaration column) {
         sql.name(column.name()).add(" ").type(column.type());
         column.key().ifPresent(this::keyRole);
-        sql.addIf(column.unique(), " UNIQUE").addIf(column.notNull(), " NOT NULL");
+        sql.addIf(column.notNull(), " NOT NULL");
         column.defaultValue().ifPresent(this::defaultValue);
-        column.identity()
-                .ifPresent(identity -> sql.add(" GENERATED " + (identity.always() ? "ALWAYS" : "BY DEFAULT")
-                        + " AS IDENTITY (" + text(identity.numbering()) + ")"));
+        column.identity().ifPresent(this::identity);
+        sql.addIf(column.stampsUpdates(), " ON UPDATE CURRENT_TIMESTAMP");
+        column.comment().ifPresent(text -> sql.add(" COMMENT ").string(text));
+        column.collations().forEach(collation -> sql.add(" " + collation.text()));
+        for (ConstraintClause constraint : column.constraints()) {
+            sql.add(" ");
+            new ConstraintFormatter(formatters).constraint(constraint, false, false);
+        }
     }
 
-    private void defaultValue(Expression value) {
+    void identity(Statement.Identity identity) {
+        if (identity.generation() == Statement.Generation.AUTO_INCREMENT) {
+            sql.add(" AUTO_INCREMENT");
+            return;
+        }
+        sql.add(" GENERATED " + identity.generation().name().replace('_', ' ') + " AS IDENTITY");
+        int start = sql.length();
+        numbering(identity.numbering());
+        if (sql.length() > start) {
+            sql.parenthesize(start + 1);
+        }
+    }
+
+    void defaultValue(Expression value) {
         sql.add(" DEFAULT ");
         formatters.expressions().expression(value, Strength.SIGN);
     }
 
-    private static String text(Numbering numbering) {
-        return "START WITH " + numbering.start() + " INCREMENT BY " + numbering.increment();
+    private void numbering(Numbering numbering) {
+        numbering.start().ifPresent(number -> sql.add(" START WITH " + number));
+        numbering.increment().ifPresent(number -> sql.add(" INCREMENT BY " + number));
+        numbering.min().ifPresent(number -> sql.add(" MINVALUE " + number));
+        numbering.max().ifPresent(number -> sql.add(" MAXVALUE " + number));
+        numbering.cycles().ifPresent(cycles -> sql.add(cycles ? " CYCLE" : " NO CYCLE"));
+        sql.addIf(
+                numbering.restarts(),
+                " RESTART"
+                        + numbering.restart().map(number -> " WITH " + number).orElse(""));
+        numbering.name().ifPresent(name -> sql.add(" SEQUENCE NAME ").name(name));
+        for (int i = 0; i < numbering.owner().size(); i++) {
+            sql.add(i == 0 ? " OWNED BY " : ".").name(numbering.owner().get(i));
+        }
     }
 
     private void keyRole(KeyRole role) {
         sql.add(" ").add(role.name().replace('_', ' '));
     }
 
-    private void index(IndexDeclaration index) {
+    void index(IndexDeclaration index) {
         kind(index.kind());
-        sql.add("INDEX ").name(index.name());
+        sql.add("INDEX");
+        index.name().ifPresent(name -> sql.add(" ").name(name));
         body(index);
     }
 
@@ -142,10 +133,21 @@ final class DefinitionFormatter {
         sql.add(" (").list(index.columns(), this::indexColumn).add(")");
         index.projection().ifPresent(this::projection);
         with(index.options());
+        index.where().ifPresent(where -> {
+            sql.add(" WHERE ");
+            formatters.expressions().expression(where);
+        });
     }
 
     private void indexColumn(IndexColumn column) {
-        sql.name(column.name());
+        if (column.value() instanceof Expression.PathExpression path
+                && path.steps().isEmpty()) {
+            sql.name(path.root());
+        } else {
+            sql.add("(");
+            formatters.expressions().expression(column.value());
+            sql.add(")");
+        }
         column.type().ifPresent(type -> sql.add(" ").type(type));
         column.key().ifPresent(this::keyRole);
     }
@@ -161,7 +163,7 @@ final class DefinitionFormatter {
         }
     }
 
-    private void options(List<Option> options) {
+    void options(List<Option> options) {
         sql.add("(").list(options, option -> {
             sql.name(option.name()).add(" = ");
             formatters.expressions().expression(option.value(), Strength.SIGN);
@@ -173,7 +175,8 @@ final class DefinitionFormatter {
         sql.add("CREATE ").addIf(create.unique(), "UNIQUE ");
         kind(create.index().kind());
         sql.add("INDEX ").addIf(create.ifNotExists(), "IF NOT EXISTS ");
-        sql.name(create.index().name()).add(" ON ").name(create.table());
+        create.index().name().ifPresent(name -> sql.name(name).add(" "));
+        sql.add("ON ").name(create.table());
         body(create.index());
     }
 
@@ -184,8 +187,11 @@ final class DefinitionFormatter {
     }
 
     void alterTable(AlterTable alter) {
-        sql.add("ALTER TABLE ").name(alter.table()).add(" ");
-        sql.list(alter.alterations(), alteration -> ALTERATIONS.run(this, alteration));
+        sql.add("ALTER TABLE ")
+                .addIf(alter.ifExists(), "IF EXISTS ")
+                .name(alter.table())
+                .add(" ");
+        sql.list(alter.alterations(), new AlterationFormatter(formatters)::alteration);
     }
 
     void comment(Statement.Comment comment) {
@@ -205,6 +211,14 @@ final class DefinitionFormatter {
 
     void createSequence(CreateSequence create) {
         sql.add("CREATE SEQUENCE ").addIf(create.ifNotExists(), "IF NOT EXISTS ");
-        sql.name(create.sequence()).add(" " + text(create.numbering()));
+        sql.name(create.sequence());
+        numbering(create.numbering());
+    }
+
+    void alterSequence(Statement.AlterSequence alter) {
+        sql.add("ALTER SEQUENCE ").addIf(alter.ifExists(), "IF EXISTS ").name(alter.sequence());
+        int start = sql.length();
+        numbering(alter.numbering());
+        sql.addIf(sql.length() == start, " NO CACHE");
     }
 }

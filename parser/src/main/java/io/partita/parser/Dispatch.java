@@ -1,5 +1,6 @@
 package io.partita.parser;
 
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -29,12 +30,16 @@ final class Dispatch<F, T> {
     }
 
     Dispatch<F, T> complete() {
-        for (Class<?> permitted : sealed.getPermittedSubclasses()) {
-            if (!actions.containsKey(permitted)) {
-                throw new IllegalStateException("nothing to do with " + permitted.getSimpleName());
-            }
-        }
+        requireActions(sealed);
         return this;
+    }
+
+    private void requireActions(Class<?> type) {
+        if (type.isSealed()) {
+            Arrays.stream(type.getPermittedSubclasses()).forEach(this::requireActions);
+        } else if (!actions.containsKey(type)) {
+            throw new IllegalStateException("nothing to do with " + type.getSimpleName());
+        }
     }
 
     void run(F actor, T node) {

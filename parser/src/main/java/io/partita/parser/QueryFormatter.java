@@ -80,7 +80,7 @@ final class QueryFormatter {
         }
     }
 
-    private void commonTable(CommonTable table) {
+    void commonTable(CommonTable table) {
         sql.name(table.name()).columns(table.columns()).add(" AS (");
         query(table.query());
         sql.add(")");

@@ -21,7 +21,6 @@ import io.partita.parser.syntax.Statement.ExplainFormat;
 import io.partita.parser.syntax.Statement.Insert;
 import io.partita.parser.syntax.Statement.QueryStatement;
 import io.partita.parser.syntax.Statement.ReleaseSavepoint;
-import io.partita.parser.syntax.Statement.RestartSequence;
 import io.partita.parser.syntax.Statement.Rollback;
 import io.partita.parser.syntax.Statement.RollbackTo;
 import io.partita.parser.syntax.Statement.Savepoint;
@@ -60,7 +59,17 @@ final class StatementDispatch {
                 .on(Delete.class, (f, delete) -> f.formatters.writes().delete(delete))
                 .on(
                         Truncate.class,
-                        (f, truncate) -> f.sql.add("TRUNCATE TABLE ").name(truncate.table()))
+                        (f, truncate) -> f.sql.add("TRUNCATE TABLE ")
+                                .list(truncate.tables(), f.sql::name)
+                                .addIf(truncate.restartsIdentity(), " RESTART IDENTITY")
+                                .addIf(truncate.cascades(), " CASCADE"))
+                .on(Statement.Merge.class, (f, merge) -> f.formatters.writes().merge(merge))
+                .on(Statement.WriteWith.class, (f, with) -> {
+                    f.sql.add("WITH ")
+                            .list(with.with(), f.formatters.queries()::commonTable)
+                            .add(" ");
+                    f.statement(with.write());
+                })
                 .on(Explain.class, StatementDispatch::explain);
     }
 
@@ -79,16 +88,28 @@ final class StatementDispatch {
                         DropTable.class,
                         (f, drop) -> f.sql.add("DROP TABLE ")
                                 .addIf(drop.ifExists(), "IF EXISTS ")
-                                .name(drop.table())
+                                .list(drop.tables(), f.sql::name)
                                 .addIf(drop.dependents() != Dependents.IGNORE, " " + drop.dependents()))
                 .on(
                         CreateSequence.class,
                         (f, create) -> f.formatters.definitions().createSequence(create))
                 .on(
-                        RestartSequence.class,
-                        (f, restart) -> f.sql.add("ALTER SEQUENCE ")
-                                .name(restart.sequence())
-                                .add(" RESTART WITH " + restart.start()))
+                        Statement.AlterSequence.class,
+                        (f, alter) -> f.formatters.definitions().alterSequence(alter))
+                .on(
+                        Statement.CreateTableAs.class,
+                        (f, table) -> f.formatters.definitions().createTableAs(table))
+                .on(
+                        Statement.RenameIndex.class,
+                        (f, rename) -> f.sql.add("ALTER INDEX ")
+                                .addIf(rename.ifExists(), "IF EXISTS ")
+                                .name(rename.index())
+                                .add(" RENAME TO ")
+                                .name(rename.name()))
+                .on(
+                        Statement.CheckTable.class,
+                        (f, check) -> f.sql.add("CHECK TABLE ").name(check.table()))
+                .on(Statement.WithoutEffect.class, (f, statement) -> f.sql.add(statement.text()))
                 .on(
                         DropSequence.class,
                         (f, drop) -> f.sql.add("DROP SEQUENCE ")

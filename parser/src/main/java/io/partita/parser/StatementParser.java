@@ -25,12 +25,21 @@ public final class StatementParser {
      * @throws SyntaxException if the text is not a statement, too long or nested too deeply
      */
     public static Statement parse(String text) {
+        return parse(text, true);
+    }
+
+    /** Parses as {@link #parse} does, but without the quotes and the schema of other databases: {@code "public"."i"} is an index. */
+    public static Statement parsePartiql(String text) {
+        return parse(text, false);
+    }
+
+    private static Statement parse(String text, boolean isSql) {
         if (text.length() > MAX_LENGTH) {
             throw new SyntaxException(
                     "the statement has " + text.length() + " characters; it may have " + MAX_LENGTH, Position.NONE);
         }
         try {
-            return StatementReader.read(text, MAX_DEPTH);
+            return StatementReader.read(text, MAX_DEPTH, isSql);
         } catch (SyntaxFailure e) {
             throw new SyntaxException(e.getMessage(), e.position());
         }

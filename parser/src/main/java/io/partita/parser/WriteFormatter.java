@@ -1,6 +1,9 @@
 package io.partita.parser;
 
 import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Relation;
+import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.Statement.ConflictOf;
 import io.partita.parser.syntax.Statement.Delete;
 import io.partita.parser.syntax.Statement.DoNothing;
@@ -18,6 +21,7 @@ import io.partita.parser.syntax.Statement.SetClause;
 import io.partita.parser.syntax.Statement.Update;
 import io.partita.parser.syntax.Statement.UpdateClause;
 import java.util.List;
+import java.util.Optional;
 
 /** The statements that write items. */
 final class WriteFormatter {
@@ -30,6 +34,8 @@ final class WriteFormatter {
     private static final Dispatch<WriteFormatter, OnConflict> CONFLICTS = Dispatch.<WriteFormatter, OnConflict>over(
                     OnConflict.class)
             .on(ConflictOf.class, WriteFormatter::conflictOf)
+            .on(Statement.ConflictOn.class, WriteFormatter::conflictOn)
+            .on(Statement.DoOverwrite.class, (f, overwrite) -> {})
             .on(DoNothing.class, (f, nothing) -> f.sql.add(" DO NOTHING"))
             .on(DoReplace.class, (f, replace) -> f.sql.add(" DO REPLACE"))
             .on(DoUpdate.class, WriteFormatter::doUpdate)
@@ -49,25 +55,76 @@ final class WriteFormatter {
     }
 
     void insert(Insert insert) {
-        sql.add(insert.kind().name()).add(" ");
+        OnConflict conflict = insert.onConflict().orElse(null);
+        List<Identifier> key = conflict instanceof ConflictOf of ? of.columns() : List.of();
+        boolean isMerge = (conflict instanceof ConflictOf of ? of.action() : conflict) instanceof Statement.DoOverwrite;
+        sql.add(isMerge ? "MERGE " : insert.kind().name() + " ");
         formatters.queries().hints(insert.hints());
         sql.add("INTO ").name(insert.table());
+        sql.columns(
+                insert.source() instanceof InsertRows rows
+                        ? rows.columns()
+                        : insert.source() instanceof InsertQuery query ? query.columns() : List.of());
+        if (isMerge && !key.isEmpty()) {
+            sql.add(" KEY").columns(key);
+        }
+        sql.addIf(insert.overridesIdentity(), " OVERRIDING SYSTEM VALUE");
         SOURCES.run(this, insert.source());
-        insert.onConflict().ifPresent(conflict -> {
+        if (conflict != null && !isMerge) {
             sql.add(" ON CONFLICT");
             CONFLICTS.run(this, conflict);
-        });
+        }
         insert.returning().ifPresent(this::returning);
     }
 
     private void rows(InsertRows rows) {
-        sql.columns(rows.columns()).add(" ");
-        formatters.queries().rows(rows.rows());
+        if (rows.rows().get(0).elements().isEmpty()) {
+            sql.add(" DEFAULT VALUES");
+        } else {
+            sql.add(" ");
+            formatters.queries().rows(rows.rows());
+        }
     }
 
     private void query(InsertQuery source) {
-        sql.columns(source.columns()).add(" ");
+        sql.add(" ");
         formatters.queries().query(source.query());
+    }
+
+    private void conflictOn(Statement.ConflictOn conflict) {
+        sql.add(" ON CONSTRAINT ").name(conflict.constraint());
+        CONFLICTS.run(this, conflict.action());
+    }
+
+    void merge(Statement.Merge merge) {
+        sql.add("MERGE ");
+        formatters.queries().hints(merge.hints());
+        sql.add("INTO ").name(merge.table());
+        merge.alias().ifPresent(alias -> sql.add(" AS ").name(alias));
+        boolean isJoin = merge.source() instanceof Relation.Join;
+        sql.add(" USING ").addIf(isJoin, "(");
+        formatters.relations().from(merge.source());
+        sql.addIf(isJoin, ")");
+        clause(" ON ", merge.on());
+        merge.clauses().forEach(this::mergeClause);
+    }
+
+    private void mergeClause(Statement.MergeClause clause) {
+        sql.add(clause.matched() ? " WHEN MATCHED" : " WHEN NOT MATCHED");
+        clause.condition().ifPresent(condition -> clause(" AND ", condition));
+        sql.add(clause.action() == Statement.MergeAction.NOTHING ? " THEN DO NOTHING" : " THEN " + clause.action());
+        clauses(List.copyOf(clause.assignments()));
+        clause.row().ifPresent(row -> {
+            sql.columns(row.columns());
+            rows(row);
+        });
+    }
+
+    private void others(String word, Optional<Relation> relation) {
+        relation.ifPresent(tables -> {
+            sql.add(word);
+            formatters.relations().from(tables);
+        });
     }
 
     private void conflictOf(ConflictOf conflict) {
@@ -91,6 +148,7 @@ final class WriteFormatter {
         sql.name(update.table());
         update.alias().ifPresent(alias -> sql.add(" AS ").name(alias));
         clauses(update.clauses());
+        others(" FROM ", update.from());
         update.where().ifPresent(where -> clause(" WHERE ", where));
         update.returning().ifPresent(this::returning);
     }
@@ -115,6 +173,7 @@ final class WriteFormatter {
         formatters.queries().hints(delete.hints());
         sql.add("FROM ").name(delete.table());
         delete.alias().ifPresent(alias -> sql.add(" AS ").name(alias));
+        others(" USING ", delete.using());
         delete.where().ifPresent(where -> clause(" WHERE ", where));
         delete.returning().ifPresent(this::returning);
     }

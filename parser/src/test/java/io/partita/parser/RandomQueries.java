@@ -66,7 +66,7 @@ final class RandomQueries {
                 NONE);
     }
 
-    private CommonTable commonTable(int depth) {
+    CommonTable commonTable(int depth) {
         return new CommonTable(dice.name(), dice.list(0, 2, dice::name), query(depth), NONE);
     }
 
@@ -169,7 +169,7 @@ final class RandomQueries {
                 : new Output(expressions.expression(depth), dice.maybe(40, dice::anyName), NONE);
     }
 
-    private Relation relation(int depth) {
+    Relation relation(int depth) {
         if (depth <= 0 || dice.chance(50)) {
             return table();
         }

@@ -2,14 +2,22 @@ package io.partita.parser;
 
 import static io.partita.parser.syntax.Position.NONE;
 
+import io.partita.parser.syntax.Alteration;
+import io.partita.parser.syntax.Alteration.AddColumn;
+import io.partita.parser.syntax.Alteration.AddIndex;
+import io.partita.parser.syntax.Alteration.DropColumn;
+import io.partita.parser.syntax.Alteration.DropTableIndex;
+import io.partita.parser.syntax.Alteration.RenameTo;
+import io.partita.parser.syntax.Alteration.SetDefault;
+import io.partita.parser.syntax.Alteration.SetOptions;
+import io.partita.parser.syntax.ConstraintClause;
+import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Query.Values;
+import io.partita.parser.syntax.Relation;
 import io.partita.parser.syntax.Statement;
-import io.partita.parser.syntax.Statement.AddColumn;
-import io.partita.parser.syntax.Statement.AddIndex;
 import io.partita.parser.syntax.Statement.AlterTable;
-import io.partita.parser.syntax.Statement.Alteration;
 import io.partita.parser.syntax.Statement.Begin;
 import io.partita.parser.syntax.Statement.ColumnDeclaration;
 import io.partita.parser.syntax.Statement.Commit;
@@ -24,12 +32,9 @@ import io.partita.parser.syntax.Statement.Describe;
 import io.partita.parser.syntax.Statement.DoNothing;
 import io.partita.parser.syntax.Statement.DoReplace;
 import io.partita.parser.syntax.Statement.DoUpdate;
-import io.partita.parser.syntax.Statement.DropColumn;
 import io.partita.parser.syntax.Statement.DropIndex;
-import io.partita.parser.syntax.Statement.DropNotNull;
 import io.partita.parser.syntax.Statement.DropSequence;
 import io.partita.parser.syntax.Statement.DropTable;
-import io.partita.parser.syntax.Statement.DropTableIndex;
 import io.partita.parser.syntax.Statement.DropView;
 import io.partita.parser.syntax.Statement.ExistsCheck;
 import io.partita.parser.syntax.Statement.Explain;
@@ -44,7 +49,6 @@ import io.partita.parser.syntax.Statement.InsertQuery;
 import io.partita.parser.syntax.Statement.InsertRows;
 import io.partita.parser.syntax.Statement.InsertSource;
 import io.partita.parser.syntax.Statement.InsertValue;
-import io.partita.parser.syntax.Statement.KeyConstraint;
 import io.partita.parser.syntax.Statement.KeyRole;
 import io.partita.parser.syntax.Statement.Numbering;
 import io.partita.parser.syntax.Statement.OnConflict;
@@ -54,16 +58,12 @@ import io.partita.parser.syntax.Statement.ProjectionKind;
 import io.partita.parser.syntax.Statement.QueryStatement;
 import io.partita.parser.syntax.Statement.ReleaseSavepoint;
 import io.partita.parser.syntax.Statement.RemoveClause;
-import io.partita.parser.syntax.Statement.RenameTo;
-import io.partita.parser.syntax.Statement.RestartSequence;
 import io.partita.parser.syntax.Statement.Returning;
 import io.partita.parser.syntax.Statement.ReturningImage;
 import io.partita.parser.syntax.Statement.Rollback;
 import io.partita.parser.syntax.Statement.RollbackTo;
 import io.partita.parser.syntax.Statement.Savepoint;
 import io.partita.parser.syntax.Statement.SetClause;
-import io.partita.parser.syntax.Statement.SetDefault;
-import io.partita.parser.syntax.Statement.SetOptions;
 import io.partita.parser.syntax.Statement.ShowCreateTable;
 import io.partita.parser.syntax.Statement.ShowCreateView;
 import io.partita.parser.syntax.Statement.ShowFunctions;
@@ -102,7 +102,9 @@ final class RandomStatements {
     }
 
     private Statement data() {
-        return switch (dice.number(8)) {
+        return switch (dice.number(10)) {
+            case 8 -> dice.chance(80) ? merge() : overwrite();
+            case 9 -> new Statement.WriteWith(dice.list(1, 2, () -> queries.commonTable(2)), update(), NONE);
             case 0, 1 -> insert();
             case 2, 3 -> update();
             case 4 ->
@@ -110,10 +112,14 @@ final class RandomStatements {
                         queries.hints(),
                         dice.name(),
                         dice.maybe(30, dice::name),
+                        dice.maybe(20, () -> queries.relation(2)),
                         dice.maybe(80, () -> expressions.expression(DEPTH)),
                         dice.maybe(30, this::returning),
                         NONE);
-            case 5 -> dice.chance(50) ? new Truncate(dice.name(), NONE) : new ExistsCheck(queries.query(DEPTH), NONE);
+            case 5 ->
+                dice.chance(50)
+                        ? new Truncate(dice.list(1, 2, dice::name), dice.chance(30), dice.chance(30), NONE)
+                        : new ExistsCheck(queries.query(DEPTH), NONE);
             default -> dice.chance(20) ? locking() : new QueryStatement(queries.query(DEPTH), NONE);
         };
     }
@@ -167,8 +173,47 @@ final class RandomStatements {
                 queries.hints(),
                 dice.name(),
                 source(),
+                false,
                 dice.maybe(40, this::onConflict),
                 dice.maybe(30, this::returning),
+                NONE);
+    }
+
+    private Statement merge() {
+        return new Statement.Merge(
+                queries.hints(),
+                dice.name(),
+                dice.maybe(50, dice::name),
+                new Relation.Derived(queries.query(2), Optional.of(dice.name()), List.of(), NONE),
+                expressions.expression(2),
+                dice.list(1, 3, this::mergeClause),
+                NONE);
+    }
+
+    private Statement.MergeClause mergeClause() {
+        Statement.MergeAction action = dice.pick(Statement.MergeAction.values());
+        boolean inserts = action == Statement.MergeAction.INSERT;
+        return new Statement.MergeClause(
+                !inserts,
+                dice.maybe(50, () -> expressions.expression(2)),
+                action,
+                action == Statement.MergeAction.UPDATE ? dice.list(1, 2, this::set) : List.of(),
+                inserts
+                        ? Optional.of(new InsertRows(
+                                dice.list(0, 2, dice::name), queries.rows(2).subList(0, 1), NONE))
+                        : Optional.empty(),
+                NONE);
+    }
+
+    private Insert overwrite() {
+        return new Insert(
+                InsertKind.INSERT,
+                List.of(),
+                dice.name(),
+                new InsertRows(dice.list(0, 3, dice::name), queries.rows(2), NONE),
+                false,
+                Optional.of(new ConflictOf(dice.list(1, 2, dice::name), new Statement.DoOverwrite(NONE), NONE)),
+                Optional.empty(),
                 NONE);
     }
 
@@ -191,6 +236,9 @@ final class RandomStatements {
     }
 
     private OnConflict onConflict() {
+        if (dice.chance(10)) {
+            return new Statement.ConflictOn(dice.name(), conflictAction(), NONE);
+        }
         return dice.chance(30) ? new ConflictOf(dice.list(1, 2, dice::name), conflictAction(), NONE) : conflictAction();
     }
 
@@ -212,6 +260,7 @@ final class RandomStatements {
                 dice.name(),
                 dice.maybe(30, dice::name),
                 dice.list(1, 4, this::updateClause),
+                dice.maybe(20, () -> queries.relation(2)),
                 dice.maybe(80, () -> expressions.expression(DEPTH)),
                 dice.maybe(40, this::returning),
                 NONE);
@@ -226,15 +275,29 @@ final class RandomStatements {
     }
 
     private Statement definition() {
-        return switch (dice.number(10)) {
+        return switch (dice.number(13)) {
+            case 10 ->
+                new Statement.CreateTableAs(
+                        dice.chance(30),
+                        dice.name(),
+                        dice.list(0, 2, dice::name),
+                        dice.list(0, 1, this::option),
+                        queries.query(2),
+                        true,
+                        NONE);
+            case 11 ->
+                dice.chance(50)
+                        ? new Statement.CheckTable(dice.name(), NONE)
+                        : new Statement.RenameIndex(dice.chance(30), dice.name(), dice.name(), NONE);
+            case 12 -> new Statement.WithoutEffect("SET client_encoding = 'UTF8'", NONE);
             case 0, 1 ->
                 new CreateTable(
                         dice.chance(30),
                         dice.name(),
                         dice.list(1, 4, this::column),
-                        dice.list(0, 2, dice::name),
-                        dice.list(0, 2, () -> new KeyConstraint(false, dice.list(1, 2, dice::name), NONE)),
+                        dice.list(0, 3, this::constraint),
                         dice.list(0, 2, this::index),
+                        List.of(),
                         dice.list(0, 2, this::option),
                         NONE);
             case 2 -> new CreateIndex(dice.chance(30), dice.chance(30), dice.name(), index(), NONE);
@@ -242,7 +305,7 @@ final class RandomStatements {
                 dice.chance(15)
                         ? new Statement.Comment(
                                 dice.name(), dice.maybe(50, dice::name), dice.maybe(70, () -> "it's"), NONE)
-                        : new AlterTable(dice.name(), dice.list(1, 3, this::alteration), NONE);
+                        : new AlterTable(dice.chance(30), dice.name(), dice.list(1, 3, this::alteration), NONE);
             case 4 ->
                 new CreateView(
                         dice.chance(50),
@@ -253,10 +316,18 @@ final class RandomStatements {
                         NONE);
             case 5 ->
                 dice.chance(50)
-                        ? new DropTable(dice.chance(50), dice.name(), dice.pick(Dependents.values()), NONE)
+                        ? new DropTable(
+                                dice.chance(50), dice.list(1, 2, dice::name), dice.pick(Dependents.values()), NONE)
                         : new DropView(dice.chance(50), dice.name(), NONE);
-            case 6 -> new CreateSequence(dice.chance(50), dice.name(), new Numbering(0, 2, NONE), NONE);
-            case 7 -> dice.chance(50) ? new RestartSequence(dice.name(), 9, NONE) : new ShowSequences(NONE);
+            case 6 -> new CreateSequence(dice.chance(50), dice.name(), numbering(), NONE);
+            case 7 ->
+                dice.chance(50)
+                        ? new Statement.AlterSequence(
+                                dice.chance(30),
+                                dice.name(),
+                                Numbering.restarting(dice.maybe(50, () -> 9L), NONE),
+                                NONE)
+                        : new ShowSequences(NONE);
             case 8 -> new DropSequence(dice.chance(50), dice.name(), NONE);
             default -> new DropIndex(dice.chance(50), dice.name(), dice.maybe(50, dice::name), NONE);
         };
@@ -267,26 +338,66 @@ final class RandomStatements {
                 dice.name(),
                 expressions.type(),
                 dice.maybe(40, () -> dice.pick(KeyRole.values())),
-                dice.chance(20),
                 dice.chance(30),
                 dice.maybe(30, () -> expressions.expression(2)),
-                dice.maybe(20, () -> new Identity(dice.chance(50), new Numbering(7, 50, NONE), NONE)),
+                dice.maybe(
+                        20,
+                        () -> new Identity(
+                                dice.chance(50) ? Statement.Generation.ALWAYS : Statement.Generation.BY_DEFAULT,
+                                numbering(),
+                                NONE)),
+                List.of(),
+                Optional.empty(),
+                false,
+                List.of(),
                 NONE);
+    }
+
+    private Numbering numbering() {
+        return new Numbering(
+                dice.maybe(50, () -> 7L),
+                dice.maybe(50, () -> -2L),
+                dice.maybe(30, () -> -9L),
+                dice.maybe(30, () -> 99L),
+                dice.maybe(30, () -> dice.chance(50)),
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                NONE);
+    }
+
+    private ConstraintClause constraint() {
+        List<Identifier> columns = dice.list(1, 3, dice::name);
+        ConstraintClause.Rule rule = switch (dice.number(4)) {
+            case 0 -> new ConstraintClause.Primary(columns);
+            case 1 -> new ConstraintClause.Unique(columns);
+            case 2 -> new ConstraintClause.Check(new Expression.Not(expressions.expression(2), NONE));
+            default ->
+                new ConstraintClause.References(
+                        columns,
+                        dice.name(),
+                        dice.list(0, 2, dice::name),
+                        dice.pick(ConstraintClause.Action.values()),
+                        dice.pick(ConstraintClause.Action.values()));
+        };
+        return new ConstraintClause(dice.maybe(50, dice::name), rule, dice.chance(80), true, NONE);
     }
 
     private IndexDeclaration index() {
         return new IndexDeclaration(
                 dice.pick(IndexKind.values()),
-                dice.name(),
-                dice.list(1, 2, this::indexColumn),
+                Optional.of(dice.name()),
+                dice.list(1, 4, this::indexColumn),
                 dice.maybe(60, this::projection),
                 dice.list(0, 2, this::option),
+                Optional.empty(),
                 NONE);
     }
 
     private IndexColumn indexColumn() {
         return new IndexColumn(
-                dice.name(),
+                new Expression.PathExpression(dice.name(), List.of(), NONE),
                 dice.maybe(50, expressions::type),
                 dice.maybe(50, () -> dice.pick(KeyRole.values())),
                 NONE);
@@ -303,16 +414,21 @@ final class RandomStatements {
     }
 
     private Alteration alteration() {
-        return switch (dice.number(10)) {
-            case 8 -> new Statement.SetIndexOptions(dice.name(), dice.list(1, 3, this::option), NONE);
-            case 0 -> new AddColumn(column(), NONE);
-            case 1 -> new DropColumn(dice.name(), NONE);
+        return switch (dice.number(13)) {
+            case 8 -> new Alteration.SetIndexOptions(dice.name(), dice.list(1, 3, this::option), NONE);
+            case 0 -> new AddColumn(dice.chance(30), column(), Optional.empty(), NONE);
+            case 1 -> new DropColumn(dice.chance(30), dice.name(), dice.chance(30), NONE);
             case 2 -> new AddIndex(index(), NONE);
-            case 3 -> new DropTableIndex(dice.name(), NONE);
+            case 3 -> new DropTableIndex(dice.chance(30), dice.name(), NONE);
             case 4 -> new SetOptions(dice.list(1, 3, this::option), NONE);
-            case 5 -> new KeyConstraint(dice.chance(50), dice.list(1, 2, dice::name), NONE);
+            case 5 -> new Alteration.AddConstraint(false, constraint(), NONE);
             case 6 -> new SetDefault(dice.name(), column().defaultValue(), NONE);
-            case 7 -> new DropNotNull(dice.name(), NONE);
+            case 7 -> new Alteration.SetNotNull(dice.name(), dice.chance(50), NONE);
+            case 9 -> new Alteration.RenameColumn(dice.name(), dice.name(), NONE);
+            case 10 ->
+                new Alteration.ChangeType(
+                        dice.name(), expressions.type(), dice.maybe(50, () -> expressions.expression(2)), NONE);
+            case 11 -> new Alteration.DropConstraint(dice.chance(30), Optional.of(dice.name()), dice.chance(30), NONE);
             default -> new RenameTo(dice.name(), NONE);
         };
     }

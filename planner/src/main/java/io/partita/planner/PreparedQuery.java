@@ -172,6 +172,11 @@ public final class PreparedQuery {
         if (plan instanceof Plan.Writing writing) {
             engine.catalog().invalidate(writing.write().table().name());
         }
+        if (!(plan instanceof Plan.Writing writing)
+                || !writing.write().table().definition().rules().isEmpty()) {
+            // The table that has changed may be a parent or a child.
+            engine.catalog().invalidateAll();
+        }
         return contention == null ? new Contention(engine.pause(), execution) : contention;
     }
 

@@ -2,10 +2,11 @@ package io.partita.planner;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.parser.StatementParser;
-import io.partita.planner.bind.ViewDefinitionBinder;
+import io.partita.planner.bind.definition.RulesBinder;
 import io.partita.planner.compile.StatementCompiler;
 import io.partita.planner.execute.PlanExecutor;
 import io.partita.planner.execute.lock.RowLocks;
+import io.partita.planner.execute.read.Contention;
 import io.partita.planner.execute.read.PatientStore;
 import io.partita.planner.execute.read.Workers;
 import io.partita.planner.execute.transaction.Commit;
@@ -14,6 +15,10 @@ import io.partita.planner.execute.transaction.Transaction;
 import io.partita.planner.execute.transaction.Transactions;
 import io.partita.planner.execute.write.OutdatedPlans;
 import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.TableUpkeep;
+import io.partita.planner.model.constraint.RowIds;
+import io.partita.planner.model.constraint.RowRules;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
@@ -24,6 +29,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -63,15 +69,14 @@ public final class QueryEngine implements AutoCloseable {
             Runnable stopWorkers) {
         this.store = impatient;
         ItemStore store = new PatientStore(impatient, workers.pause());
-        this.catalog = new SqlCatalog(store, clock, workers.executor());
+        this.catalog = new SqlCatalog(store, clock, workers.executor(), new Upper(UUID::randomUUID, clock));
         this.compiler = new StatementCompiler(catalog);
         this.transactions = new Transactions(
                 store,
                 table -> catalog.table(table).description(),
                 new RowLocks(store, clock, timer),
                 () -> UUID.randomUUID().toString());
-        this.executor = new PlanExecutor(
-                transactions, catalog, workers, clock, view -> ViewDefinitionBinder.tables(view, catalog));
+        this.executor = new PlanExecutor(transactions, catalog, workers, clock, new CatalogTexts(catalog));
         this.clock = clock;
         this.pause = workers.pause();
         this.stopWorkers = stopWorkers;
@@ -90,7 +95,8 @@ public final class QueryEngine implements AutoCloseable {
     /** Sends what a transaction has come down to, as {@link Commit#send} says. */
     public void send(Commit commit, SessionOptions options) {
         try {
-            commit.send(PatientStore.forCommit(store, pause, options));
+            commit.send(
+                    PatientStore.forCommit(store, pause, options), new Contention(pause, Execution.of(options))::pause);
         } catch (QueryException failure) {
             if (!OutdatedPlans.isRefusal(failure)) {
                 throw failure;
@@ -146,5 +152,31 @@ public final class QueryEngine implements AutoCloseable {
     @Override
     public void close() {
         stopWorkers.run();
+    }
+
+    /** Gives the catalog the binder and the executor. */
+    private final class Upper implements TableUpkeep {
+        private final Supplier<UUID> uuids;
+        private final RowIds rowIds;
+
+        Upper(Supplier<UUID> uuids, InstantSource time) {
+            this.uuids = uuids;
+            this.rowIds = new RowIds(time, uuids);
+        }
+
+        @Override
+        public RowRules bind(SqlTable table) {
+            return RulesBinder.bind(table, catalog, rowIds);
+        }
+
+        @Override
+        public void settle(String table, boolean writes, SessionOptions options) {
+            executor.settle(table, writes, options);
+        }
+
+        @Override
+        public UUID randomUuid() {
+            return uuids.get();
+        }
     }
 }

@@ -25,7 +25,10 @@ final class ReturningWrites {
                 .toList();
         WritePlan.Returned after = new WritePlan.Returned(WritePlan.Image.ALL_NEW, outputs, columns);
         WritePlan.Returned before = new WritePlan.Returned(WritePlan.Image.ALL_OLD, outputs, columns);
-        if (write instanceof WritePlan.Put put) {
+        if (write instanceof WritePlan.Steps steps) {
+            return new WritePlan.Steps(
+                    steps.steps().stream().map(step -> of(step, attributes)).toList());
+        } else if (write instanceof WritePlan.Put put) {
             return of(put, after);
         } else if (write instanceof WritePlan.PutEach each) {
             return new WritePlan.PutEach(of(each.put(), after), each.query(), each.attributes(), each.allFirst());
@@ -47,11 +50,19 @@ final class ReturningWrites {
                 each.rechecked(),
                 each.assignments(),
                 each.guard(),
+                each.isJoined(),
                 each.assignments() == null ? before : after);
     }
 
     private static WritePlan.Put of(WritePlan.Put put, WritePlan.Returned returned) {
         return new WritePlan.Put(
-                put.table(), put.items(), put.columns(), put.defaults(), put.conflict(), put.update(), returned);
+                put.table(),
+                put.items(),
+                put.columns(),
+                put.defaults(),
+                put.conflict(),
+                put.target(),
+                put.update(),
+                returned);
     }
 }

@@ -7,6 +7,9 @@ import org.jspecify.annotations.Nullable;
 public final class ClientInfoName {
     public static final List<String> ALL = List.of("ApplicationName", "ClientHostname", "ClientUser");
 
+    /** What migration tools ask for before they drop all tables. It cannot be set. */
+    public static final String MAY_DROP_ALL = "MayDropAll";
+
     /** Characters of a value. */
     public static final int MAX_LENGTH = 1_000;
 

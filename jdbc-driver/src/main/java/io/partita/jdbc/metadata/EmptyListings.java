@@ -75,30 +75,6 @@ public abstract class EmptyListings extends FixedMetaData {
     }
 
     @Override
-    public final ResultSet getImportedKeys(@Nullable String catalog, @Nullable String schema, @Nullable String table)
-            throws SQLException {
-        return empty(ListingColumns.FOREIGN_KEYS);
-    }
-
-    @Override
-    public final ResultSet getExportedKeys(@Nullable String catalog, @Nullable String schema, @Nullable String table)
-            throws SQLException {
-        return empty(ListingColumns.FOREIGN_KEYS);
-    }
-
-    @Override
-    public final ResultSet getCrossReference(
-            @Nullable String parentCatalog,
-            @Nullable String parentSchema,
-            @Nullable String parentTable,
-            @Nullable String foreignCatalog,
-            @Nullable String foreignSchema,
-            @Nullable String foreignTable)
-            throws SQLException {
-        return empty(ListingColumns.FOREIGN_KEYS);
-    }
-
-    @Override
     public final ResultSet getSuperTypes(
             @Nullable String catalog, @Nullable String schemaPattern, @Nullable String typePattern)
             throws SQLException {

@@ -55,7 +55,7 @@ public abstract class FixedMetaData implements DatabaseMetaData, SelfWrapper {
     /** A partition key and a sort key. */
     @Override
     public final int getMaxColumnsInIndex() throws SQLException {
-        return 2;
+        return 0;
     }
 
     /** Bytes of a partition key and a sort key. */
@@ -405,7 +405,7 @@ public abstract class FixedMetaData implements DatabaseMetaData, SelfWrapper {
 
     @Override
     public final boolean supportsIntegrityEnhancementFacility() throws SQLException {
-        return false;
+        return true;
     }
 
     @Override

@@ -4,11 +4,6 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.ColumnDefinition;
-import io.partita.engine.api.table.IndexDefinition;
-import io.partita.engine.api.table.KeySchema;
-import io.partita.engine.api.table.KeySchema.KeyAttribute;
-import io.partita.engine.api.table.TableDescription;
-import io.partita.engine.api.table.TableDescription.IndexDescription;
 import io.partita.jdbc.value.JdbcType;
 import io.partita.planner.bind.ViewDefinitionBinder;
 import io.partita.planner.model.catalog.Column;
@@ -30,12 +25,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tables, views, columns, keys and indexes of a store. There are no catalogs and no schemas: a name in two parts means an
+ * Tables, views and columns of a store. There are no catalogs and no schemas: a name in two parts means an
  * index of a table, so that a schema would make tools write names that mean something else.
  */
 public final class TableListings {
-    /** The name of every primary key, which has none of its own. */
-    private static final String PRIMARY_KEY = "PRIMARY";
 
     private static final String SYSTEM_TABLE = "SYSTEM TABLE";
     private static final String TABLE = "TABLE";
@@ -220,25 +213,12 @@ public final class TableListings {
         };
     }
 
-    public Listing primaryKeys(@Nullable String tableName) {
-        List<@Nullable Object[]> rows = new ArrayList<>();
-        Optional.ofNullable(tableName).flatMap(catalog::keysOf).ifPresent(table -> {
-            int sequence = 0;
-            for (KeyAttribute attribute : table.definition().key().attributes()) {
-                sequence++;
-                rows.add(new @Nullable Object[] {null, null, table.name(), attribute.name(), sequence, PRIMARY_KEY});
-            }
-        });
-        rows.sort(Comparator.comparing(row -> String.valueOf(row[3])));
-        return Listing.of(ListingColumns.PRIMARY_KEYS, rows);
-    }
-
     /** The columns that name an item for as long as it exists: the primary key. */
     public Listing rowIdentifiers(@Nullable String tableName) {
         List<@Nullable Object[]> rows = new ArrayList<>();
         find(tableName).ifPresent(table -> {
             for (Column column : table.columns()) {
-                if (isPrimaryKey(column)) {
+                if (table.primaryKey().contains(column.name())) {
                     JdbcType type = columnTypes.of(
                             column, table.description().definition().columns());
                     rows.add(new @Nullable Object[] {
@@ -257,51 +237,9 @@ public final class TableListings {
         return Listing.of(ListingColumns.ROW_IDENTIFIERS, rows);
     }
 
-    /** The primary key, then the indexes by name; counts are the store's estimates. */
-    public Listing indexes(@Nullable String tableName, boolean uniqueOnly) {
-        List<@Nullable Object[]> rows = new ArrayList<>();
-        Optional.ofNullable(tableName).flatMap(catalog::keysOf).ifPresent(description -> {
-            KeySchema key = description.definition().key();
-            long items = description.size().items();
-            addIndex(rows, description.name(), new ListedIndex(PRIMARY_KEY, true, key, items));
-            if (!uniqueOnly) {
-                description.definition().indexes().stream()
-                        .sorted(Comparator.comparing(IndexDefinition::name))
-                        .map(index -> new ListedIndex(index.name(), false, index.key(), items(description, index)))
-                        .forEach(index -> addIndex(rows, description.name(), index));
-            }
-        });
-        return Listing.of(ListingColumns.INDEX_INFO, rows);
-    }
-
-    private static long items(TableDescription description, IndexDefinition index) {
-        IndexDescription described = description.indexes().get(index.name());
-        return described == null ? 0 : described.size().items();
-    }
-
-    private record ListedIndex(String name, boolean unique, KeySchema key, long items) {}
-
-    private static void addIndex(List<@Nullable Object[]> rows, String table, ListedIndex index) {
-        int position = 0;
-        for (KeyAttribute attribute : index.key().attributes()) {
-            position++;
-            rows.add(new @Nullable Object[] {
-                null,
-                null,
-                table,
-                !index.unique(),
-                null,
-                index.name(),
-                DatabaseMetaData.tableIndexHashed,
-                position,
-                attribute.name(),
-                // Only the sort key has an order; the partition key is hashed.
-                position <= index.key().partitions().size() ? null : "A",
-                index.items(),
-                0,
-                null
-            });
-        }
+    /** Primary keys, indexes and foreign keys. */
+    public KeyListings keys() {
+        return new KeyListings(catalog, this::find);
     }
 
     /** A user who may not list tables still finds a table by its name. */
@@ -317,16 +255,8 @@ public final class TableListings {
         }
     }
 
-    /** None for a user who may not read their definitions, and so cannot use them. */
     private Stream<View> views(SearchPattern names) {
-        try {
-            return catalog.views().values().stream().filter(view -> names.matches(view.name()));
-        } catch (QueryException failure) {
-            if (!isDenial(failure)) {
-                throw failure;
-            }
-            return Stream.empty();
-        }
+        return catalog.views().values().stream().filter(view -> names.matches(view.name()));
     }
 
     private static boolean isDenial(QueryException failure) {

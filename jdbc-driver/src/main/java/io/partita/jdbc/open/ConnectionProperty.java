@@ -129,6 +129,16 @@ public enum ConnectionProperty {
             "json|native",
             "How getObject and metadata tell maps, lists and sets: as VARCHAR with JSON text, or as java.util.Map"
                     + " (OTHER) and java.sql.Array (ARRAY)."),
+    TABLE_PREFIX(
+            "tablePrefix",
+            "",
+            Allowed.ANY_TEXT,
+            "What the stored names of all tables of the connection begin with. It sees no other table."),
+    ALLOW_DROP_ALL(
+            "allowDropAll",
+            "false",
+            "false|true",
+            "Whether Flyway's clean and Liquibase's dropAll may drop every table at Amazon without a tablePrefix."),
     ARCHIVE(
             "archive",
             "",
@@ -292,6 +302,7 @@ public enum ConnectionProperty {
     /** Whether it says how a store is reached, so that it cannot be changed once it is open. */
     public boolean reachesStore() {
         return this == ARCHIVE
+                || this == TABLE_PREFIX
                 || this == THROTTLE
                 || EnumSet.range(USER, RETRIES).contains(this);
     }

@@ -109,7 +109,9 @@ public record ConnectionUrl(String address, StoreTarget target, ConnectionSettin
     private static StoreTarget target(String rest, ConnectionSettings settings) throws SQLException {
         String archive = settings.text(ConnectionProperty.ARCHIVE);
         boolean throttles = settings.is(ConnectionProperty.THROTTLE);
-        if (!archive.isEmpty() && !rest.startsWith("file:")) {
+        if (!settings.text(ConnectionProperty.TABLE_PREFIX).matches("[A-Za-z0-9_.-]{0,100}")) {
+            throw refused("the property tablePrefix has at most 100 letters, digits, and the signs _ - and .");
+        } else if (!archive.isEmpty() && !rest.startsWith("file:")) {
             throw refused("the property archive is for a database in a directory; a server takes the option --archive");
         } else if (throttles && (rest.startsWith("//") || rest.startsWith("dynamodb://"))) {
             throw refused(

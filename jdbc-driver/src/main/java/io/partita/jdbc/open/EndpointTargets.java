@@ -79,7 +79,9 @@ final class EndpointTargets {
                 Duration.ofSeconds(settings.number(ConnectionProperty.REQUEST_TIMEOUT)),
                 (int) settings.number(ConnectionProperty.RETRIES) + 1);
         return new StoreTarget.Endpoint(new StoreLocation.Endpoint(
-                addresses, new EndpointOptions(credentials, region, transport, patience, cluster)));
+                addresses,
+                new EndpointOptions(credentials, region, transport, patience, cluster),
+                settings.text(ConnectionProperty.TABLE_PREFIX)));
     }
 
     private static URI address(String host, ConnectionSettings settings) throws SQLException {

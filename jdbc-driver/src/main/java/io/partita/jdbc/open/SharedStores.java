@@ -1,6 +1,5 @@
 package io.partita.jdbc.open;
 
-import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.ItemStoreProvider;
 import io.partita.engine.api.StoreLocation;
 import io.partita.engine.api.error.ErrorCode;
@@ -136,9 +135,9 @@ public final class SharedStores {
                 ServiceLoader.load(ItemStoreProvider.class, SharedStores.class.getClassLoader())) {
             if (provider.accepts(location)) {
                 if (target instanceof Directory directory && directory.readOnly()) {
-                    return over(provider.openReadOnly((StoreLocation.Directory) location));
+                    return new OpenStore(provider.openReadOnly((StoreLocation.Directory) location));
                 }
-                return over(provider.open(location));
+                return new OpenStore(provider.open(location));
             }
         }
         throw new StoreException(
@@ -157,15 +156,5 @@ public final class SharedStores {
         }
         return new StoreLocation.Memory(
                 target instanceof NamedMemory memory ? memory.throttles() : ((PrivateMemory) target).throttles());
-    }
-
-    private static OpenStore over(ItemStore items) {
-        try {
-
-            return OpenStore.over(items);
-        } catch (RuntimeException failure) {
-            items.close();
-            throw failure;
-        }
     }
 }

@@ -21,8 +21,9 @@ public final class StoreLease implements AutoCloseable {
         return store.items();
     }
 
-    public QueryEngine engine() {
-        return store.engine();
+    /** The query layer over the tables with a prefix, which may be empty. */
+    public QueryEngine engine(String tablePrefix) {
+        return store.engine(tablePrefix);
     }
 
     /** Whether the store answers; reads no items. */

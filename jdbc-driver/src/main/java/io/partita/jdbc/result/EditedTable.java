@@ -1,7 +1,6 @@
 package io.partita.jdbc.result;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.statement.Quoting;
@@ -52,9 +51,7 @@ public final class EditedTable {
                 .map(column -> table.name().equals(column.table()) ? column.attribute() : null)
                 .toList();
         this.stored = attributes.stream().filter(Objects::nonNull).distinct().toList();
-        this.key = table.description().definition().key().attributes().stream()
-                .map(KeyAttribute::name)
-                .toList();
+        this.key = table.primaryKey();
         this.times = key.stream()
                 .filter(name ->
                         TIME_TYPES.contains(table.column(name).orElseThrow().type()))
@@ -80,7 +77,7 @@ public final class EditedTable {
                 .findFirst();
         if (node instanceof RowNode.Access && name.filter(catalog::hasTable).isPresent()) {
             EditedTable edited = new EditedTable(origin, catalog.table(name.get()), columns);
-            return edited.stored.containsAll(edited.key) ? edited : null;
+            return !edited.key.isEmpty() && edited.stored.containsAll(edited.key) ? edited : null;
         }
         return null;
     }

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The counts of the statements of a batch, in their order. A batch goes on behind a statement that fails; in the end one
  * exception has the count of each statement, {@link Statement#EXECUTE_FAILED} for those that failed, and the failures as
- * its cause and its next exceptions, up to 10,000. The first unknown outcome is always among them.
+ * its cause and its next exceptions, up to 100. The first unknown outcome is always among them.
  */
 public final class BatchCounts {
-    /** Each failure holds stack traces, and a million of them would fill the heap. */
-    private static final int MAX_CHAINED = 10_000;
+    /** Serialization follows the chain by recursion, and Spark serializes the exception of a task. */
+    private static final int MAX_CHAINED = 100;
 
     private final long[] counts;
     private int size;

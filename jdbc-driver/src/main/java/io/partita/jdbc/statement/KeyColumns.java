@@ -1,7 +1,5 @@
 package io.partita.jdbc.statement;
 
-import io.partita.engine.api.table.KeySchema.KeyAttribute;
-import io.partita.engine.api.table.TableDefinition;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.planner.model.catalog.Column;
@@ -23,9 +21,8 @@ public interface KeyColumns {
     KeyColumns NONE = (write, catalog) -> List.of();
 
     /** Frameworks ask for this with every statement, so writes that may have any number of items return nothing. */
-    KeyColumns PRIMARY_KEY = (write, catalog) -> write instanceof WritePlan.Put || write.returned() != null
-            ? identityAndKey(write.table().description().definition())
-            : List.of();
+    KeyColumns PRIMARY_KEY = (write, catalog) ->
+            write instanceof WritePlan.Put || write.returned() != null ? identityAndKey(write.table()) : List.of();
 
     /** The attributes of a write; empty if it is to return none. */
     List<String> attributes(WritePlan write, SqlCatalog catalog) throws SQLException;
@@ -76,10 +73,10 @@ public interface KeyColumns {
     }
 
     /** Callers read the generated number from the first column. */
-    private static List<String> identityAndKey(TableDefinition table) {
+    private static List<String> identityAndKey(SqlTable table) {
         return Stream.concat(
-                        Stream.ofNullable(IdentityColumn.of(table)).map(IdentityColumn::name),
-                        table.key().attributes().stream().map(KeyAttribute::name))
+                        Stream.ofNullable(IdentityColumn.of(table.definition())).map(IdentityColumn::name),
+                        table.primaryKey().stream())
                 .distinct()
                 .toList();
     }

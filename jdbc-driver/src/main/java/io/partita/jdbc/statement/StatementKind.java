@@ -35,7 +35,9 @@ public enum StatementKind {
     public static StatementKind of(Plan plan) {
         if (plan instanceof Plan.Reading || plan instanceof Plan.Showing || plan instanceof Plan.Describing) {
             return READING;
-        } else if (plan instanceof Plan.TakingNumber || plan instanceof Plan.Locking) {
+        } else if (plan instanceof Plan.TakingNumber
+                || plan instanceof Plan.CheckingTable
+                || plan instanceof Plan.Locking) {
             return RETURNING;
         } else if (plan instanceof Plan.Transacting) {
             return TRANSACTING;

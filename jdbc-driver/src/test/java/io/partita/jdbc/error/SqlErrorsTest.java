@@ -87,9 +87,14 @@ class SqlErrorsTest {
         Class<? extends SQLException> type = switch (code) {
             case SESSION_CLOSED -> SQLNonTransientConnectionException.class;
             case TIMED_OUT -> SQLTimeoutException.class;
-            case INVALID_VALUE, INVALID_TEXT, NUMBER_OUT_OF_RANGE, DIVISION_BY_ZERO, VALUE_TOO_LARGE ->
-                SQLDataException.class;
-            case NULL_KEY, DUPLICATE_KEY, CONDITION_FAILED -> SQLIntegrityConstraintViolationException.class;
+            case INVALID_VALUE,
+                    SEQUENCE_EXHAUSTED,
+                    INVALID_TEXT,
+                    NUMBER_OUT_OF_RANGE,
+                    DIVISION_BY_ZERO,
+                    VALUE_TOO_LARGE -> SQLDataException.class;
+            case NULL_KEY, DUPLICATE_KEY, FOREIGN_KEY_VIOLATION, CHECK_VIOLATION, CONDITION_FAILED ->
+                SQLIntegrityConstraintViolationException.class;
             case TRANSACTION_CONFLICT, DEADLOCK -> SQLTransactionRollbackException.class;
             case OUTCOME_UNKNOWN -> SQLNonTransientConnectionException.class;
             case PARAMETER_MISMATCH,
@@ -100,6 +105,7 @@ class SqlErrorsTest {
                     TRANSACTION_TOO_LARGE,
                     TRANSACTION_REFUSED,
                     LOCK_NOT_AVAILABLE,
+                    DEPENDENT_OBJECTS,
                     CANCELLED -> SQLNonTransientException.class;
             default -> SQLSyntaxErrorException.class;
         };

@@ -13,7 +13,8 @@ options {
 // to '{' where it begins JDBC's escape for LIMIT, and to INTERVAL before a text that names its units itself. LOCK_FOR is
 // the FOR of a locking clause, and SET_TRANSACTION the SET of SET TRANSACTION. CHANGES, SINCE and FOLLOW are names
 // except in CHANGES(table) SINCE time FOLLOW. RESTORE_TIME is the TIMESTAMP of RESTORE ... AT TIMESTAMP, unless a text follows.
-// UPDATE_FROM is the FROM that begins a statement with SET or REMOVE.
+// UPDATE_FROM is the FROM that begins a statement with SET or REMOVE, and WRITE_WITH the WITH that begins a write.
+// MERGE_KEY is the KEY of MERGE INTO t KEY (a), NEXT_VALUE the NEXT of NEXT VALUE FOR, and ARRAY_BRACKETS the [] of a type.
 tokens {
     QUERY_OPEN,
     SELECT_VALUE,
@@ -25,7 +26,11 @@ tokens {
     SINCE,
     FOLLOW,
     RESTORE_TIME,
-    UPDATE_FROM
+    UPDATE_FROM,
+    WRITE_WITH,
+    MERGE_KEY,
+    NEXT_VALUE,
+    ARRAY_BRACKETS
 }
 
 // ---- words that are never names, unless quoted ----
@@ -248,6 +253,50 @@ WORK: 'WORK';
 WRITE: 'WRITE';
 YEAR: 'YEAR';
 ZONE: 'ZONE';
+ACTION: 'ACTION';
+AFTER: 'AFTER';
+CACHE: 'CACHE';
+CACHED: 'CACHED';
+CHANGE: 'CHANGE';
+CHARACTER: 'CHARACTER';
+CHARSET: 'CHARSET';
+CHECK: 'CHECK';
+COLLATE: 'COLLATE';
+CONCURRENTLY: 'CONCURRENTLY';
+CONSTRAINTS: 'CONSTRAINTS';
+CYCLE: 'CYCLE';
+DATA: 'DATA';
+DEFERRABLE: 'DEFERRABLE';
+DUPLICATE: 'DUPLICATE';
+ENFORCED: 'ENFORCED';
+ENGINE: 'ENGINE';
+ENUM: 'ENUM';
+FOREIGN: 'FOREIGN';
+IGNORE: 'IGNORE';
+INITIALLY: 'INITIALLY';
+LARGE: 'LARGE';
+MATCH: 'MATCH';
+MATCHED: 'MATCHED';
+MAXVALUE: 'MAXVALUE';
+MEMORY: 'MEMORY';
+MERGE: 'MERGE';
+MINVALUE: 'MINVALUE';
+MODIFY: 'MODIFY';
+NAME: 'NAME';
+NOCACHE: 'NOCACHE';
+NOCYCLE: 'NOCYCLE';
+OBJECT: 'OBJECT';
+OVERRIDING: 'OVERRIDING';
+OWNED: 'OWNED';
+REFERENCES: 'REFERENCES';
+ROW_FORMAT: 'ROW_FORMAT';
+SYSTEM: 'SYSTEM';
+TABLESPACE: 'TABLESPACE';
+TYPE: 'TYPE';
+UNLOGGED: 'UNLOGGED';
+UNSIGNED: 'UNSIGNED';
+VALID: 'VALID';
+VALIDATE: 'VALIDATE';
 
 // ---- signs ----
 
@@ -285,12 +334,15 @@ PARAMETER: '?';
 // ---- literals and names ----
 
 STRING: '\'' (~'\'' | '\'\'')* '\'';
+NATIONAL_STRING: 'N' STRING;
+ESCAPED_STRING: 'E\'' (~['\\] | '\'\'' | '\\' .)* '\'';
 BINARY: 'X\'' ~'\''* '\'';
 INTEGER: DIGIT+;
 DECIMAL: DIGIT+ '.' DIGIT* EXPONENT? | '.' DIGIT+ EXPONENT? | DIGIT+ EXPONENT;
 NUMBERED_PARAMETER: '$' DIGIT+;
 IDENTIFIER: NAME_START NAME_PART*;
 QUOTED_NAME: '"' (~'"' | '""')* '"';
+BACKQUOTED_NAME: '`' (~'`' | '``')+ '`';
 
 // ---- between the tokens ----
 

@@ -10,6 +10,8 @@ options {
     tokenVocab = PartitaLexer;
 }
 
+import Definitions;
+
 text
     : statement SEMICOLON* EOF
     ;
@@ -21,6 +23,7 @@ statement
     | drop
     | alter
     | comment
+    | checkTable
     | backup
     | restore
     | show
@@ -35,9 +38,7 @@ statement
 
 dataStatement
     : query (locking limits?)?
-    | insert
-    | update
-    | delete
+    | write
     | truncate
     | exists
     ;
@@ -311,6 +312,7 @@ primary
     | overlay
     | jsonObject
     | currentTime
+    | nextValue
     ;
 
 expressions
@@ -463,10 +465,18 @@ currentTime
     : (CURRENT_DATE | CURRENT_TIME | CURRENT_TIMESTAMP | LOCALTIME | LOCALTIMESTAMP) (LPAREN INTEGER? RPAREN)?
     ;
 
+nextValue
+    : NEXT_VALUE VALUE FOR identifier
+    ;
+
 // ---- writing ----
 
+write
+    : (WRITE_WITH commonTable (COMMA commonTable)*)? (insert | update | delete | merge)
+    ;
+
 insert
-    : (INSERT | UPSERT | REPLACE) hints? INTO writtenTable insertSource onConflict? returning?
+    : (INSERT | UPSERT | REPLACE) hints? IGNORE? INTO writtenTable insertSource onConflict? returning?
     ;
 
 // An index here is an error with a text of its own.
@@ -476,21 +486,29 @@ writtenTable
 
 insertSource
     : VALUE expression
-    | columnNames? query
+    | DEFAULT VALUES
+    | columnNames? (OVERRIDING SYSTEM VALUE)? query
     ;
 
 onConflict
-    : ON CONFLICT columnNames? DO (NOTHING | REPLACE EXCLUDED? | UPDATE SET assignment (COMMA assignment)* where?)
+    : ON (
+        CONFLICT (columnNames where? | ON CONSTRAINT identifier)? DO (NOTHING | REPLACE EXCLUDED? | UPDATE SET assignments changed=where?)
+        | DUPLICATE KEY UPDATE assignments
+    )
     ;
 
 update
-    : UPDATE hints? writtenTable tableAlias? updateClause+ where? returning?
+    : UPDATE hints? writtenTable tableAlias? updateClause+ from? where? returning?
     | UPDATE_FROM writtenTable tableAlias? where? updateClause+ returning?
     ;
 
 updateClause
-    : SET assignment (COMMA assignment)*
+    : SET assignments
     | REMOVE path (COMMA path)*
+    ;
+
+assignments
+    : assignment (COMMA assignment)*
     ;
 
 assignment
@@ -499,7 +517,23 @@ assignment
     ;
 
 delete
-    : DELETE hints? FROM writtenTable tableAlias? where? returning?
+    : DELETE hints? FROM writtenTable tableAlias? using? where? returning?
+    ;
+
+using
+    : USING relation (COMMA relation)*
+    ;
+
+// The second form is H2's, an upsert by the key.
+merge
+    : MERGE hints? INTO writtenTable (
+        tableAlias? USING relationPrimary ON expression mergeClause+
+        | listed=columnNames? (MERGE_KEY key=columnNames)? query
+    )
+    ;
+
+mergeClause
+    : WHEN NOT? MATCHED (AND expression)? THEN (UPDATE SET assignments | DELETE | INSERT columnNames? VALUES row | DO NOTHING)
     ;
 
 returning
@@ -507,129 +541,14 @@ returning
     ;
 
 truncate
-    : TRUNCATE TABLE? identifier
+    : TRUNCATE TABLE? identifier (COMMA identifier)* (RESTART IDENTITY)? dependents?
     ;
 
-// ---- definitions ----
-
-create
-    : CREATE (createTable | createIndex | createView | createSequence)
-    ;
-
-createTable
-    : TABLE ifNotExists? identifier LPAREN tableElement (COMMA tableElement)* RPAREN withOptions?
-    ;
-
-tableElement
-    : keyConstraint
-    | indexDeclaration
-    | columnDeclaration
-    ;
-
-keyConstraint
-    : (CONSTRAINT identifier)? (PRIMARY KEY | UNIQUE) columnNames
-    ;
-
-columnDeclaration
-    : identifier typeName columnConstraint*
-    ;
-
-columnConstraint
-    : (CONSTRAINT identifier)? (keyRole | UNIQUE | NOT? NULL | DEFAULT operand | identity)
-    ;
-
-identity
-    : GENERATED (ALWAYS | BY DEFAULT) AS IDENTITY (LPAREN numbering RPAREN)?
-    | IDENTITY
-    | AUTO_INCREMENT
-    | AUTOINCREMENT
-    ;
-
-numbering
-    : ((START WITH? | INCREMENT BY?) INTEGER COMMA?)+
-    ;
-
-keyRole
-    : PARTITION KEY
-    | SORT KEY
-    | PRIMARY KEY
-    ;
-
-indexDeclaration
-    : (GLOBAL | LOCAL)? INDEX identifier indexBody
-    ;
-
-indexBody
-    : LPAREN indexColumn (COMMA indexColumn)* RPAREN projection? withOptions?
-    ;
-
-indexColumn
-    : identifier keyRole?
-    | identifier typeName keyRole?
-    ;
-
-projection
-    : PROJECTION (ALL | KEYS | KEYS_ONLY | INCLUDE columnNames)
-    ;
-
-withOptions
-    : WITH LPAREN option (COMMA option)* RPAREN
-    ;
-
-option
-    : identifier EQUAL operand
-    ;
-
-createIndex
-    : UNIQUE? (GLOBAL | LOCAL)? INDEX ifNotExists? identifier ON identifier indexBody
-    ;
-
-createView
-    : (OR REPLACE)? VIEW ifNotExists? identifier columnNames? AS query
-    ;
-
-createSequence
-    : SEQUENCE ifNotExists? identifier numbering?
-    ;
-
-drop
-    : DROP TABLE ifExists? identifier ifExists? (CASCADE | RESTRICT)?
-    | DROP INDEX ifExists? identifier (ON identifier)?
-    | DROP (VIEW | SEQUENCE) ifExists? identifier
-    | DROP BACKUP ifExists? STRING
-    ;
-
-alter
-    : ALTER (TABLE identifier alteration (COMMA alteration)* | SEQUENCE identifier RESTART WITH INTEGER)
-    ;
-
-comment
-    : COMMENT_WORD ON (TABLE identifier | COLUMN identifier DOT identifier) IS (STRING | NULL)
-    ;
-
-alteration
-    : ADD indexDeclaration
-    | ADD keyConstraint
-    | ADD COLUMN? columnDeclaration
-    | ALTER COLUMN? identifier (SET DEFAULT operand | DROP DEFAULT | DROP NOT NULL)
-    | ALTER INDEX identifier SET LPAREN option (COMMA option)* RPAREN
-    | DROP INDEX identifier
-    | DROP COLUMN? identifier
-    | SET (LPAREN option (COMMA option)* RPAREN | option (COMMA option)*)
-    | RENAME TO identifier
-    ;
-
-ifNotExists
-    : IF NOT EXISTS
-    ;
-
-ifExists
-    : IF EXISTS
-    ;
+// ---- types ----
 
 // The words and the numbers; which of them are types is for the binder to say.
 typeName
-    : typeWord (PRECISION | VARYING | SET)? (LPAREN INTEGER (COMMA INTEGER)* RPAREN)? ((WITH | WITHOUT) TIME ZONE)?
+    : typeWord (PRECISION | VARYING | SET)? (LPAREN INTEGER (COMMA INTEGER)* IDENTIFIER? RPAREN)? ((WITH | WITHOUT) TIME ZONE)? ARRAY_BRACKETS?
     ;
 
 typeWord
@@ -748,6 +667,11 @@ plainWord
     | WORK | WRITE | YEAR | ZONE
     | BACKUP | BACKUPS | DATABASE | RESTORE | COMMENT_WORD | LOCKED | NOWAIT | OF | SHARE | SKIP_WORD | WAIT
     | CAPACITY | HOT | SCALING
+    | ACTION | AFTER | CACHE | CACHED | CHANGE | CHARACTER | CHARSET | CHECK | COLLATE | CONCURRENTLY
+    | CONSTRAINTS | CYCLE | DATA | DEFERRABLE | DUPLICATE | ENFORCED | ENGINE | ENUM | FOREIGN | IGNORE
+    | INITIALLY | LARGE | MATCH | MATCHED | MAXVALUE | MEMORY | MERGE | MINVALUE | MODIFY | NAME | NOCACHE
+    | NOCYCLE | OBJECT | OVERRIDING | OWNED | REFERENCES | ROW_FORMAT | SYSTEM | TABLESPACE | TYPE | UNLOGGED
+    | UNSIGNED | VALID | VALIDATE
     ;
 
 clauseWord

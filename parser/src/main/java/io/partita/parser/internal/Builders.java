@@ -13,6 +13,10 @@ final class Builders {
     private final RelationBuilder relations;
     private final WriteBuilder writes;
     private final DefinitionBuilder definitions;
+    private final ColumnBuilder columns;
+    private final ConstraintBuilder constraints;
+    private final IndexBuilder indexes;
+    private final NumberingBuilder numberings;
     private final StatementBuilder statements;
 
     Builders(Source source, TokenList tokens) {
@@ -27,6 +31,10 @@ final class Builders {
         relations = new RelationBuilder(source, tokens, this);
         writes = new WriteBuilder(source, this);
         definitions = new DefinitionBuilder(source, tokens, this);
+        columns = new ColumnBuilder(source, this);
+        constraints = new ConstraintBuilder(source, this);
+        indexes = new IndexBuilder(source, this);
+        numberings = new NumberingBuilder(source, names);
         statements = new StatementBuilder(source, this);
     }
 
@@ -76,5 +84,21 @@ final class Builders {
 
     StatementBuilder statements() {
         return statements;
+    }
+
+    ColumnBuilder columns() {
+        return columns;
+    }
+
+    ConstraintBuilder constraints() {
+        return constraints;
+    }
+
+    IndexBuilder indexes() {
+        return indexes;
+    }
+
+    NumberingBuilder numberings() {
+        return numberings;
     }
 }

@@ -99,6 +99,7 @@ final class CallBuilder {
             case PartitaParser.RULE_overlay ->
                 plainCall(context, builders.expressions().separated(context, 2));
             case PartitaParser.RULE_jsonObject -> jsonObject((PartitaParser.JsonObjectContext) context);
+            case PartitaParser.RULE_nextValue -> nextValue((PartitaParser.NextValueContext) context);
             case PartitaParser.RULE_currentTime -> currentTime((PartitaParser.CurrentTimeContext) context);
             default ->
                 throw new IllegalStateException("no expression: " + PartitaParser.ruleNames[context.getRuleIndex()]);
@@ -187,6 +188,20 @@ final class CallBuilder {
         Optional<Expression> filter = Optional.empty();
         Optional<Window> over = Optional.empty();
         return new FunctionCall(name, false, false, arguments, List.of(), filter, over, source.position(context));
+    }
+
+    /** {@code NEXT VALUE FOR s} is another spelling of {@code NEXTVAL('s')}. */
+    private FunctionCall nextValue(PartitaParser.NextValueContext context) {
+        Identifier sequence = builders.names().name(context.identifier());
+        return new FunctionCall(
+                new Identifier("NEXTVAL", false, source.position(context.start)),
+                false,
+                false,
+                List.of(new Expression.StringLiteral(sequence.text(), sequence.position())),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                source.position(context));
     }
 
     private CurrentTime currentTime(PartitaParser.CurrentTimeContext context) {

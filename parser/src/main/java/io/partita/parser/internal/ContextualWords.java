@@ -86,6 +86,33 @@ final class ContextualWords {
                     tokens.setType(at, PartitaLexer.SET_TRANSACTION);
                 }
             }
+            case PartitaLexer.VALUES -> {
+                // MySQL's VALUES(column) after ON DUPLICATE KEY UPDATE is a call.
+                if (tokens.type(at + 3) == PartitaLexer.RPAREN
+                        && !Words.isWord(tokens.type(at - 1))
+                        && followsDuplicateKey(tokens, at)) {
+                    tokens.setType(at, PartitaLexer.IDENTIFIER);
+                }
+            }
+            case PartitaLexer.WITH -> {
+                if (beginsWrite(tokens, at)) {
+                    tokens.setType(at, PartitaLexer.WRITE_WITH);
+                }
+            }
+            case PartitaLexer.KEY -> {
+                if (tokens.type(0) == PartitaLexer.MERGE
+                        && tokens.type(at + 1) == PartitaLexer.LPAREN
+                        && (at == 3 || tokens.type(at - 1) == PartitaLexer.RPAREN)) {
+                    tokens.setType(at, PartitaLexer.MERGE_KEY);
+                }
+            }
+            case PartitaLexer.NEXT -> {
+                if (tokens.type(at + 1) == PartitaLexer.VALUE
+                        && tokens.type(at + 2) == PartitaLexer.FOR
+                        && !beginsLock(tokens.type(at + 3), tokens.type(at + 4))) {
+                    tokens.setType(at, PartitaLexer.NEXT_VALUE);
+                }
+            }
             case PartitaLexer.FROM -> {
                 if (at == 0 && hasUpdateClause(tokens)) {
                     tokens.setType(at, PartitaLexer.UPDATE_FROM);
@@ -93,6 +120,35 @@ final class ContextualWords {
             }
             default -> {}
         }
+    }
+
+    /** Whether a write follows the common tables that begin a statement. */
+    private static boolean beginsWrite(TokenList tokens, int with) {
+        boolean isExplained = tokens.type(0) == PartitaLexer.EXPLAIN
+                && IntStream.range(0, with).noneMatch(before -> tokens.type(before) == PartitaLexer.WITH);
+        if (with > 0 && !isExplained) {
+            return false;
+        }
+        for (int at = with, depth = 0; at < tokens.size(); at++) {
+            depth += tokens.type(at) == PartitaLexer.LPAREN ? 1 : tokens.type(at) == PartitaLexer.RPAREN ? -1 : 0;
+            int next = tokens.type(at + 1);
+            if (depth == 0
+                    && tokens.type(at) == PartitaLexer.RPAREN
+                    && next != PartitaLexer.AS
+                    && next != PartitaLexer.COMMA) {
+                return next == PartitaLexer.INSERT
+                        || next == PartitaLexer.UPDATE
+                        || next == PartitaLexer.DELETE
+                        || next == PartitaLexer.MERGE;
+            }
+        }
+        return false;
+    }
+
+    private static boolean followsDuplicateKey(TokenList tokens, int at) {
+        return IntStream.range(0, at)
+                .anyMatch(before ->
+                        tokens.type(before) == PartitaLexer.DUPLICATE && tokens.type(before + 1) == PartitaLexer.KEY);
     }
 
     private static boolean hasUpdateClause(TokenList tokens) {

@@ -95,6 +95,10 @@ final class ExpectationNames {
         rest.remove(PartitaLexer.LOCK_FOR);
         rest.remove(PartitaLexer.SET_TRANSACTION);
         rest.remove(PartitaLexer.UPDATE_FROM);
+        rest.remove(PartitaLexer.WRITE_WITH);
+        rest.remove(PartitaLexer.ARRAY_BRACKETS);
+        rest.remove(PartitaLexer.MERGE_KEY);
+        rest.remove(PartitaLexer.NEXT_VALUE);
         rest.remove(PartitaLexer.SEMICOLON);
     }
 

@@ -13,6 +13,7 @@ import io.partita.parser.syntax.Expression.RowValue;
 import io.partita.parser.syntax.Expression.ScalarSubquery;
 import io.partita.parser.syntax.Expression.Signed;
 import io.partita.parser.syntax.Expression.StepInto;
+import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.TypeName;
 import java.util.ArrayList;
@@ -201,12 +202,12 @@ final class ExpressionBuilder {
             return new PathExpression(
                     builders.names().name(name), builders.names().steps(context, at + 1, end), position);
         }
-        Expression call = builders.calls().call(name, arguments);
+        Expression call = insertedOr(builders.calls().call(name, arguments));
         List<PathStep> steps = builders.names().steps(context, at + 2, end);
         return steps.isEmpty() ? call : new StepInto(call, steps, position);
     }
 
-    private Expression primary(PartitaParser.PrimaryContext context) {
+    Expression primary(PartitaParser.PrimaryContext context) {
         if (context.query() != null) {
             return subquery(context.query(), source.position(context));
         }
@@ -222,7 +223,7 @@ final class ExpressionBuilder {
         };
     }
 
-    private Expression parenthesized(PartitaParser.ParenthesizedContext context) {
+    Expression parenthesized(PartitaParser.ParenthesizedContext context) {
         List<Expression> elements = separated(context, 1);
         return elements.size() == 1 ? elements.get(0) : new RowValue(elements, source.position(context));
     }
@@ -233,5 +234,19 @@ final class ExpressionBuilder {
 
     private ScalarSubquery subquery(PartitaParser.QueryContext context, Position position) {
         return new ScalarSubquery(builders.queries().query(context), position);
+    }
+
+    /** MySQL's {@code VALUES(column)} is another spelling of {@code EXCLUDED.column}. */
+    private static Expression insertedOr(Expression.FunctionCall call) {
+        if (call.name().quoted()
+                || !call.name().text().equalsIgnoreCase("VALUES")
+                || call.arguments().size() != 1
+                || !(call.arguments().get(0) instanceof PathExpression column)) {
+            return call;
+        }
+        return new PathExpression(
+                new Identifier("EXCLUDED", false, call.name().position()),
+                List.of(new Expression.NameStep(column.root(), column.position())),
+                call.position());
     }
 }

@@ -9,15 +9,11 @@ final class ForeignWords {
     private static final String LIMIT = "The number of rows is bounded by LIMIT n at the end of the query.";
     private static final String PATTERN = "A pattern is tested by LIKE, a regular expression by REGEXP_LIKE(..).";
 
-    private static final String CONSTRAINT =
-            "There are no foreign keys and no CHECK constraints: leave the constraint out.";
     private static final String DATABASE =
             "There are no databases and no schemas: the URL of a connection names the database.";
     private static final String PROCEDURE = "There are no stored procedures.";
     private static final String USERS = "There are no users and no rights.";
     private static final String PROPERTY = "Properties are set in the URL of the connection.";
-    private static final String UPSERT =
-            "A write that meets an item is written INSERT .. ON CONFLICT DO UPDATE, or UPSERT.";
     private static final String INDEXES = "An index is made by CREATE INDEX, or by INDEX in CREATE TABLE.";
 
     private static final Map<String, String> ANYWHERE = advice(new String[][] {
@@ -28,10 +24,7 @@ final class ForeignWords {
         {"Written IS NULL.", "ISNULL"},
         {"Written IS NOT NULL.", "NOTNULL"},
         {"The difference of two queries is written EXCEPT.", "MINUS"},
-        {"Written ON CONFLICT DO UPDATE SET .. or ON CONFLICT DO NOTHING.", "DUPLICATE"},
-        {"Written INSERT INTO .. ON CONFLICT DO NOTHING.", "IGNORE"},
         {"The partition key is declared by PARTITION KEY.", "HASH"},
-        {CONSTRAINT, "REFERENCES", "FOREIGN", "CHECK"},
         {"There are no temporary tables.", "TEMPORARY", "TEMP"},
         {DATABASE, "DATABASE", "DATABASES", "SCHEMA", "SCHEMAS"},
         {"Written EXPLAIN SELECT ..", "PLAN"},
@@ -47,7 +40,6 @@ final class ForeignWords {
         {PROPERTY, "SET", "PRAGMA"},
         {PROCEDURE, "CALL", "EXEC", "EXECUTE"},
         {USERS, "GRANT", "REVOKE"},
-        {UPSERT, "MERGE"},
         {INDEXES, "INDEX"},
         {"Nothing needs to be tidied up by hand.", "VACUUM", "OPTIMIZE", "REINDEX"},
         {"A query begins with SELECT.", "FROM"},

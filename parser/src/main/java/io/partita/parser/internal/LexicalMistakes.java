@@ -29,6 +29,9 @@ final class LexicalMistakes {
                         "the name that begins here has no closing \"; a \" inside a name is written \"\"");
             case PartitaLexer.UNTERMINATED_COMMENT ->
                 throw failure(source, token, "the comment that begins here has no closing */");
+            case PartitaLexer.BACKQUOTED_NAME -> throw failure(source, token, unknownSign("`"));
+            case PartitaLexer.NATIONAL_STRING, PartitaLexer.ESCAPED_STRING ->
+                throw failure(source, token, "a text has no letter before its quote");
             case PartitaLexer.UNKNOWN_SIGN -> throw failure(source, token, unknownSign(source.text(token)));
             default -> {}
         }

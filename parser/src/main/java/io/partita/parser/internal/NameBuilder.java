@@ -31,7 +31,8 @@ final class NameBuilder {
         String text = source.text(token);
         boolean quoted = token.getType() == PartitaParser.QUOTED_NAME;
         if (quoted) {
-            text = text.substring(1, text.length() - 1).replace("\"\"", "\"");
+            String quote = text.substring(0, 1);
+            text = text.substring(1, text.length() - 1).replace(quote + quote, quote);
             if (text.isEmpty()) {
                 throw source.failure(token, "a name cannot be empty");
             }
@@ -105,6 +106,13 @@ final class NameBuilder {
     }
 
     TypeName type(PartitaParser.TypeNameContext context) {
+        if (context.ARRAY_BRACKETS() != null) {
+            return new TypeName("LIST", List.of(), source.position(context));
+        } else if (context.IDENTIFIER() != null
+                && !source.text(context.IDENTIFIER().getSymbol()).equalsIgnoreCase("CHAR")) {
+            throw source.failure(
+                    context.IDENTIFIER().getSymbol(), "a length counts characters; write the number alone");
+        }
         StringBuilder words = new StringBuilder();
         List<Integer> arguments = new ArrayList<>();
         for (int i = 0; i < context.getChildCount(); i++) {
@@ -114,9 +122,14 @@ final class NameBuilder {
             switch (token.getType()) {
                 case PartitaParser.INTEGER -> arguments.add(number(token, "an argument of a type"));
                 case PartitaParser.LPAREN, PartitaParser.RPAREN, PartitaParser.COMMA -> {}
-                default -> words.append(words.isEmpty() ? "" : " ").append(Words.upperCase(source.text(token)));
+                default -> {
+                    // The unit of a length is the only name that is not the first word.
+                    if (i == 0 || token.getType() != PartitaParser.IDENTIFIER) {
+                        words.append(words.isEmpty() ? "" : " ").append(Words.upperCase(source.text(token)));
+                    }
+                }
             }
         }
-        return new TypeName(words.toString(), arguments, source.position(context));
+        return ForeignTypes.reduce(new TypeName(words.toString(), arguments, source.position(context)));
     }
 }

@@ -62,7 +62,9 @@ final class QueryBuilder {
         PartitaParser.WithContext with = context.tables;
         PartitaParser.LimitsContext bounds = context.bounds;
         return new Query(
-                with == null ? List.of() : commonTables(with),
+                with == null
+                        ? List.of()
+                        : with.commonTable().stream().map(this::commonTable).toList(),
                 with != null && with.RECURSIVE() != null,
                 with == null || with.hints() == null ? body(context.body) : hinted(body(context.body), with.hints()),
                 orderBy(context.order),
@@ -122,16 +124,12 @@ final class QueryBuilder {
         throw source.failure(written.start, "VALUES takes no hints; write them directly after a SELECT");
     }
 
-    private List<CommonTable> commonTables(PartitaParser.WithContext context) {
-        List<CommonTable> tables = new ArrayList<>();
-        for (PartitaParser.CommonTableContext table : context.commonTable()) {
-            tables.add(new CommonTable(
-                    builders.names().name(table.identifier()),
-                    builders.names().optionalColumns(table.columnNames()),
-                    query(table.query()),
-                    source.position(table)));
-        }
-        return tables;
+    CommonTable commonTable(PartitaParser.CommonTableContext table) {
+        return new CommonTable(
+                builders.names().name(table.identifier()),
+                builders.names().optionalColumns(table.columnNames()),
+                query(table.query()),
+                source.position(table));
     }
 
     private Optional<Expression> limit(PartitaParser.LimitsContext context) {
@@ -207,14 +205,15 @@ final class QueryBuilder {
     }
 
     private List<RowValue> rows(PartitaParser.ValuesContext context) {
-        List<RowValue> rows = new ArrayList<>();
-        for (PartitaParser.RowContext row : context.row()) {
-            List<Expression> elements = row.query() == null
-                    ? builders.expressions().separated(row, 1)
-                    : List.of(builders.calls().onlyQuery(row.query()));
-            rows.add(new RowValue(elements, source.position(row)));
-        }
-        return rows;
+        return context.row().stream().map(this::row).toList();
+    }
+
+    RowValue row(PartitaParser.RowContext row) {
+        return new RowValue(
+                row.query() == null
+                        ? builders.expressions().separated(row, 1)
+                        : List.of(builders.calls().onlyQuery(row.query())),
+                source.position(row));
     }
 
     private Select select(PartitaParser.SelectContext context) {

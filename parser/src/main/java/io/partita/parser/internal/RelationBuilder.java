@@ -17,6 +17,7 @@ import io.partita.parser.syntax.Relation.TableReference;
 import io.partita.parser.syntax.Relation.Unnested;
 import io.partita.parser.syntax.Relation.Using;
 import java.util.Optional;
+import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.Token;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,8 @@ final class RelationBuilder {
         this.builders = builders;
     }
 
-    Relation from(PartitaParser.FromContext context) {
+    /** The relations after FROM or USING. */
+    Relation from(ParserRuleContext context) {
         Relation from = relation((PartitaParser.RelationContext) context.getChild(1));
         Token first = ((PartitaParser.RelationContext) context.getChild(1)).start;
         for (int i = 3; i < context.getChildCount(); i += 2) {
@@ -78,7 +80,7 @@ final class RelationBuilder {
                 : new Using(builders.names().columns(context.columnNames()));
     }
 
-    private Relation primary(PartitaParser.RelationPrimaryContext context) {
+    Relation primary(PartitaParser.RelationPrimaryContext context) {
         if (context.start.getType() == PartitaParser.QUERY_OPEN) {
             return derived(context);
         }

@@ -56,6 +56,8 @@ final class StatementBuilder {
             }
             case PartitaParser.RULE_alter -> builders.definitions().alter((PartitaParser.AlterContext) statement);
             case PartitaParser.RULE_comment -> builders.definitions().comment((PartitaParser.CommentContext) statement);
+            case PartitaParser.RULE_checkTable ->
+                new Statement.CheckTable(name(((PartitaParser.CheckTableContext) statement).identifier()), position);
             case PartitaParser.RULE_backup -> {
                 PartitaParser.BackupContext backup = (PartitaParser.BackupContext) statement;
                 yield new Statement.CreateBackup(
@@ -92,9 +94,7 @@ final class StatementBuilder {
                         ? new QueryStatement(query, query.position())
                         : locking(query, context.locking(), context.limits());
             }
-            case PartitaParser.RULE_insert -> builders.writes().insert((PartitaParser.InsertContext) statement);
-            case PartitaParser.RULE_update -> builders.writes().update((PartitaParser.UpdateContext) statement);
-            case PartitaParser.RULE_delete -> builders.writes().delete((PartitaParser.DeleteContext) statement);
+            case PartitaParser.RULE_write -> builders.writes().write((PartitaParser.WriteContext) statement);
             case PartitaParser.RULE_truncate -> builders.writes().truncate((PartitaParser.TruncateContext) statement);
             case PartitaParser.RULE_exists ->
                 new ExistsCheck(

@@ -10,11 +10,16 @@ public final class StatementReader {
      * Reads one statement.
      *
      * @param maximumDepth how deep brackets and CASE may be nested; the parser's recursion depends on nothing else
+     * @param isSql whether the spellings of other databases apply, some of which mean something else in PartiQL
      * @throws SyntaxFailure if the text is not a statement
      */
-    public static Statement read(String text, int maximumDepth) {
+    public static Statement read(String text, int maximumDepth, boolean isSql) {
         Source source = new Source(text);
-        TokenList tokens = TokenList.of(source);
+        TokenList tokens = isSql ? ForeignSpellings.reduce(TokenList.of(source)) : TokenList.of(source);
+        Statement foreign = isSql ? ForeignStatements.recognize(source, tokens) : null;
+        if (foreign != null) {
+            return foreign;
+        }
         new TokenScan(source, tokens, maximumDepth).run();
         return new Builders(source, tokens).statements().text(Grammar.parse(source, tokens));
     }

@@ -2,6 +2,7 @@ package io.partita.parser.internal;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import org.antlr.v4.runtime.CommonToken;
@@ -156,5 +157,15 @@ final class TokenList implements TokenStream {
             text.append(tokens[i].getText());
         }
         return text.toString();
+    }
+
+    /** The same without the tokens at some indexes. */
+    TokenList without(BitSet dropped) {
+        List<CommonToken> kept = new ArrayList<>(tokens.length);
+        for (int at = dropped.nextClearBit(0); at < tokens.length; at = dropped.nextClearBit(at + 1)) {
+            tokens[at].setTokenIndex(kept.size());
+            kept.add(tokens[at]);
+        }
+        return new TokenList(lexer, kept.toArray(CommonToken[]::new));
     }
 }

@@ -1,9 +1,12 @@
 package io.partita.parser.internal;
 
 import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Hint;
 import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Query.Values;
+import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.Statement.ConflictOf;
 import io.partita.parser.syntax.Statement.Delete;
 import io.partita.parser.syntax.Statement.DoNothing;
@@ -29,6 +32,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The statements that write items. */
 final class WriteBuilder {
@@ -40,7 +44,19 @@ final class WriteBuilder {
         this.builders = builders;
     }
 
-    Insert insert(PartitaParser.InsertContext context) {
+    Statement write(PartitaParser.WriteContext context) {
+        List<Query.CommonTable> with = context.commonTable().stream()
+                .map(builders.queries()::commonTable)
+                .toList();
+        Statement write = context.insert() != null
+                ? insert(context.insert())
+                : context.update() != null
+                        ? update(context.update())
+                        : context.delete() != null ? delete(context.delete()) : merge(context.merge());
+        return with.isEmpty() ? write : new Statement.WriteWith(with, write, source.position(context));
+    }
+
+    private Insert insert(PartitaParser.InsertContext context) {
         Identifier table = table(context.writtenTable());
         return within(
                 table,
@@ -49,7 +65,11 @@ final class WriteBuilder {
                         builders.queries().hints(context.hints()),
                         table,
                         source(context.insertSource()),
-                        Optional.ofNullable(context.onConflict()).map(this::onConflict),
+                        context.insertSource().OVERRIDING() != null,
+                        Optional.ofNullable(context.onConflict())
+                                .map(this::onConflict)
+                                .or(() -> Optional.ofNullable(context.IGNORE())
+                                        .map(word -> new DoNothing(source.position(word.getSymbol())))),
                         Optional.ofNullable(context.returning()).map(this::returning),
                         source.position(context)));
     }
@@ -58,19 +78,32 @@ final class WriteBuilder {
         if (context.expression() != null) {
             return new InsertValue(builders.expressions().expression(context.expression()), source.position(context));
         }
-        List<Identifier> columns = builders.names().optionalColumns(context.columnNames());
-        Query query = builders.queries().query(context.query());
+        Position position = source.position(context);
+        return context.query() == null
+                ? new InsertRows(List.of(), List.of(new Expression.RowValue(List.of(), position)), position)
+                : source(context.columnNames(), context.query(), position);
+    }
+
+    private InsertSource source(
+            PartitaParser.@Nullable ColumnNamesContext listed, PartitaParser.QueryContext rows, Position position) {
+        List<Identifier> columns = builders.names().optionalColumns(listed);
+        Query query = builders.queries().query(rows);
         boolean plain = query.with().isEmpty()
                 && query.orderBy().isEmpty()
                 && query.limit().isEmpty()
                 && query.offset().isEmpty();
         return plain && query.body() instanceof Values values
-                ? new InsertRows(columns, values.rows(), source.position(context))
-                : new InsertQuery(columns, query, source.position(context));
+                ? new InsertRows(columns, values.rows(), position)
+                : new InsertQuery(columns, query, position);
     }
 
+    /** The condition after the columns only points to a partial index, which its columns find as well. */
     private OnConflict onConflict(PartitaParser.OnConflictContext context) {
         OnConflict action = conflictAction(context);
+        if (context.identifier() != null) {
+            return new Statement.ConflictOn(
+                    builders.names().name(context.identifier()), action, source.position(context));
+        }
         return context.columnNames() == null
                 ? action
                 : new ConflictOf(
@@ -84,12 +117,77 @@ final class WriteBuilder {
         if (context.REPLACE() != null) {
             return new DoReplace(source.position(context));
         }
-        List<SetClause> assignments =
-                context.assignment().stream().flatMap(this::assignments).toList();
-        return new DoUpdate(assignments, builders.queries().where(context.where()), source.position(context));
+        return new DoUpdate(
+                assignments(context.assignments()),
+                builders.queries().where(context.changed),
+                source.position(context));
     }
 
-    Update update(PartitaParser.UpdateContext context) {
+    private List<SetClause> assignments(PartitaParser.@Nullable AssignmentsContext context) {
+        return context == null
+                ? List.of()
+                : context.assignment().stream().flatMap(this::assignments).toList();
+    }
+
+    private Statement merge(PartitaParser.MergeContext context) {
+        Identifier table = table(context.writtenTable());
+        List<Hint> hints = builders.queries().hints(context.hints());
+        Position position = source.position(context);
+        if (context.query() != null) {
+            OnConflict action = new Statement.DoOverwrite(position);
+            return new Insert(
+                    InsertKind.INSERT,
+                    hints,
+                    table,
+                    source(context.listed, context.query(), position),
+                    false,
+                    Optional.of(
+                            context.key == null
+                                    ? action
+                                    : new ConflictOf(builders.names().columns(context.key), action, position)),
+                    Optional.empty(),
+                    position);
+        }
+        Optional<Identifier> alias = builders.relations().alias(context.tableAlias());
+        return within(
+                alias.orElse(table),
+                () -> new Statement.Merge(
+                        hints,
+                        table,
+                        alias,
+                        builders.relations().primary(context.relationPrimary()),
+                        builders.expressions().expression(context.expression()),
+                        context.mergeClause().stream().map(this::mergeClause).toList(),
+                        position));
+    }
+
+    private Statement.MergeClause mergeClause(PartitaParser.MergeClauseContext context) {
+        Statement.MergeAction action = context.UPDATE() != null
+                ? Statement.MergeAction.UPDATE
+                : context.DELETE() != null
+                        ? Statement.MergeAction.DELETE
+                        : context.INSERT() != null ? Statement.MergeAction.INSERT : Statement.MergeAction.NOTHING;
+        boolean matched = context.NOT() == null;
+        if (action != Statement.MergeAction.NOTHING && matched == (action == Statement.MergeAction.INSERT)) {
+            throw source.failure(
+                    context.THEN().getSymbol(),
+                    "WHEN MATCHED takes UPDATE or DELETE, and WHEN NOT MATCHED takes INSERT");
+        }
+        Position position = source.position(context);
+        return new Statement.MergeClause(
+                matched,
+                Optional.ofNullable(context.expression()).map(builders.expressions()::expression),
+                action,
+                assignments(context.assignments()),
+                Optional.ofNullable(context.row())
+                        .map(row -> new InsertRows(
+                                builders.names().optionalColumns(context.columnNames()),
+                                List.of(builders.queries().row(row)),
+                                position)),
+                position);
+    }
+
+    private Update update(PartitaParser.UpdateContext context) {
         Identifier table = table(context.writtenTable());
         Optional<Identifier> alias = builders.relations().alias(context.tableAlias());
         return within(
@@ -99,6 +197,7 @@ final class WriteBuilder {
                         table,
                         alias,
                         clauses(context.updateClause()),
+                        Optional.ofNullable(context.from()).map(builders.relations()::from),
                         builders.queries().where(context.where()),
                         Optional.ofNullable(context.returning()).map(this::returning),
                         source.position(context)));
@@ -107,9 +206,7 @@ final class WriteBuilder {
     private List<UpdateClause> clauses(List<PartitaParser.UpdateClauseContext> contexts) {
         List<UpdateClause> clauses = new ArrayList<>();
         for (PartitaParser.UpdateClauseContext context : contexts) {
-            for (PartitaParser.AssignmentContext assignment : context.assignment()) {
-                assignments(assignment).forEach(clauses::add);
-            }
+            clauses.addAll(assignments(context.assignments()));
             for (PartitaParser.PathContext path : context.path()) {
                 clauses.add(new RemoveClause(builders.names().path(path), source.position(path)));
             }
@@ -134,7 +231,7 @@ final class WriteBuilder {
                         new SetClause(builders.names().path(context.path(i)), values.get(i), source.position(context)));
     }
 
-    Delete delete(PartitaParser.DeleteContext context) {
+    private Delete delete(PartitaParser.DeleteContext context) {
         Identifier table = table(context.writtenTable());
         Optional<Identifier> alias = builders.relations().alias(context.tableAlias());
         return within(
@@ -143,13 +240,18 @@ final class WriteBuilder {
                         builders.queries().hints(context.hints()),
                         table,
                         alias,
+                        Optional.ofNullable(context.using()).map(builders.relations()::from),
                         builders.queries().where(context.where()),
                         Optional.ofNullable(context.returning()).map(this::returning),
                         source.position(context)));
     }
 
     Truncate truncate(PartitaParser.TruncateContext context) {
-        return new Truncate(builders.names().name(context.identifier()), source.position(context));
+        return new Truncate(
+                builders.names().names(context.identifier()),
+                context.RESTART() != null,
+                DefinitionBuilder.dependents(context.dependents()) == Statement.Dependents.CASCADE,
+                source.position(context));
     }
 
     private Returning returning(PartitaParser.ReturningContext context) {

@@ -37,12 +37,14 @@ public sealed interface Statement extends Node {
      * {@code INSERT INTO}, {@code UPSERT INTO} and {@code REPLACE INTO}; UPSERT and REPLACE mean the same.
      *
      * @param hints between INSERT and INTO
+     * @param overridesIdentity whether it has OVERRIDING SYSTEM VALUE
      */
     record Insert(
             InsertKind kind,
             List<Hint> hints,
             Identifier table,
             InsertSource source,
+            boolean overridesIdentity,
             Optional<OnConflict> onConflict,
             Optional<Returning> returning,
             Position position)
@@ -81,12 +83,15 @@ public sealed interface Statement extends Node {
 
     sealed interface OnConflict extends Node {}
 
-    /** {@code ON CONFLICT (columns) DO …}: the same, if the columns are those of the key. */
+    /** {@code ON CONFLICT (columns) DO …}: only for a conflict in these columns. */
     record ConflictOf(List<Identifier> columns, OnConflict action, Position position) implements OnConflict {
         public ConflictOf {
             columns = List.copyOf(columns);
         }
     }
+
+    /** {@code ON CONFLICT ON CONSTRAINT name DO …}. */
+    record ConflictOn(Identifier constraint, OnConflict action, Position position) implements OnConflict {}
 
     record DoNothing(Position position) implements OnConflict {}
 
@@ -98,12 +103,13 @@ public sealed interface Statement extends Node {
         }
     }
 
-    /** {@code UPDATE t [AS x] SET … REMOVE … WHERE … RETURNING …}; clauses in the order of the text. */
+    /** {@code UPDATE t [AS x] SET … REMOVE … FROM … WHERE … RETURNING …}; clauses in the order of the text. */
     record Update(
             List<Hint> hints,
             Identifier table,
             Optional<Identifier> alias,
             List<UpdateClause> clauses,
+            Optional<Relation> from,
             Optional<Expression> where,
             Optional<Returning> returning,
             Position position)
@@ -126,12 +132,65 @@ public sealed interface Statement extends Node {
             List<Hint> hints,
             Identifier table,
             Optional<Identifier> alias,
+            Optional<Relation> using,
             Optional<Expression> where,
             Optional<Returning> returning,
             Position position)
             implements Statement {
         public Delete {
             hints = List.copyOf(hints);
+        }
+    }
+
+    /** {@code MERGE INTO table USING source ON condition WHEN …}. */
+    record Merge(
+            List<Hint> hints,
+            Identifier table,
+            Optional<Identifier> alias,
+            Relation source,
+            Expression on,
+            List<MergeClause> clauses,
+            Position position)
+            implements Statement {
+        public Merge {
+            hints = List.copyOf(hints);
+            clauses = List.copyOf(clauses);
+        }
+    }
+
+    /**
+     * {@code WHEN [NOT] MATCHED [AND condition] THEN …}.
+     *
+     * @param assignments of UPDATE
+     * @param row of INSERT
+     */
+    record MergeClause(
+            boolean matched,
+            Optional<Expression> condition,
+            MergeAction action,
+            List<SetClause> assignments,
+            Optional<InsertRows> row,
+            Position position)
+            implements Node {
+        public MergeClause {
+            assignments = List.copyOf(assignments);
+        }
+    }
+
+    enum MergeAction {
+        UPDATE,
+        DELETE,
+        INSERT,
+        NOTHING
+    }
+
+    /** H2's {@code MERGE INTO table KEY (…) VALUES …}: an INSERT that updates the given columns of a row with the same key. */
+    record DoOverwrite(Position position) implements OnConflict {}
+
+    /** {@code WITH …} before INSERT, UPDATE, DELETE or MERGE. */
+    record WriteWith(List<Query.CommonTable> with, Statement write, Position position) implements Statement {
+        public WriteWith {
+            with = List.copyOf(with);
         }
     }
 
@@ -153,56 +212,142 @@ public sealed interface Statement extends Node {
         MODIFIED_NEW
     }
 
-    record Truncate(Identifier table, Position position) implements Statement {}
+    record Truncate(List<Identifier> tables, boolean restartsIdentity, boolean cascades, Position position)
+            implements Statement {
+        public Truncate {
+            tables = List.copyOf(tables);
+        }
+    }
 
     // ---- definitions ----
 
     /**
      * CREATE TABLE.
      *
-     * @param primaryKey the columns of a PRIMARY KEY clause, partition key first; empty if the columns say it themselves
+     * @param following what MySQL's options after the parenthesis stand for
      */
     record CreateTable(
             boolean ifNotExists,
             Identifier table,
             List<ColumnDeclaration> columns,
-            List<Identifier> primaryKey,
-            List<KeyConstraint> uniqueKeys,
+            List<ConstraintClause> constraints,
             List<IndexDeclaration> indexes,
+            List<Alteration.TableOption> following,
             List<Option> options,
             Position position)
             implements Statement {
         public CreateTable {
             columns = List.copyOf(columns);
-            primaryKey = List.copyOf(primaryKey);
-            uniqueKeys = List.copyOf(uniqueKeys);
+            constraints = List.copyOf(constraints);
             indexes = List.copyOf(indexes);
+            following = List.copyOf(following);
             options = List.copyOf(options);
         }
     }
 
-    /** {@code name type [PARTITION KEY | SORT KEY | PRIMARY KEY] [UNIQUE] [NOT NULL] [DEFAULT …] [GENERATED …]}. */
+    /** {@code CREATE TABLE t (columns) AS query WITH NO DATA}. */
+    record CreateTableAs(
+            boolean ifNotExists,
+            Identifier table,
+            List<Identifier> columns,
+            List<Option> options,
+            Query query,
+            boolean withData,
+            Position position)
+            implements Statement {
+        public CreateTableAs {
+            columns = List.copyOf(columns);
+            options = List.copyOf(options);
+        }
+    }
+
+    /**
+     * A column with everything that follows its type.
+     *
+     * @param stampsUpdates whether it has ON UPDATE CURRENT_TIMESTAMP
+     * @param collations its clauses COLLATE and CHARACTER SET
+     */
     record ColumnDeclaration(
             Identifier name,
             TypeName type,
             Optional<KeyRole> key,
-            boolean unique,
             boolean notNull,
             Optional<Expression> defaultValue,
             Optional<Identity> identity,
+            List<ConstraintClause> constraints,
+            Optional<String> comment,
+            boolean stampsUpdates,
+            List<Alteration.WithoutEffect> collations,
             Position position)
-            implements Node {}
+            implements Node {
+        public ColumnDeclaration {
+            constraints = List.copyOf(constraints);
+            collations = List.copyOf(collations);
+        }
+    }
 
-    /** {@code GENERATED ALWAYS | BY DEFAULT AS IDENTITY}; AUTO_INCREMENT and the SERIAL types are BY DEFAULT. */
-    record Identity(boolean always, Numbering numbering, Position position) implements Node {}
+    /** How a sequence fills a column. The SERIAL types are BY DEFAULT. */
+    record Identity(Generation generation, Numbering numbering, Position position) implements Node {}
 
-    /** {@code START WITH start INCREMENT BY increment}. */
-    record Numbering(long start, long increment, Position position) implements Node {}
+    /** What an identity column makes of a value that a statement gives. */
+    enum Generation {
+        /** Refuses it. */
+        ALWAYS,
+        BY_DEFAULT,
+        /** Takes it, and goes on above it. */
+        AUTO_INCREMENT
+    }
 
-    /** {@code PRIMARY KEY (…)} or {@code UNIQUE (…)}. */
-    record KeyConstraint(boolean primary, List<Identifier> columns, Position position) implements Alteration {
-        public KeyConstraint {
-            columns = List.copyOf(columns);
+    /**
+     * The options of a sequence that a statement names.
+     *
+     * @param restarts whether it has RESTART, with or without a number
+     * @param owner the table and the column of OWNED BY
+     */
+    record Numbering(
+            Optional<Long> start,
+            Optional<Long> increment,
+            Optional<Long> min,
+            Optional<Long> max,
+            Optional<Boolean> cycles,
+            boolean restarts,
+            Optional<Long> restart,
+            Optional<Identifier> name,
+            List<Identifier> owner,
+            Position position)
+            implements Node {
+        public Numbering {
+            owner = List.copyOf(owner);
+        }
+
+        /** With only RESTART. */
+        public static Numbering restarting(Optional<Long> next, Position position) {
+            return new Numbering(
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    true,
+                    next,
+                    Optional.empty(),
+                    List.of(),
+                    position);
+        }
+
+        /** Without any option. */
+        public static Numbering none(Position position) {
+            return new Numbering(
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    false,
+                    Optional.empty(),
+                    Optional.empty(),
+                    List.of(),
+                    position);
         }
     }
 
@@ -212,13 +357,14 @@ public sealed interface Statement extends Node {
         PRIMARY_KEY
     }
 
-    /** {@code GLOBAL INDEX name (a PARTITION KEY, b SORT KEY) PROJECTION …}. */
+    /** {@code GLOBAL INDEX name (a PARTITION KEY, b SORT KEY) PROJECTION … WHERE …}. */
     record IndexDeclaration(
             IndexKind kind,
-            Identifier name,
+            Optional<Identifier> name,
             List<IndexColumn> columns,
             Optional<ProjectionClause> projection,
             List<Option> options,
+            Optional<Expression> where,
             Position position)
             implements Node {
         public IndexDeclaration {
@@ -235,11 +381,11 @@ public sealed interface Statement extends Node {
     }
 
     /**
-     * A column of an index.
+     * A column of an index, or an expression.
      *
      * @param type may be given where the table does not declare the column
      */
-    record IndexColumn(Identifier name, Optional<TypeName> type, Optional<KeyRole> key, Position position)
+    record IndexColumn(Expression value, Optional<TypeName> type, Optional<KeyRole> key, Position position)
             implements Node {}
 
     /** {@code PROJECTION ALL | KEYS | INCLUDE (…)}. */
@@ -258,10 +404,14 @@ public sealed interface Statement extends Node {
     /** {@code name = value} in WITH or SET. */
     record Option(Identifier name, Expression value, Position position) implements Node {}
 
-    record DropTable(boolean ifExists, Identifier table, Dependents dependents, Position position)
-            implements Statement {}
+    record DropTable(boolean ifExists, List<Identifier> tables, Dependents dependents, Position position)
+            implements Statement {
+        public DropTable {
+            tables = List.copyOf(tables);
+        }
+    }
 
-    /** What DROP TABLE does about the views that read the table. */
+    /** What a statement does about the views and foreign keys that depend on what it drops. */
     enum Dependents {
         IGNORE,
         CASCADE,
@@ -274,7 +424,8 @@ public sealed interface Statement extends Node {
     record DropIndex(boolean ifExists, Identifier index, Optional<Identifier> table, Position position)
             implements Statement {}
 
-    record AlterTable(Identifier table, List<Alteration> alterations, Position position) implements Statement {
+    record AlterTable(boolean ifExists, Identifier table, List<Alteration> alterations, Position position)
+            implements Statement {
         public AlterTable {
             alterations = List.copyOf(alterations);
         }
@@ -284,35 +435,14 @@ public sealed interface Statement extends Node {
     record Comment(Identifier table, Optional<Identifier> column, Optional<String> text, Position position)
             implements Statement {}
 
-    sealed interface Alteration extends Node {}
+    /** {@code ALTER INDEX index RENAME TO name}. */
+    record RenameIndex(boolean ifExists, Identifier index, Identifier name, Position position) implements Statement {}
 
-    record AddColumn(ColumnDeclaration column, Position position) implements Alteration {}
+    /** {@code CHECK TABLE table}. */
+    record CheckTable(Identifier table, Position position) implements Statement {}
 
-    record DropColumn(Identifier column, Position position) implements Alteration {}
-
-    /** {@code ALTER COLUMN column SET DEFAULT value}, or {@code DROP DEFAULT} without a value. */
-    record SetDefault(Identifier column, Optional<Expression> value, Position position) implements Alteration {}
-
-    record DropNotNull(Identifier column, Position position) implements Alteration {}
-
-    record AddIndex(IndexDeclaration index, Position position) implements Alteration {}
-
-    record DropTableIndex(Identifier index, Position position) implements Alteration {}
-
-    /** {@code ALTER INDEX name SET (…)}. */
-    record SetIndexOptions(Identifier index, List<Option> options, Position position) implements Alteration {
-        public SetIndexOptions {
-            options = List.copyOf(options);
-        }
-    }
-
-    record SetOptions(List<Option> options, Position position) implements Alteration {
-        public SetOptions {
-            options = List.copyOf(options);
-        }
-    }
-
-    record RenameTo(Identifier name, Position position) implements Alteration {}
+    /** A statement of a dump that has nothing to act on, such as {@code SET client_encoding}, as it was written. */
+    record WithoutEffect(String text, Position position) implements Statement {}
 
     /**
      * CREATE VIEW.
@@ -337,7 +467,8 @@ public sealed interface Statement extends Node {
     record CreateSequence(boolean ifNotExists, Identifier sequence, Numbering numbering, Position position)
             implements Statement {}
 
-    record RestartSequence(Identifier sequence, long start, Position position) implements Statement {}
+    record AlterSequence(boolean ifExists, Identifier sequence, Numbering numbering, Position position)
+            implements Statement {}
 
     record DropSequence(boolean ifExists, Identifier sequence, Position position) implements Statement {}
 

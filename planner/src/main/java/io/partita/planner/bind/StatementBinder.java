@@ -9,14 +9,11 @@ import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.definition.BackupBinder;
 import io.partita.planner.bind.definition.DefinitionBinder;
-import io.partita.planner.bind.definition.SequenceBinder;
 import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.query.LockingQueryBinder;
 import io.partita.planner.bind.query.QueryBinder;
 import io.partita.planner.bind.table.SegmentHint;
-import io.partita.planner.bind.write.DeleteBinder;
-import io.partita.planner.bind.write.InsertBinder;
-import io.partita.planner.bind.write.UpdateBinder;
+import io.partita.planner.bind.write.WriteBinding;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.Plan;
@@ -37,22 +34,23 @@ public final class StatementBinder {
      * @throws io.partita.planner.model.error.QueryException for every mistake, with its position
      */
     public BoundStatement bind(Statement statement) {
-        Plan ofSequence = SequenceBinder.bind(statement);
-        return ofSequence == null ? explainable(statement) : planned(ofSequence);
+        return statement instanceof Statement.CreateTableAs copy
+                ? new DefinitionBinder(binding).bindCopy(copy)
+                : explainable(statement);
     }
 
     private BoundStatement explainable(Statement statement) {
         SegmentHint.refuseInWrite(statement);
-        if (statement instanceof Statement.QueryStatement query) {
-            return new QueryBinder(binding).bind(query.query());
+        BoundStatement write = WriteBinding.bind(binding, statement);
+        if (write != null) {
+            return write;
+        } else if (statement instanceof Statement.QueryStatement query) {
+            BoundStatement rows = new QueryBinder(binding).bind(query.query());
+            return binding.movesSequences().get()
+                    ? new BoundStatement.Inserting(rows, plan -> new Plan.TakingNumber((Plan.Reading) plan))
+                    : rows;
         } else if (statement instanceof Statement.LockingQuery locking) {
             return new LockingQueryBinder(binding, locking).bind();
-        } else if (statement instanceof Statement.Insert insert) {
-            return new InsertBinder(binding, insert).bind();
-        } else if (statement instanceof Statement.Update update) {
-            return new UpdateBinder(binding, update).bind();
-        } else if (statement instanceof Statement.Delete delete) {
-            return new DeleteBinder(binding).bind(delete);
         } else if (statement instanceof Statement.ExistsCheck check) {
             throw BindingRefusals.notYet("EXISTS as a statement is", check.position());
         } else if (statement instanceof Statement.Explain explain) {
@@ -81,10 +79,7 @@ public final class StatementBinder {
                 && binding.catalog().named(describe.table()) instanceof View view) {
             return new Plan.Describing(ViewDefinitionBinder.columns(view, binding.catalog()));
         }
-        @Nullable
-        Plan definition = new DefinitionBinder(
-                        binding.catalog(), new ExpressionBinder(binding.fixed(), null)::bind, binding.warnings()::add)
-                .bind(statement);
+        @Nullable Plan definition = new DefinitionBinder(binding).bind(statement);
         if (definition == null) {
             definition = TransactionBinder.bind(statement);
         }

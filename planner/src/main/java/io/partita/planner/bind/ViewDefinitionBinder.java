@@ -29,6 +29,7 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The statements that make, drop and describe views. */
 public final class ViewDefinitionBinder {
@@ -85,7 +86,8 @@ public final class ViewDefinitionBinder {
                 views,
                 List.of(),
                 binding.warnings(),
-                binding.names());
+                binding.names(),
+                new AtomicBoolean());
         try {
             return ViewQueryBinder.bind(create.view().text(), create.query(), create.columns(), inner);
         } catch (QueryException refused) {

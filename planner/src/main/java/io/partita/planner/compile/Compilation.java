@@ -15,6 +15,7 @@ import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.optimize.algebra.RelationPlanner;
 import io.partita.planner.optimize.algebra.SingleTablePlanner;
@@ -37,12 +38,12 @@ final class Compilation {
         this.text = text;
         this.catalog = catalog;
         this.options = options;
-        this.statement = parse(text);
+        this.statement = parse(text, options.dialect() == SessionOptions.Dialect.SQL);
     }
 
-    private static Statement parse(String text) {
+    private static Statement parse(String text, boolean isSql) {
         try {
-            return StatementParser.parse(text);
+            return isSql ? StatementParser.parse(text) : StatementParser.parsePartiql(text);
         } catch (SyntaxException malformed) {
             throw QueryException.of(QueryErrorCode.SYNTAX, malformed.getMessage(), malformed);
         }
@@ -102,6 +103,10 @@ final class Compilation {
             return new Plan.Writing(new SearchPlanner(searching, literals).plan());
         } else if (bound instanceof BoundStatement.Inserting inserting) {
             return inserting.toPlan().apply(plan(inserting.query(), literals));
+        } else if (bound instanceof BoundStatement.InSteps steps) {
+            return new Plan.Writing(new WritePlan.Steps(steps.writes().stream()
+                    .map(step -> ((Plan.Writing) plan(step, literals)).write())
+                    .toList()));
         } else if (bound instanceof BoundStatement.Related related) {
             return plan(related, literals);
         } else if (bound instanceof BoundStatement.Explained explained) {

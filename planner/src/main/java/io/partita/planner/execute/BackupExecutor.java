@@ -20,6 +20,7 @@ import io.partita.engine.api.table.TableDescription;
 import io.partita.planner.model.catalog.Sequence;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.column.IdentityColumn;
+import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
@@ -100,6 +101,8 @@ record BackupExecutor(ItemStore store, SqlCatalog catalog, Arguments arguments, 
             TableDescription unused = store.backups().restore(request(plan));
             await(Job.Kind.RESTORE, plan.target(), "");
             adopt(plan);
+            catalog.invalidate(plan.target());
+            catalog.settled(catalog.table(plan.target()), true, execution.options());
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.RESOURCE_IN_USE) {
                 throw QueryException.of(
@@ -147,10 +150,13 @@ record BackupExecutor(ItemStore store, SqlCatalog catalog, Arguments arguments, 
             table = table.withSchema(
                     catalog.table(plan.source()).description().definition().schema());
         }
+        table = table.withSchema(TableRules.of(table.schema())
+                .restored(plan.source(), plan.target())
+                .in(table.schema()));
         IdentityColumn identity = IdentityColumn.of(table);
         if (identity != null) {
             table = TableLifecycle.withSequence(
-                    table, new TableLifecycle(store, catalog).createUnderFreeName(continued(table.name(), identity)));
+                    table, catalog.sequences().createUnderFreeName(continued(table.name(), identity)));
         }
         if (!table.equals(restored.definition())) {
             store.updateTable(new TableUpdate.Alter(
@@ -168,7 +174,7 @@ record BackupExecutor(ItemStore store, SqlCatalog catalog, Arguments arguments, 
         return catalog.sequences().all().stream()
                 .filter(source -> source.name().equals(column.identity().sequence()))
                 .findFirst()
-                .map(source -> new Sequence(name, source.start(), source.increment(), source.taken()))
+                .map(source -> source.named(name))
                 .orElseGet(() -> new Sequence(name, highest(table, column.name()) + 1, 1, 0));
     }
 

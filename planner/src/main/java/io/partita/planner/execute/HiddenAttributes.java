@@ -1,6 +1,7 @@
 package io.partita.planner.execute;
 
 import io.partita.engine.api.item.Item;
+import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.type.ColumnDescription;
@@ -24,7 +25,7 @@ final class HiddenAttributes {
             return;
         }
         for (String name : item.attributes().keySet()) {
-            if (!shown.contains(name)) {
+            if (!shown.contains(name) && !Hidden.isName(name)) {
                 hasWarned = true;
                 execution.warn(new Warning(
                         Warning.HIDDEN_ATTRIBUTE,

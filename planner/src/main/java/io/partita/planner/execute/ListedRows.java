@@ -1,9 +1,15 @@
 package io.partita.planner.execute;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.execute.memory.HeapSize;
+import io.partita.planner.execute.read.MemoryBound;
+import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.type.ColumnDescription;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Rows that are there already. */
@@ -46,4 +52,23 @@ final class ListedRows implements RowCursor {
 
     @Override
     public void close() {}
+
+    /** Reads a cursor to its end, and closes it. */
+    static ListedRows of(RowCursor cursor, Execution execution) {
+        MemoryBound memory = new MemoryBound(execution, "of a query that moves sequences", "select fewer rows");
+        try (cursor) {
+            List<List<@Nullable AttributeValue>> rows = new ArrayList<>();
+            while (cursor.next()) {
+                rows.add(IntStream.range(0, cursor.columns().size())
+                        .mapToObj(cursor::value)
+                        .toList());
+                rows.get(rows.size() - 1).stream()
+                        .filter(Objects::nonNull)
+                        .forEach(value -> memory.add(HeapSize.of(value)));
+            }
+            return new ListedRows(cursor.columns(), rows);
+        } finally {
+            memory.release();
+        }
+    }
 }

@@ -2,12 +2,14 @@ package io.partita.planner.execute;
 
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Statement.ExplainFormat;
+import io.partita.planner.execute.change.TableChanges;
+import io.partita.planner.execute.constraint.ConstrainedWrites;
 import io.partita.planner.execute.explain.Actual;
 import io.partita.planner.execute.explain.PlanExplanation;
 import io.partita.planner.execute.explain.StepRows;
-import io.partita.planner.execute.read.BatchBackoff;
 import io.partita.planner.execute.read.Demand;
 import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.execute.read.ReadState;
@@ -16,12 +18,12 @@ import io.partita.planner.execute.read.Workers;
 import io.partita.planner.execute.transaction.AtomicStatement;
 import io.partita.planner.execute.transaction.Transaction;
 import io.partita.planner.execute.transaction.Transactions;
-import io.partita.planner.execute.write.Backfill;
+import io.partita.planner.execute.write.RowSource;
+import io.partita.planner.execute.write.StepsWriter;
 import io.partita.planner.execute.write.WriteExecutor;
 import io.partita.planner.execute.write.WriteResult;
 import io.partita.planner.execute.write.Written;
 import io.partita.planner.model.catalog.SqlCatalog;
-import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Scalar;
@@ -41,6 +43,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Executes plans on a store. Safe to share between threads. */
@@ -49,7 +52,7 @@ public final class PlanExecutor {
     private final SqlCatalog catalog;
     private final Workers workers;
     private final InstantSource clock;
-    private final Function<View, List<String>> tablesOfView;
+    private final StoredTexts definitions;
 
     private final Transactions transactions;
 
@@ -60,15 +63,14 @@ public final class PlanExecutor {
      * An executor on the store of these transactions.
      *
      * @param clock tells EXPLAIN ANALYZE how long a statement took, and when a view is made
-     * @param tablesOfView the tables that a view reads now, for DROP TABLE … CASCADE and RESTRICT
      */
     public PlanExecutor(
             Transactions transactions,
             SqlCatalog catalog,
             Workers workers,
             InstantSource clock,
-            Function<View, List<String>> tablesOfView) {
-        this.tablesOfView = tablesOfView;
+            StoredTexts definitions) {
+        this.definitions = definitions;
         this.store = transactions.store();
         this.catalog = catalog;
         this.workers = workers;
@@ -78,7 +80,7 @@ public final class PlanExecutor {
     }
 
     private PlanExecutor(PlanExecutor other, ItemStore store, @Nullable Transaction transaction) {
-        this.tablesOfView = other.tablesOfView;
+        this.definitions = other.definitions;
         this.store = store;
         this.catalog = other.catalog;
         this.workers = other.workers;
@@ -123,21 +125,23 @@ public final class PlanExecutor {
                 ShortNames.warn(defining, execution);
                 return new Outcome.Done();
             }
-            new DefinitionExecutor(store, catalog, clock, new BatchBackoff(workers.pause(), execution), tablesOfView)
+            ReadContext context = context(store, arguments, execution, true);
+            new DefinitionExecutor(
+                            catalog,
+                            clock,
+                            context,
+                            definitions::tablesOf,
+                            filling -> new QueriedItems(
+                                    allRows(filling.query(), context(arguments, execution, true)),
+                                    filling.attributes()))
                     .execute(defining);
-            if (defining instanceof Plan.RedefiningTable redefining) {
-                Backfill.run(redefining, catalog, context(arguments, execution, true));
-            }
-            discardSample(defining);
             ShortNames.warn(defining, execution);
             return new Outcome.Done();
         } else if (plan instanceof Plan.TakingNumber taking) {
-            long number = catalog.sequences()
-                    .take(taking.sequence(), 1, cost -> execution.addRequest(cost, 0, 0))
-                    .next();
-            return new Outcome.Rows(new ListedRows(
-                    List.of(new ColumnDescription(taking.label(), SqlType.BIGINT, null, null)),
-                    List.of(List.of(AttributeValue.of(number)))));
+            return new Outcome.Rows(ListedRows.of(allRows(taking.query(), context(arguments, execution)), execution));
+        } else if (plan instanceof Plan.CheckingTable checking) {
+            return new Outcome.Rows(
+                    ShownRows.of(translating(() -> changes(execution).check(checking.table()))));
         } else if (plan instanceof Plan.Showing showing) {
             return new Outcome.Rows(ShownRows.of(showing, catalog, store));
         } else if (plan instanceof Plan.Describing describing) {
@@ -157,7 +161,10 @@ public final class PlanExecutor {
     public List<BatchResult> executeEach(Plan plan, List<Arguments> arguments, Execution execution) {
         if (plan instanceof Plan.Writing writing && isSentTogether(writing.write())) {
             List<BatchResult> results = WriteExecutor.executeEach(
-                            writing.write(), context(Arguments.NONE, execution), arguments, catalog.sequences())
+                            writing.write(),
+                            forEachRow(writing.write(), execution).context(Arguments.NONE, execution),
+                            arguments,
+                            catalog.sequences())
                     .stream()
                     .map(result -> batchResult(writing.write(), result, execution))
                     .toList();
@@ -171,6 +178,18 @@ public final class PlanExecutor {
         return results;
     }
 
+    private PlanExecutor forEachRow(WritePlan write, Execution execution) {
+        return ConstrainedWrites.areNeeded(write)
+                ? on(constrained(write, Arguments.of(List.of(), clock.instant(), execution), execution)
+                        .forEachRow(transaction, store))
+                : this;
+    }
+
+    private ConstrainedWrites constrained(WritePlan write, Arguments arguments, Execution execution) {
+        return new ConstrainedWrites(
+                write, transactions, catalog, definitions::defaultsOf, context(arguments, execution, true));
+    }
+
     private BatchResult batchResult(WritePlan write, WriteResult result, Execution execution) {
         Returned returned = write.returned();
         return returned != null && result instanceof WriteResult.Success
@@ -179,11 +198,26 @@ public final class PlanExecutor {
                 : BatchResult.of(result);
     }
 
-    private void discardSample(Plan.Defining plan) {
-        if (plan instanceof Plan.DroppingTable dropping) {
-            catalog.samples().discard(dropping.table());
-        } else if (plan instanceof Plan.TruncatingTable truncating) {
-            catalog.samples().discard(truncating.table());
+    private TableChanges changes(Execution execution) {
+        return new TableChanges(
+                catalog,
+                clock,
+                context(transactions.store(), Arguments.of(List.of(), clock.instant(), execution), execution, true));
+    }
+
+    /** Does what {@link TableUpkeep#settle} says. */
+    public void settle(String table, boolean writes, SessionOptions options) {
+        translating(() -> {
+            changes(Execution.of(options)).settle(table, writes);
+            return table;
+        });
+    }
+
+    private static <T> T translating(Supplier<T> requests) {
+        try {
+            return requests.get();
+        } catch (StoreException failure) {
+            throw QueryException.of(failure);
         }
     }
 
@@ -207,8 +241,16 @@ public final class PlanExecutor {
     }
 
     private ReadContext context(Arguments arguments, Execution execution, boolean isOfWrite) {
-        return new ReadContext(
+        return context(
                 execution.options().hidesExpired() ? new UnexpiredItems(store, catalog, clock.instant()) : store,
+                arguments,
+                execution,
+                isOfWrite);
+    }
+
+    private ReadContext context(ItemStore read, Arguments arguments, Execution execution, boolean isOfWrite) {
+        return new ReadContext(
+                read,
                 workers,
                 arguments,
                 execution,
@@ -279,11 +321,19 @@ public final class PlanExecutor {
     }
 
     private Outcome write(Plan.Writing plan, Arguments arguments, Execution execution) {
-        if (!needsTransaction(plan.write(), execution)) {
+        Function<ItemStore, Outcome> statement = own -> on(own).writeItems(plan, arguments, execution);
+        Outcome outcome;
+        if (ConstrainedWrites.areNeeded(plan.write())) {
+            ConstrainedWrites constrained = constrained(plan.write(), arguments, execution);
+            outcome = transaction == null
+                    ? constrained.alone(statement)
+                    : constrained.inTransaction(transaction, store, statement);
+        } else if (needsTransaction(plan.write(), execution)) {
+            outcome = new AtomicStatement(transactions, clock, workers.pause(), execution)
+                    .execute(plan.write(), statement);
+        } else {
             return writeItems(plan, arguments, execution);
         }
-        Outcome outcome = new AtomicStatement(transactions, clock, workers.pause(), execution)
-                .execute(plan.write(), atomic -> on(atomic).writeItems(plan, arguments, execution));
         // A sample that was taken before the commit lacks its writes.
         catalog.wrote(plan.write().table().name(), 0);
         return outcome;
@@ -301,13 +351,10 @@ public final class PlanExecutor {
     }
 
     private Written written(WritePlan write, ReadContext context) {
-        if (write instanceof WritePlan.EachFound found) {
-            return WriteExecutor.execute(
-                    found,
-                    () -> new QueriedItems(
-                            allRows(found.query(), context(context.arguments(), context.execution(), true)),
-                            found.attributes()),
-                    context);
+        if (write instanceof WritePlan.Steps steps) {
+            return StepsWriter.execute(steps, step -> found(step, context), context, catalog.sequences());
+        } else if (write instanceof WritePlan.EachFound found) {
+            return WriteExecutor.execute(found, () -> found(found, context), context);
         }
         if (!(write instanceof WritePlan.PutEach put)) {
             WritePlan.Search search = write instanceof WritePlan.UpdateEach update
@@ -321,6 +368,17 @@ public final class PlanExecutor {
         try (QueriedItems items = new QueriedItems(allRows(put.query(), context), put.attributes())) {
             return WriteExecutor.execute(put, items, context, catalog.sequences());
         }
+    }
+
+    /** The rows of the query of a write, with scans of its own; null if it has no query. */
+    private @Nullable RowSource found(WritePlan write, ReadContext context) {
+        ReadContext own = context(context.arguments(), context.execution(), true);
+        if (write instanceof WritePlan.EachFound found) {
+            return new QueriedItems(allRows(found.query(), own), found.attributes());
+        }
+        return write instanceof WritePlan.PutEach put
+                ? new QueriedItems(allRows(put.query(), own), put.attributes())
+                : null;
     }
 
     private RowCursor explain(Plan.Explaining plan, Arguments arguments, Execution execution) {

@@ -69,7 +69,9 @@ final class PlannedScans {
     }
 
     private void add(WritePlan write) {
-        if (write instanceof WritePlan.UpdateEach update) {
+        if (write instanceof WritePlan.Steps steps) {
+            steps.steps().forEach(this::add);
+        } else if (write instanceof WritePlan.UpdateEach update) {
             add(update.search().access(), false);
         } else if (write instanceof WritePlan.DeleteEach delete) {
             add(delete.search().access(), false);

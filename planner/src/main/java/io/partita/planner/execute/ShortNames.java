@@ -31,8 +31,8 @@ final class ShortNames {
         if (name != null && name.length() < SHORTEST) {
             execution.warn(new Warning(
                     Warning.SHORT_NAME,
-                    "the name " + name + " works here; Amazon DynamoDB, and the protocol of the server, want at least "
-                            + SHORTEST + " characters"));
+                    "the name " + name + " works here; Amazon DynamoDB and its SDKs want at least " + SHORTEST
+                            + " characters"));
         }
     }
 
@@ -43,6 +43,9 @@ final class ShortNames {
         } else if (plan instanceof Plan.Restoring restoring) {
             return restoring.target();
         }
-        return plan instanceof Plan.RedefiningTable redefining ? redefining.name() : null;
+        return plan instanceof Plan.ChangingTable changing
+                        && !changing.after().name().equals(changing.before().name())
+                ? changing.after().name()
+                : null;
     }
 }

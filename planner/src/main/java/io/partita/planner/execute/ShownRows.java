@@ -13,6 +13,7 @@ import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableDescription.IndexDescription;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.table.TimeToLive;
+import io.partita.planner.execute.change.TableChanges;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.Column.Origin;
 import io.partita.planner.model.catalog.DefinitionText;
@@ -20,9 +21,12 @@ import io.partita.planner.model.catalog.SampleTable;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.SystemTables;
+import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.constraint.PackedKey;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.LikePattern;
 import io.partita.planner.model.expression.StoredTimeText;
 import io.partita.planner.model.function.ListedFunction;
@@ -77,6 +81,14 @@ final class ShownRows {
         return new ShownRows(catalog, store).columns(plan.columns());
     }
 
+    static RowCursor of(List<TableChanges.Violation> violations) {
+        return new ListedRows(
+                List.of(text("constraint_name"), text("violation")),
+                violations.stream()
+                        .map(each -> row(each.rule(), each.message()))
+                        .toList());
+    }
+
     private static String required(@Nullable String argument) {
         if (argument == null) {
             throw new IllegalArgumentException("there is nothing to show without a table");
@@ -89,15 +101,15 @@ final class ShownRows {
         for (String name : catalog.tableNames()) {
             TableDescription description =
                     like.matches(name) && !name.equals(SampleTable.NAME) && !name.equals(TableSchema.SYSTEM_TABLE)
-                            ? catalog.keysOf(name).orElse(null)
+                            ? listed(name).orElse(null)
                             : null;
             if (description != null) {
                 KeySchema key = description.definition().key();
                 add(
                         name,
-                        key.partition().name(),
-                        names(key.sorts()),
-                        description.definition().indexes().size(),
+                        names(description, key.partitions()),
+                        names(description, key.sorts()),
+                        TableKeys.declaredIndexes(description.definition()).size(),
                         description.size().items(),
                         description.size().bytes(),
                         description.status().name().toLowerCase(Locale.ROOT));
@@ -132,10 +144,10 @@ final class ShownRows {
         List<String> tables = table == null ? catalog.tableNames() : List.of(table);
         for (String name : tables) {
             Optional<TableDescription> found = table == null
-                    ? catalog.keysOf(name)
+                    ? listed(name)
                     : Optional.of(catalog.table(name).description());
-            found.ifPresent(
-                    description -> description.definition().indexes().forEach(index -> addIndex(description, index)));
+            found.ifPresent(description ->
+                    TableKeys.declaredIndexes(description.definition()).forEach(index -> addIndex(description, index)));
         }
         return new ListedRows(
                 List.of(
@@ -163,8 +175,8 @@ final class ShownRows {
                 table.name(),
                 index.name(),
                 index.scope().name().toLowerCase(Locale.ROOT),
-                names(index.key().partitions()),
-                names(index.key().sorts()),
+                names(table, index.key().partitions()),
+                names(table, index.key().sorts()),
                 index.projection().kind().name().toLowerCase(Locale.ROOT).replace('_', ' ') + included,
                 entries == null ? null : entries.size().items(),
                 entries == null ? null : entries.size().bytes(),
@@ -294,10 +306,27 @@ final class ShownRows {
                 List.of(text("column_name"), text("type"), text("key"), text("nullable"), text("origin")), rows);
     }
 
-    private static @Nullable String names(List<KeyAttribute> attributes) {
-        return attributes.isEmpty()
-                ? null
-                : attributes.stream().map(KeyAttribute::name).collect(Collectors.joining(", "));
+    /** Only a packed key needs the schema record. */
+    private @Nullable String names(TableDescription table, List<KeyAttribute> attributes) {
+        String names = attributes.stream()
+                .filter(attribute -> !attribute.name().equals(PackedKey.ROW_ID))
+                .map(attribute -> Hidden.isName(attribute.name())
+                        ? TableKeys.shown(catalog.table(table.name()), attribute)
+                        : attribute.name())
+                .collect(Collectors.joining(", "));
+        return names.isEmpty() ? null : names;
+    }
+
+    /** A listing leaves out the tables that the user may not describe. */
+    private Optional<TableDescription> listed(String name) {
+        try {
+            return catalog.keysOf(name);
+        } catch (QueryException failure) {
+            if (failure.getCause() instanceof StoreException refusal && refusal.code() == ErrorCode.ACCESS_DENIED) {
+                return Optional.empty();
+            }
+            throw failure;
+        }
     }
 
     private void add(@Nullable Object... values) {

@@ -9,7 +9,8 @@ import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.parser.syntax.Statement.Dependents;
-import io.partita.planner.model.catalog.Sequence;
+import io.partita.planner.execute.change.TableChanges;
+import io.partita.planner.execute.write.RowSource;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.catalog.ViewTable;
@@ -20,6 +21,7 @@ import io.partita.planner.model.plan.Plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Creates and drops a table together with what depends on it: its sequence and its views. */
@@ -27,24 +29,29 @@ final class TableLifecycle {
     private final ItemStore store;
     private final SqlCatalog catalog;
 
-    TableLifecycle(ItemStore store, SqlCatalog catalog) {
+    private final TableChanges changes;
+
+    TableLifecycle(ItemStore store, SqlCatalog catalog, TableChanges changes) {
         this.store = store;
         this.catalog = catalog;
+        this.changes = changes;
     }
 
-    /** The sequence comes first, so that no client sees the table without it. */
-    void create(Plan.CreatingTable plan) {
+    /**
+     * The sequence comes first, so that no client sees the table without it.
+     *
+     * @param rows null for none
+     */
+    void create(Plan.CreatingTable plan, @Nullable Supplier<RowSource> rows) {
         String name = plan.definition().name();
-        String sequence = plan.sequence() == null ? null : createUnderFreeName(plan.sequence());
+        String sequence = plan.sequence() == null ? null : catalog.sequences().createUnderFreeName(plan.sequence());
         try {
-            store.createTable(sequence == null ? plan.definition() : withSequence(plan.definition(), sequence));
+            changes.create(sequence == null ? plan.definition() : withSequence(plan.definition(), sequence), rows);
         } catch (StoreException failure) {
             boolean exists = failure.code() == ErrorCode.RESOURCE_IN_USE;
             // After other failures the table may have been created, and then needs its sequence.
-            if (sequence != null
-                    && (exists || failure.code() == ErrorCode.VALIDATION)
-                    && !sequence.equals(sequenceOf(name))) {
-                catalog.sequences().drop(sequence);
+            if (exists || failure.code() == ErrorCode.VALIDATION) {
+                dropIfUnused(sequence, name);
             }
             if (!exists) {
                 throw QueryException.of(failure);
@@ -75,7 +82,7 @@ final class TableLifecycle {
         } catch (StoreException failure) {
             QueryException refusal = QueryException.of(failure);
             try {
-                drop(new Plan.DroppingTable(table, true, Dependents.IGNORE), view -> List.of());
+                drop(new Plan.DroppingTable(table, true, Dependents.IGNORE, List.of()), view -> List.of());
             } catch (QueryException kept) {
                 throw QueryException.of(
                         refusal.code(),
@@ -87,13 +94,13 @@ final class TableLifecycle {
         }
     }
 
-    /** A renamed table keeps its sequence, so the name can be taken although that of the table is free. */
-    String createUnderFreeName(Sequence wanted) {
-        Sequence sequence = wanted;
-        for (int suffix = 1; !catalog.sequences().create(sequence); suffix++) {
-            sequence = new Sequence(wanted.name() + suffix, wanted.start(), wanted.increment(), wanted.taken());
+    /** Drops the new sequence of a definition that has failed, unless its table has it or may yet get it. */
+    void dropIfUnused(@Nullable String sequence, String table) {
+        if (sequence != null
+                && !sequence.equals(sequenceOf(table))
+                && !(catalog.hasTable(table) && catalog.table(table).rules().change() != null)) {
+            catalog.sequences().drop(sequence);
         }
-        return sequence.name();
     }
 
     static TableDefinition withSequence(TableDefinition table, String sequence) {
@@ -101,7 +108,7 @@ final class TableLifecycle {
         columns.replaceAll(column -> column.byDefault() instanceof ColumnDefault.Identity identity
                 ? column.withDefault(new ColumnDefault.Identity(identity.always(), sequence))
                 : column);
-        return table.withSchema(new TableSchema(columns, table.schema().options(), table.comment()));
+        return table.withSchema(new TableSchema(columns, table.schema().options(), table.comment(), table.rules()));
     }
 
     /** The sequence that the table has now, or null. */
@@ -119,6 +126,9 @@ final class TableLifecycle {
 
     void drop(Plan.DroppingTable plan, Function<View, List<String>> tablesOf) {
         String sequence = sequenceOf(plan.table());
+        List<String> owned = catalog.hasTable(plan.table())
+                ? catalog.table(plan.table()).rules().sequences()
+                : List.of();
         List<String> views = plan.dependents() == Dependents.IGNORE || !catalog.hasTable(plan.table())
                 ? List.of()
                 : catalog.views().values().stream()
@@ -132,7 +142,7 @@ final class TableLifecycle {
                             + "\"; CASCADE drops its views too");
         }
         try {
-            store.deleteTable(plan.table());
+            changes.drop(plan.table(), plan.followers());
             views.forEach(view -> ViewTable.delete(store, view));
         } catch (StoreException failure) {
             if (failure.code() != ErrorCode.RESOURCE_NOT_FOUND) {
@@ -145,6 +155,8 @@ final class TableLifecycle {
         } finally {
             catalog.invalidate(plan.table());
         }
+        catalog.samples().discard(plan.table());
+        owned.forEach(catalog.sequences()::drop);
         if (sequence != null && !isShared(sequence)) {
             catalog.sequences().drop(sequence);
         }

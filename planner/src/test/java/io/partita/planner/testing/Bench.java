@@ -13,6 +13,7 @@ import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.planner.CatalogTexts;
 import io.partita.planner.execute.Outcome;
 import io.partita.planner.execute.PlanExecutor;
 import io.partita.planner.execute.RowCursor;
@@ -21,7 +22,6 @@ import io.partita.planner.execute.read.Workers;
 import io.partita.planner.execute.transaction.Transactions;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
-import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Scalars;
 import io.partita.planner.model.plan.Plan;
@@ -163,7 +163,7 @@ public final class Bench implements AutoCloseable {
                 table -> catalog.table(table).description(),
                 new RowLocks(store, clock(), (delay, task) -> {}),
                 () -> UUID.randomUUID().toString());
-        return new PlanExecutor(transactions, catalog, workers, clock(), View::tables);
+        return new PlanExecutor(transactions, catalog, workers, clock(), new CatalogTexts(catalog));
     }
 
     public RowCursor open(Plan plan, Execution execution, @Nullable Object... arguments) {

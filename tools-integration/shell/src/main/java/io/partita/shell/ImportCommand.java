@@ -75,7 +75,9 @@ final class ImportCommand implements Callable<Integer> {
     @Option(names = "--table", required = true, paramLabel = "TABLE", description = "The table to write to.")
     private String table;
 
-    @Option(names = "--create", description = "Create the table if it does not exist; needs --key.")
+    @Option(
+            names = "--create",
+            description = "Create the table if it does not exist. Without --key it keeps every record.")
     private boolean create;
 
     @Option(
@@ -141,7 +143,7 @@ final class ImportCommand implements Callable<Integer> {
             try (SourceFile source = SourceFile.open(file, System.in);
                     KeySample records = new KeySample(records(source, tableKey, given))) {
                 if (found.isEmpty() && newTable != null) {
-                    newTable.withTypes(given::type).withTypes(records::choose).create(connection);
+                    newTable.withTypes(given::type).withTypes(records::choose).create(connection, records);
                 } else {
                     records.compare(tableKey);
                 }
@@ -161,19 +163,23 @@ final class ImportCommand implements Callable<Integer> {
     }
 
     private @Nullable NewTable newTable() {
-        if (create != (key != null)) {
-            throw wrong(create ? "--create needs --key" : "--key needs --create");
+        if (key != null && !create) {
+            throw wrong("--key needs --create");
         }
         String columns = key;
-        return columns == null ? null : usable(() -> NewTable.of(table, columns));
+        return !create
+                ? null
+                : columns == null ? new NewTable(table, List.of()) : usable(() -> NewTable.of(table, columns));
     }
 
     private TableKey tableKey(Optional<TableKey> found, @Nullable NewTable newTable) throws SQLException {
         if (newTable == null) {
             return found.orElseThrow(() -> new SQLException(
-                    "there is no table " + table + "; --create --key NAME[:TYPE][,NAME[:TYPE]] creates it", "42P01"));
+                    "there is no table " + table
+                            + "; --create creates it, and --key NAME[:TYPE][,NAME[:TYPE]] gives it a key",
+                    "42P01"));
         }
-        if (found.isPresent()) {
+        if (found.isPresent() && !newTable.keys().isEmpty()) {
             newTable.requireSameKey(found.get());
         }
         return found.orElseGet(newTable::key);

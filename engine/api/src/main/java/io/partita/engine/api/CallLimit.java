@@ -30,6 +30,11 @@ public abstract class CallLimit {
         T make() throws E;
     }
 
+    /** The limit that stops no call, for what has to be tidied up after a cancellation. */
+    public static CallLimit none() {
+        return NONE;
+    }
+
     /** The limit of the calling thread. Outside of {@link #apply}, it never stops a call. */
     public static CallLimit current() {
         return Objects.requireNonNullElse(CURRENT.get(), NONE);

@@ -41,8 +41,14 @@ public sealed interface StoreLocation {
      *
      * @param addresses of the nodes of one cluster, any of which answers, the first one preferred; none for Amazon's own
      *     of the region
+     * @param schemaPrefix what the name of the table of schema records begins with
      */
-    record Endpoint(List<URI> addresses, EndpointOptions options) implements StoreLocation {
+    record Endpoint(List<URI> addresses, EndpointOptions options, String schemaPrefix) implements StoreLocation {
+        /** With schema records in the table that has no prefix. */
+        public Endpoint(List<URI> addresses, EndpointOptions options) {
+            this(addresses, options, "");
+        }
+
         public Endpoint {
             addresses = List.copyOf(addresses);
         }

@@ -31,7 +31,11 @@ public final class RemoteItemStoreProvider implements ItemStoreProvider {
     public static ItemStore open(StoreLocation.Endpoint endpoint, Backoff backoff) {
         int connections = endpoint.options().transport().maxConnections();
         return new RemoteStore(
-                NodeClients.of(endpoint, System::nanoTime), workers(connections), backoff, System::nanoTime);
+                NodeClients.of(endpoint, System::nanoTime),
+                workers(connections),
+                backoff,
+                System::nanoTime,
+                endpoint.schemaPrefix());
     }
 
     /** Threads that are begun when there is something to do, end when there is not, and keep no process alive. */

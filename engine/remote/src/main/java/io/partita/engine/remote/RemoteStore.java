@@ -77,7 +77,7 @@ final class RemoteStore implements ItemStore {
      * @param workers runs independent writes; it is shut down with this store
      * @param backoff between looks at a table that is being changed
      */
-    RemoteStore(Nodes nodes, ExecutorService workers, Backoff backoff, LongSupplier nanoTime) {
+    RemoteStore(Nodes nodes, ExecutorService workers, Backoff backoff, LongSupplier nanoTime, String schemaPrefix) {
         this.nodes = nodes;
         this.workers = workers;
         this.probe = new EndpointProbe(nodes);
@@ -93,7 +93,7 @@ final class RemoteStore implements ItemStore {
         this.snapshots = new RemoteSnapshots(nodes, probe, nanoTime);
         this.streams = new RemoteStreams(nodes, probe);
         this.backups = new RemoteBackups(nodes, probe, backoff);
-        this.tables = new RemoteTableControl(nodes, knownKeys, probe, backoff, nanoTime);
+        this.tables = new RemoteTableControl(nodes, knownKeys, probe, backoff, nanoTime, schemaPrefix);
     }
 
     @Override

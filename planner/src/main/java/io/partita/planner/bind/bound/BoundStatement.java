@@ -58,6 +58,9 @@ public sealed interface BoundStatement {
             Position position)
             implements BoundStatement {}
 
+    /** Several writes of one table as one statement. */
+    record InSteps(List<BoundStatement> writes) implements BoundStatement {}
+
     /** EXPLAIN of any. */
     record Explained(BoundStatement statement, boolean analyze, io.partita.parser.syntax.Statement.ExplainFormat format)
             implements BoundStatement {}

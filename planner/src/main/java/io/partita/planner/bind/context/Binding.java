@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * One statement while it is bound.
@@ -24,6 +25,7 @@ import java.util.Set;
  * @param hints of the SELECTs that name the innermost view, which its own give way to
  * @param warnings collects what every execution of the statement warns of
  * @param names resolves and collects the attributes that the statement names
+ * @param movesSequences records whether it calls NEXTVAL or SETVAL
  */
 public record Binding(
         String text,
@@ -34,7 +36,8 @@ public record Binding(
         OpenViews views,
         List<Hint> hints,
         Set<Warning> warnings,
-        StatementNames names) {
+        StatementNames names,
+        AtomicBoolean movesSequences) {
 
     private static final Set<String> OF_ONE_TABLE = Set.of("INDEX", "NO_INDEX");
 
@@ -50,7 +53,8 @@ public record Binding(
                 OpenViews.none(),
                 List.of(),
                 new LinkedHashSet<>(),
-                new StatementNames(catalog.samples()));
+                new StatementNames(catalog.samples()),
+                new AtomicBoolean());
     }
 
     /**
@@ -68,18 +72,19 @@ public record Binding(
                 views.with(view.name()),
                 ofAllTables(settled(around)),
                 warnings,
-                names);
+                names,
+                movesSequences);
     }
 
     /** The table or view of this name, as {@link SqlCatalog#named} finds it. Warns if its schema record cannot be read. */
     public Named named(Identifier name) {
         Named named = catalog.named(name);
-        return named instanceof SqlTable table ? checked(table) : named;
+        return named instanceof SqlTable table ? checked(catalog.settled(table, false, options)) : named;
     }
 
-    /** The same for a statement that needs a table. */
+    /** The same for a statement that writes a table. */
     public SqlTable table(Identifier name) {
-        return checked(catalog.table(name));
+        return checked(catalog.settled(catalog.table(name), true, options));
     }
 
     /** The table, after a warning if its schema record cannot be read. */
@@ -103,12 +108,23 @@ public record Binding(
      * literals are in the plan.
      */
     public Binding fixed() {
-        return new Binding(text, catalog, options, parameters, Literals.FIXED, views, hints, warnings, names);
+        return new Binding(
+                text, catalog, options, parameters, Literals.FIXED, views, hints, warnings, names, movesSequences);
     }
 
     /** The same for the query of an INSERT, whose hints hold for every table that it reads. */
     public Binding under(List<Hint> outer) {
-        return new Binding(text, catalog, options, parameters, literals, views, ofAllTables(outer), warnings, names);
+        return new Binding(
+                text,
+                catalog,
+                options,
+                parameters,
+                literals,
+                views,
+                ofAllTables(outer),
+                warnings,
+                names,
+                movesSequences);
     }
 
     /** The columns of {@code *} in a view that renames them. Warns if the sample has reached its limit. */
@@ -129,5 +145,12 @@ public record Binding(
 
     public static boolean isOfOneTable(Hint hint) {
         return OF_ONE_TABLE.contains(hint.name()) && !hint.arguments().isEmpty();
+    }
+
+    /** Warns that a statement or clause of another database has nothing to act on. */
+    public void warnWithoutEffect(String words) {
+        warnings.add(new Warning(
+                Warning.WITHOUT_EFFECT,
+                words.substring(0, Math.min(words.length(), 80)) + " has no effect in Partita"));
     }
 }

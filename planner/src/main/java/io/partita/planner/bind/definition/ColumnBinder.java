@@ -8,60 +8,74 @@ import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.ColumnDefinition.Nullability;
 import io.partita.parser.StatementFormatter;
 import io.partita.parser.syntax.Expression;
-import io.partita.parser.syntax.Statement;
+import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Statement.ColumnDeclaration;
+import io.partita.parser.syntax.TypeName;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.expression.ExpressionBinder;
+import io.partita.planner.bind.write.DefaultBinder;
 import io.partita.planner.model.column.ColumnRules;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.FoldedCase;
 import io.partita.planner.model.expression.Scalar;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Objects;
 
 /** The declaration of a column to its definition. */
 final class ColumnBinder {
     /** All declarations of a table share one record. */
     private static final int LONGEST_DEFAULT = 1_000;
 
-    private final Function<Expression, Scalar> values;
+    private final Binding binding;
 
-    /**
-     * A binder.
-     *
-     * @param values binds an expression that reads no table
-     */
-    ColumnBinder(Function<Expression, Scalar> values) {
-        this.values = values;
+    ColumnBinder(Binding binding) {
+        this.binding = binding;
     }
 
-    ColumnDefinition bind(ColumnDeclaration column, String table) {
-        AttributeType stored = KnownAttributeTypes.stored(KnownAttributeTypes.resolve(column.type()), column.type());
-        boolean isRequired = column.notNull() || column.identity().isPresent();
-        ColumnDefault sequence = null;
-        if (column.identity().isPresent()) {
-            Statement.Identity identity = column.identity().get();
-            if (stored != AttributeType.N || column.defaultValue().isPresent()) {
-                throw Refusal.invalid(
-                        "an identity column has a type of numbers, such as BIGINT, and no DEFAULT",
-                        identity.position());
-            }
-            sequence = new ColumnDefault.Identity(identity.always(), sequenceName(table, column));
-        }
+    /** The column without its identity, which needs a sequence. */
+    ColumnDefinition bind(ColumnDeclaration column) {
         ColumnDefinition definition = new ColumnDefinition(
                 column.name().text(),
-                stored,
+                stored(column.type()),
                 KnownAttributeTypes.text(column.type()),
-                isRequired ? Nullability.NOT_NULL : Nullability.NULLABLE,
-                sequence,
-                null);
+                column.notNull() ? Nullability.NOT_NULL : Nullability.NULLABLE,
+                null,
+                column.comment().filter(text -> !text.isEmpty()).orElse(null));
         return column.defaultValue()
                 .map(value -> withDefault(definition, value))
                 .orElse(definition);
     }
 
-    static String sequenceName(String table, ColumnDeclaration column) {
-        return table + "_" + column.name().text() + "_seq";
+    /** A column of any type is stored with the type NULL. */
+    private static AttributeType stored(TypeName type) {
+        return Objects.requireNonNullElse(KnownAttributeTypes.resolve(type).stored(), AttributeType.NULL);
+    }
+
+    ColumnDefinition retyped(ColumnDefinition column, TypeName type) {
+        return new ColumnDefinition(
+                column.name(),
+                stored(type),
+                KnownAttributeTypes.text(type),
+                column.nullability() == Nullability.UNCHECKED ? Nullability.NULLABLE : column.nullability(),
+                column.byDefault(),
+                column.comment());
+    }
+
+    /** Whether every value of a column is one of the changed column, as it is. */
+    static boolean widens(ColumnDefinition column, ColumnDefinition changed) {
+        return column.nullability() != Nullability.UNCHECKED
+                && column.typeName().startsWith(FoldedCase.TYPE)
+                        == changed.typeName().startsWith(FoldedCase.TYPE)
+                && (column.typeName().equals(changed.typeName())
+                        || ColumnRules.ofDeclared(changed).takesAllOf(ColumnRules.ofDeclared(column)));
+    }
+
+    /** Tries the default of a column that gets another type. */
+    void checkDefault(ColumnDefinition column, ColumnDefault.Value value, Position position) {
+        tryDefault(column, DefaultBinder.bind(value, binding.catalog(), binding.options()), position);
     }
 
     /** The column with a default, which is tried now so that no INSERT fails of it. */
@@ -71,21 +85,24 @@ final class ColumnBinder {
             throw Refusal.invalid("a DEFAULT has at most " + LONGEST_DEFAULT + " characters", value.position());
         }
         ColumnDefinition changed = column.withDefault(new ColumnDefault.Value(text));
-        Scalar scalar = value(value);
+        tryDefault(changed, value(value), value.position());
+        return changed;
+    }
+
+    /** One that draws a number is not evaluated. */
+    private static void tryDefault(ColumnDefinition changed, Scalar scalar, Position position) {
         Arguments arguments = new Arguments(List.of(), Instant.EPOCH, ZoneOffset.UTC, Arguments.NONE.stopCheck());
         try {
-            AttributeValue result = scalar.evaluate(Item.EMPTY, arguments);
+            AttributeValue result = scalar.isConstant() ? scalar.evaluate(Item.EMPTY, arguments) : null;
             if (result != null && result.type() != AttributeType.NULL) {
                 ColumnRules.ofPlain(changed).assign(result, arguments);
             }
         } catch (QueryException unfit) {
-            throw new QueryException(
-                    unfit.code(), "this cannot be the DEFAULT: " + unfit.getMessage(), value.position());
+            throw new QueryException(unfit.code(), "this cannot be the DEFAULT: " + unfit.getMessage(), position);
         }
-        return changed;
     }
 
     Scalar value(Expression value) {
-        return values.apply(value);
+        return new ExpressionBinder(binding.fixed(), null).bind(value);
     }
 }

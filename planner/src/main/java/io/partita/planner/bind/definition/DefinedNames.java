@@ -102,7 +102,7 @@ public final class DefinedNames {
     }
 
     /** Creating a table needs no permission to list or describe the tables of other programs. */
-    private static <T> Stream<T> ifPermitted(Supplier<@Nullable T> request) {
+    static <T> Stream<T> ifPermitted(Supplier<@Nullable T> request) {
         try {
             return Stream.ofNullable(request.get());
         } catch (QueryException failure) {

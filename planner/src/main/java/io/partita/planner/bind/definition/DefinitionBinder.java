@@ -1,29 +1,34 @@
 package io.partita.planner.bind.definition;
 
-import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
-import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Alteration;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Statement;
-import io.partita.parser.syntax.Statement.Alteration;
-import io.partita.parser.syntax.Statement.IndexDeclaration;
+import io.partita.planner.bind.bound.BoundStatement;
+import io.partita.planner.bind.context.Binding;
 import io.partita.planner.model.catalog.NameMatch;
 import io.partita.planner.model.catalog.Named;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.constraint.PendingChange;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
-import io.partita.planner.model.expression.Scalar;
-import io.partita.planner.model.plan.CapacityPlan;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution.Warning;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Binds the statements that define or show tables.  */
@@ -31,19 +36,20 @@ public final class DefinitionBinder {
     private final SqlCatalog catalog;
     private final DefinedNames names;
 
-    private final ColumnBinder columns;
+    private final Binding binding;
     private final Consumer<Warning> warnings;
 
-    /**
-     * A binder for one statement.
-     *
-     * @param values binds the expression of a DEFAULT
-     */
-    public DefinitionBinder(SqlCatalog catalog, Function<Expression, Scalar> values, Consumer<Warning> warnings) {
-        this.columns = new ColumnBinder(values);
-        this.warnings = warnings;
-        this.catalog = catalog;
+    /** A binder for one statement. */
+    public DefinitionBinder(Binding binding) {
+        this.binding = binding;
+        this.warnings = binding.warnings()::add;
+        this.catalog = binding.catalog();
         this.names = new DefinedNames(catalog, warnings);
+    }
+
+    /** A table as the store has it now, after any change that it is under. */
+    static SqlTable current(Binding binding, SqlTable table) {
+        return binding.catalog().settled(binding.catalog().fresh(table), true, binding.options());
     }
 
     /**
@@ -53,28 +59,51 @@ public final class DefinitionBinder {
      */
     public @Nullable Plan bind(Statement statement) {
         if (statement instanceof Statement.CreateTable create) {
-            return create(create);
+            return isFree(create.table(), create.ifNotExists())
+                    ? new TableDeclaration(create, binding).bind(true, null)
+                    : new Plan.Unchanged();
         } else if (statement instanceof Statement.DropTable drop) {
             return drop(drop);
-        } else if (statement instanceof Statement.CreateIndex create) {
-            if (create.unique()) {
-                SqlTable table = catalog.table(create.table());
-                new KeyConstraints(table.description().definition().key(), table.columns())
-                        .checkUnique(create.index().columns().stream()
-                                .map(Statement.IndexColumn::name)
-                                .toList());
-            }
-            return addIndex(create.table(), create.index(), create.ifNotExists());
-        } else if (statement instanceof Statement.DropIndex drop) {
-            return dropIndex(drop);
-        } else if (statement instanceof Statement.AlterTable alter) {
-            return alter(alter);
-        } else if (statement instanceof Statement.Comment comment) {
-            return new TableAlteration(catalog.fresh(catalog.table(comment.table())), columns, catalog).bind(comment);
         } else if (statement instanceof Statement.Truncate truncate) {
-            return new Plan.TruncatingTable(target(truncate.table()).name());
+            return truncate(truncate);
+        } else if (statement instanceof Statement.CheckTable check) {
+            return new Plan.CheckingTable(catalog.table(check.table()).name());
+        } else if (statement instanceof Statement.WithoutEffect foreign) {
+            binding.warnWithoutEffect(foreign.text());
+            return new Plan.InOrder(List.of());
         }
-        return show(statement);
+        Plan plan = change(statement);
+        plan = plan == null ? SequenceBinder.bind(statement, binding) : plan;
+        return plan == null ? show(statement) : plan;
+    }
+
+    /** CREATE TABLE … AS, whose query is planned like any other. */
+    public BoundStatement bindCopy(Statement.CreateTableAs create) {
+        return isFree(create.table(), create.ifNotExists())
+                ? new CopyDeclaration(create, binding).bind()
+                : new BoundStatement.Planned(new Plan.Unchanged());
+    }
+
+    private @Nullable Plan change(Statement statement) {
+        if (statement instanceof Statement.CreateIndex create) {
+            return new TableAlteration(catalog.table(create.table()), binding).bind(create);
+        } else if (statement instanceof Statement.DropIndex drop) {
+            SqlTable owner = drop.table().map(catalog::table).orElseGet(() -> ownerOf(drop.index(), drop.ifExists()));
+            return changeIndex(owner, new Alteration.DropTableIndex(drop.ifExists(), drop.index(), drop.position()));
+        } else if (statement instanceof Statement.RenameIndex rename) {
+            return changeIndex(
+                    ownerOf(rename.index(), rename.ifExists()),
+                    new Alteration.RenameConstraint(rename.index(), rename.name(), rename.position()));
+        } else if (statement instanceof Statement.Comment comment) {
+            return new TableAlteration(catalog.table(comment.table()), binding).bind(comment);
+        }
+        return statement instanceof Statement.AlterTable alter ? alter(alter) : null;
+    }
+
+    private Plan changeIndex(@Nullable SqlTable owner, Alteration change) {
+        return owner == null
+                ? new Plan.Unchanged()
+                : new TableAlteration(owner, binding).bind(List.of(change), change.position());
     }
 
     private @Nullable Plan show(Statement statement) {
@@ -114,20 +143,22 @@ public final class DefinitionBinder {
                 name.position());
     }
 
-    private Plan create(Statement.CreateTable create) {
-        String other = collidingTable(create.table());
-        Plan plan = new TableDeclaration(create, columns, warnings).bind();
-        if (other == null) {
-            return plan;
-        } else if (create.ifNotExists()) {
-            return new Plan.Unchanged();
+    /** Whether CREATE TABLE goes on to the store, which refuses a name in the same case. */
+    private boolean isFree(Identifier name, boolean ifNotExists) {
+        String other = collidingTable(name);
+        if (other != null && !ifNotExists) {
+            throw DefinedNames.taken(name, "table", other);
         }
-        throw DefinedNames.taken(create.table(), "table", other);
+        return other == null;
     }
 
     /** The table that has this name in another case, or null. The store itself refuses the same case. */
     private @Nullable String collidingTable(Identifier name) {
         Named existing = names.colliding(name);
+        if (existing instanceof SqlTable table && table.isUnsettled(false)) {
+            catalog.settle(table.name(), binding.options());
+            existing = names.colliding(name);
+        }
         if (existing instanceof View) {
             throw new QueryException(
                     QueryErrorCode.DUPLICATE_TABLE,
@@ -138,18 +169,71 @@ public final class DefinitionBinder {
     }
 
     private String tableName(Identifier table) {
-        SqlTable found = catalog.table(table);
+        SqlTable found = catalog.settled(catalog.table(table), false, binding.options());
         found.schemaWarning().ifPresent(text -> warnings.accept(new Warning(SqlTable.UNREADABLE_SCHEMA, text)));
         return found.name();
     }
 
     private Plan drop(Statement.DropTable drop) {
-        Named target = drop.ifExists() ? names.target(drop.table(), true) : target(drop.table());
-        if (target instanceof View view) {
-            throw view.isNoTable(drop.table().position());
+        Map<Identifier, @Nullable Named> targets = new LinkedHashMap<>();
+        drop.tables().forEach(name -> targets.put(name, drop.ifExists() ? names.target(name, true) : target(name)));
+        List<String> together = targets.values().stream()
+                .filter(Objects::nonNull)
+                .map(Named::name)
+                .toList();
+        List<Plan.Defining> plans = new ArrayList<>();
+        targets.forEach((name, target) -> {
+            if (target instanceof View view) {
+                throw view.isNoTable(name.position());
+            }
+            List<PendingChange.Follower> followers = new ArrayList<>();
+            for (Referrers.Found found : target instanceof SqlTable table
+                    ? Referrers.of(catalog.fresh(table), binding)
+                    : List.<Referrers.Found>of()) {
+                if (drop.dependents() != Statement.Dependents.CASCADE
+                        && !together.contains(found.child().name())) {
+                    throw found.dependency("the table \"" + target.name() + "\"", name.position());
+                }
+                followers.add(new PendingChange.Follower(
+                        found.child().name(), found.key().name(), null, List.of()));
+            }
+            plans.add(new Plan.DroppingTable(
+                    target == null ? name.text() : target.name(), drop.ifExists(), drop.dependents(), followers));
+        });
+        return plans.size() == 1 ? plans.get(0) : new Plan.InOrder(plans);
+    }
+
+    /** Children are emptied before their parents. */
+    private Plan truncate(Statement.Truncate truncate) {
+        List<SqlTable> tables =
+                new ArrayList<>(truncate.tables().stream().map(this::target).toList());
+        Set<String> listed = tables.stream().map(SqlTable::name).collect(Collectors.toSet());
+        Set<String> ordered = new LinkedHashSet<>();
+        Set<String> met = new HashSet<>();
+        tables.forEach(table -> addWithChildren(table, truncate, listed, met, ordered));
+        return new Plan.TruncatingTable(List.copyOf(ordered), truncate.restartsIdentity());
+    }
+
+    private void addWithChildren(
+            SqlTable table, Statement.Truncate truncate, Set<String> listed, Set<String> met, Set<String> ordered) {
+        if (!met.add(table.name())) {
+            return;
         }
-        return new Plan.DroppingTable(
-                target == null ? drop.table().text() : target.name(), drop.ifExists(), drop.dependents());
+        for (Referrers.Found found : Referrers.of(catalog.fresh(table), binding)) {
+            if (found.key().isEnforced()
+                    && !truncate.cascades()
+                    && !listed.contains(found.child().name())) {
+                throw new QueryException(
+                        QueryErrorCode.DEPENDENT_OBJECTS,
+                        "the foreign key \"" + found.key().name() + "\" of table \""
+                                + found.child().name() + "\" refers to \"" + table.name()
+                                + "\"; name both tables, add CASCADE to empty both, or use DELETE",
+                        truncate.position());
+            } else if (found.key().isEnforced()) {
+                addWithChildren(found.child(), truncate, listed, met, ordered);
+            }
+        }
+        ordered.add(table.name());
     }
 
     /** The table that a statement drops, empties or renames. The catalog words the errors for a view or no table. */
@@ -159,20 +243,12 @@ public final class DefinitionBinder {
     }
 
     private Plan alter(Statement.AlterTable alter) {
-        Alteration alteration = alter.alterations().get(0);
-        boolean several = alter.alterations().size() > 1;
-        if (several && alter.alterations().stream().anyMatch(DefinitionBinder::changesIndex)) {
-            throw Refusal.invalid(
-                    "an index takes a while to be made or dropped, so it has an ALTER TABLE of its own",
-                    alter.alterations().get(1).position());
-        } else if (alteration instanceof Statement.AddIndex add) {
-            return addIndex(alter.table(), add.index(), false);
-        } else if (alteration instanceof Statement.DropTableIndex drop) {
-            return dropIndex(new Statement.DropIndex(false, drop.index(), Optional.of(alter.table()), drop.position()));
+        if (alter.ifExists() && names.target(alter.table(), true) == null) {
+            return new Plan.Unchanged();
         }
         List<Identifier> newNames = alter.alterations().stream()
-                .filter(Statement.RenameTo.class::isInstance)
-                .map(rename -> ((Statement.RenameTo) rename).name())
+                .filter(Alteration.RenameTo.class::isInstance)
+                .map(rename -> ((Alteration.RenameTo) rename).name())
                 .toList();
         SqlTable table = newNames.isEmpty() ? catalog.table(alter.table()) : target(alter.table());
         for (Identifier name : newNames) {
@@ -181,90 +257,45 @@ public final class DefinitionBinder {
                 throw DefinedNames.taken(name, "table", other);
             }
         }
-        return new TableAlteration(catalog.fresh(table), columns, catalog).bind(alter.alterations());
+        return new TableAlteration(table, binding).bind(alter.alterations(), alter.position());
     }
 
-    private static boolean changesIndex(Alteration alteration) {
-        return alteration instanceof Statement.AddIndex || alteration instanceof Statement.DropTableIndex;
-    }
-
-    private Plan addIndex(Identifier table, IndexDeclaration declaration, boolean ifNotExists) {
-        TableDefinition definition = catalog.table(table).description().definition();
-        IndexDefinition index = new IndexBinder(
-                        definition.key(), new KnownAttributeTypes(catalog.table(table)::columns))
-                .bind(declaration);
-        if (!index.isGlobal()) {
-            throw Refusal.invalid(
-                    "a local index can only be declared with its table, in CREATE TABLE; make it GLOBAL",
-                    declaration.position());
-        }
-        String existing = indexName(definition, declaration.name()).orElse(index.name());
-        if (existing.equals(index.name())) {
-            TableDefinition billed = declaration.options().isEmpty()
-                    ? definition
-                    : catalog.fresh(catalog.table(table)).description().definition();
-            CapacityPlan capacity = BillingOptions.bindNew(declaration.options(), index.name(), billed);
-            BillingOptions.checkScales(capacity, catalog, declaration.options());
-            return new Plan.AlteringTable(
-                    new TableUpdate.AddIndex(definition.name(), index, capacity.change()),
-                    ifNotExists,
-                    capacity.scalings(definition.name()));
-        } else if (ifNotExists) {
-            return new Plan.Unchanged();
-        }
-        throw DefinedNames.taken(declaration.name(), "index", existing);
-    }
-
-    /** The one table that has an index of this name; null if none has, and the statement allows that. */
-    private @Nullable TableDefinition ownerOf(Statement.DropIndex drop) {
-        Identifier index = drop.index();
-        List<TableDefinition> owners = catalog.tableNames().stream()
-                .flatMap(table -> catalog.keysOf(table).stream())
+    /** The one table that has an index of this name; null if none has, and the statement allows that. Tables that the user may not describe do not count. */
+    private @Nullable SqlTable ownerOf(Identifier index, boolean ifExists) {
+        Identifier stored = new Identifier(TableKeys.indexName(index.text()), index.quoted(), index.position());
+        List<TableDefinition> tables = catalog.tableNames().stream()
+                .flatMap(table ->
+                        DefinedNames.ifPermitted(() -> catalog.keysOf(table).orElse(null)))
                 .map(TableDescription::definition)
-                .filter(table -> indexName(table, index).isPresent())
-                .limit(2)
                 .toList();
+        List<String> owners = tables.stream()
+                .filter(table -> NameMatch.of(
+                                        stored,
+                                        table.indexes().stream()
+                                                .map(IndexDefinition::name)
+                                                .toList())
+                                .found()
+                        != null)
+                .map(TableDefinition::name)
+                .toList();
+        if (owners.isEmpty()) {
+            owners = tables.stream()
+                    .filter(table -> TableKeys.keyName(table).equalsIgnoreCase(index.text()))
+                    .map(TableDefinition::name)
+                    .toList();
+        }
         if (owners.size() > 1) {
             throw new QueryException(
                     QueryErrorCode.AMBIGUOUS_NAME,
-                    "the tables " + owners.get(0).name() + " and "
-                            + owners.get(1).name() + " both have an index " + index.text() + "; add ON and the table",
+                    "the tables " + owners.get(0) + " and " + owners.get(1) + " both have an index " + index.text()
+                            + "; add ON and the table",
                     index.position());
-        } else if (owners.isEmpty() && !drop.ifExists()) {
+        } else if (owners.isEmpty() && !ifExists) {
             throw new QueryException(
                     QueryErrorCode.UNKNOWN_INDEX,
                     "no table has an index " + index.text() + "; SHOW INDEXES lists them",
                     index.position());
         }
-        return owners.isEmpty() ? null : owners.get(0);
-    }
-
-    private static Optional<String> indexName(TableDefinition table, Identifier index) {
-        return Optional.ofNullable(NameMatch.of(
-                        index,
-                        table.indexes().stream().map(IndexDefinition::name).toList())
-                .found());
-    }
-
-    private Plan dropIndex(Statement.DropIndex drop) {
-        TableDefinition definition = drop.table().isPresent()
-                ? catalog.table(drop.table().get()).description().definition()
-                : ownerOf(drop);
-        if (definition == null) {
-            return new Plan.Unchanged();
-        }
-        String name = indexName(definition, drop.index()).orElse(drop.index().text());
-        if (definition.index(name).filter(index -> !index.isGlobal()).isPresent()) {
-            throw Refusal.invalid(
-                    "the local index " + name + " lives as long as its table",
-                    drop.index().position());
-        }
-        if (definition.index(name).isEmpty() && !drop.ifExists()) {
-            throw new QueryException(
-                    QueryErrorCode.UNKNOWN_INDEX,
-                    "the table " + definition.name() + " has no index " + name,
-                    drop.index().position());
-        }
-        return new Plan.AlteringTable(new TableUpdate.DropIndex(definition.name(), name), drop.ifExists(), List.of());
+        return owners.isEmpty() ? null : catalog.table(owners.get(0));
     }
 }

@@ -7,7 +7,9 @@ import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.validation.TableValidation;
+import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Statement.IndexColumn;
 import io.partita.parser.syntax.Statement.IndexDeclaration;
 import io.partita.parser.syntax.Statement.IndexKind;
@@ -15,11 +17,13 @@ import io.partita.parser.syntax.Statement.KeyRole;
 import io.partita.parser.syntax.Statement.ProjectionClause;
 import io.partita.parser.syntax.TypeName;
 import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.error.QueryException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,23 +33,24 @@ import org.jspecify.annotations.Nullable;
  * this order; a local index has the partition key of its table and needs only its sort key.
  */
 final class IndexBinder {
-    private final KeySchema tableKey;
+    private final Supplier<KeySchema> tableKey;
     private final KnownAttributeTypes attributes;
 
-    IndexBinder(KeySchema tableKey, KnownAttributeTypes attributes) {
+    IndexBinder(Supplier<KeySchema> tableKey, KnownAttributeTypes attributes) {
         this.tableKey = tableKey;
         this.attributes = attributes;
     }
 
-    IndexDefinition bind(IndexDeclaration declaration) {
+    IndexDefinition bind(IndexDeclaration declaration, String name) {
+        declaration.where().ifPresent(where -> {
+            throw onlyAttributes(where);
+        });
         boolean local = declaration.kind() == IndexKind.LOCAL;
         if (local && !declaration.options().isEmpty()) {
-            throw Refusal.invalid(
-                    "a local index has no options: it uses the capacity of its table",
-                    declaration.options().get(0).position());
+            throw withoutOptions(declaration.options().get(0).position());
         }
         return new IndexDefinition(
-                declaration.name().text(),
+                name,
                 local ? Scope.LOCAL : Scope.GLOBAL,
                 local ? localKey(declaration) : globalKey(declaration),
                 projection(declaration.projection()));
@@ -62,7 +67,7 @@ final class IndexBinder {
         }
         if (partitions.isEmpty()) {
             throw Refusal.invalid(
-                    "the index " + declaration.name().text()
+                    "the index " + declaration.name().map(Identifier::text).orElse("")
                             + " has no partition key; write a column as name PARTITION KEY",
                     declaration.position());
         }
@@ -79,7 +84,7 @@ final class IndexBinder {
         Set<String> names = new HashSet<>();
         for (IndexColumn column : columns) {
             if (!names.add(attribute(column).name())) {
-                throw Refusal.twice("key column", column.name());
+                throw Refusal.twice("key column", name(column));
             }
         }
         return new KeySchema(
@@ -94,11 +99,11 @@ final class IndexBinder {
         if (partition == null && columns.size() == 2) {
             partition = first(columns, sort);
         }
-        if (partition != null && !attribute(partition).equals(tableKey.partition())) {
+        if (partition != null && !attribute(partition).equals(tableKey.get().partition())) {
             throw Refusal.invalid(
                     "a local index has the partition key of its table, "
-                            + tableKey.partition().name() + ", not "
-                            + partition.name().text() + "; make it a GLOBAL INDEX, or name its sort key alone",
+                            + tableKey.get().partition().name() + ", not "
+                            + name(partition).text() + "; make it a GLOBAL INDEX, or name its sort key alone",
                     partition.position());
         }
         if (sort == null) {
@@ -107,15 +112,15 @@ final class IndexBinder {
         if (sort == null || columns.size() > 2) {
             throw Refusal.invalid(
                     "a local index has exactly one sort key: LOCAL INDEX "
-                            + declaration.name().text() + " (name SORT KEY)",
+                            + declaration.name().map(Identifier::text).orElse("") + " (name SORT KEY)",
                     declaration.position());
         }
-        if (!tableKey.hasSort()) {
+        if (!tableKey.get().hasSort()) {
             throw Refusal.invalid(
                     "a table without a sort key cannot have local indexes; make it a GLOBAL INDEX",
                     declaration.position());
         }
-        return new KeySchema(tableKey.partition(), attribute(sort));
+        return new KeySchema(tableKey.get().partition(), attribute(sort));
     }
 
     private static @Nullable IndexColumn only(IndexDeclaration declaration, KeyRole role) {
@@ -124,7 +129,8 @@ final class IndexBinder {
             if (column.key().equals(Optional.of(role))) {
                 if (found != null) {
                     throw Refusal.invalid(
-                            "the index " + declaration.name().text() + " has two columns with "
+                            "the index "
+                                    + declaration.name().map(Identifier::text).orElse("") + " has two columns with "
                                     + role.name().replace('_', ' '),
                             column.position());
                 }
@@ -144,8 +150,8 @@ final class IndexBinder {
     }
 
     private KeyAttribute attribute(IndexColumn column) {
-        Optional<Column> known = attributes.find(column.name());
-        String name = known.map(Column::name).orElse(column.name().text());
+        Optional<Column> known = attributes.find(name(column));
+        String name = known.map(Column::name).orElse(name(column).text());
         AttributeType declared = known.map(found -> found.type().stored()).orElse(null);
         if (column.type().isPresent()) {
             TypeName typeName = column.type().get();
@@ -165,7 +171,7 @@ final class IndexBinder {
         return KeyAttributes.of(name, declared, column.position());
     }
 
-    private IndexProjection projection(Optional<ProjectionClause> clause) {
+    IndexProjection projection(Optional<ProjectionClause> clause) {
         if (clause.isEmpty()) {
             return IndexProjection.ALL;
         }
@@ -187,5 +193,30 @@ final class IndexBinder {
 
     private String attributeName(Identifier name) {
         return attributes.find(name).map(Column::name).orElse(name.text());
+    }
+
+    private static Identifier name(IndexColumn column) {
+        if (column.value() instanceof Expression.PathExpression path
+                && path.steps().isEmpty()) {
+            return path.root();
+        }
+        throw onlyAttributes(column.value());
+    }
+
+    private static QueryException onlyAttributes(Expression expression) {
+        return Refusal.invalid(
+                "the store keeps this index by attributes alone; expressions and WHERE need a SQL table, and a plain CREATE INDEX of declared columns",
+                expression.position());
+    }
+
+    static IndexDefinition requireGlobal(IndexDefinition index, Position position) {
+        if (!index.isGlobal()) {
+            throw withoutOptions(position);
+        }
+        return index;
+    }
+
+    private static QueryException withoutOptions(Position position) {
+        return Refusal.invalid("a local index has no options: it uses the capacity of its table", position);
     }
 }

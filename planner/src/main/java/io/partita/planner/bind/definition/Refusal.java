@@ -13,11 +13,6 @@ final class Refusal {
         return new QueryException(QueryErrorCode.INVALID_STATEMENT, message, position);
     }
 
-    /** Something that the language has and this version does not execute: {@code the option billing is not supported yet}. */
-    static QueryException notYet(String what, Position position) {
-        return new QueryException(QueryErrorCode.NOT_SUPPORTED_YET, what + " not supported yet", position);
-    }
-
     static QueryException twice(String kind, Identifier name) {
         return invalid("the " + kind + " " + name.text() + " is declared twice", name.position());
     }

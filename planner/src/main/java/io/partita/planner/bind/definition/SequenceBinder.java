@@ -1,62 +1,69 @@
 package io.partita.planner.bind.definition;
 
-import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
-import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Statement;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.catalog.Sequence;
+import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Binds the statements about sequences. */
-public final class SequenceBinder {
-    /** The function that takes a number. It writes, so it is a statement of its own. */
-    public static final String NEXTVAL = "NEXTVAL";
-
+final class SequenceBinder {
     private static final int LONGEST_NAME = 600;
 
     private SequenceBinder() {}
 
     /** The plan of such a statement; null for any other. */
-    public static @Nullable Plan bind(Statement statement) {
+    static @Nullable Plan bind(Statement statement, Binding binding) {
         if (statement instanceof Statement.CreateSequence create) {
-            Statement.Numbering numbering = create.numbering();
-            return new Plan.CreatingSequence(
-                    new Sequence(name(create.sequence()), numbering.start(), numbering.increment(), 0),
-                    create.ifNotExists());
-        } else if (statement instanceof Statement.RestartSequence restart) {
-            return new Plan.RestartingSequence(name(restart.sequence()), restart.start());
+            String name = name(create.sequence());
+            return owned(
+                    new Plan.CreatingSequence(sequence(name, create.numbering()), create.ifNotExists()),
+                    name,
+                    create.numbering(),
+                    binding);
+        } else if (statement instanceof Statement.AlterSequence alter) {
+            String name = name(alter.sequence());
+            return owned(
+                    new Plan.ChangingSequence(name, alter.ifExists(), alter.numbering()),
+                    name,
+                    alter.numbering(),
+                    binding);
         } else if (statement instanceof Statement.DropSequence drop) {
             return new Plan.DroppingSequence(name(drop.sequence()), drop.ifExists());
-        } else if (statement instanceof Statement.ShowSequences) {
-            return new Plan.Showing(Plan.Subject.SEQUENCES, null);
         }
-        return statement instanceof Statement.QueryStatement query ? nextValue(query.query()) : null;
+        return statement instanceof Statement.ShowSequences ? new Plan.Showing(Plan.Subject.SEQUENCES, null) : null;
     }
 
-    private static @Nullable Plan nextValue(Query query) {
-        if (query.body() instanceof Query.Select select
-                && isOneValue(query, select)
-                && select.items().get(0) instanceof Query.Output output
-                && output.expression() instanceof Expression.FunctionCall call
-                && call.name().text().equalsIgnoreCase(NEXTVAL)
-                && call.arguments().size() == 1
-                && call.arguments().get(0) instanceof Expression.StringLiteral sequence) {
-            return new Plan.TakingNumber(
-                    name(new Identifier(sequence.value(), true, sequence.position())),
-                    output.alias().map(Identifier::text).orElse("nextval"));
+    static Sequence sequence(String name, Statement.Numbering options) {
+        if (options.restarts()) {
+            throw Refusal.invalid("a new sequence takes START WITH, not RESTART", options.position());
         }
-        return null;
+        try {
+            return Sequence.of(name, options);
+        } catch (QueryException outside) {
+            throw BindingRefusals.at(outside, options.position());
+        }
     }
 
-    private static boolean isOneValue(Query query, Query.Select select) {
-        return select.from().isEmpty()
-                && select.items().size() == 1
-                && select.where().isEmpty()
-                && select.groupBy().isEmpty()
-                && select.having().isEmpty()
-                && query.limit().isEmpty()
-                && query.offset().isEmpty();
+    private static Plan owned(Plan.Defining plan, String sequence, Statement.Numbering options, Binding binding) {
+        List<Identifier> owner = options.owner();
+        if (options.name().isPresent() || owner.size() == 1) {
+            throw Refusal.invalid(
+                    owner.size() == 1
+                            ? "OWNED BY takes a table and its column: OWNED BY orders.id"
+                            : "SEQUENCE NAME belongs to an identity column",
+                    options.position());
+        }
+        return owner.isEmpty()
+                ? plan
+                : new Plan.InOrder(List.of(
+                        plan,
+                        new TableAlteration(binding.catalog().table(owner.get(0)), binding)
+                                .own(sequence, owner.get(1))));
     }
 
     private static String name(Identifier name) {

@@ -1,44 +1,38 @@
 package io.partita.planner.bind.definition;
 
 import io.partita.engine.api.capacity.Dimension;
-import io.partita.engine.api.table.ColumnDefinition;
-import io.partita.engine.api.table.IndexDefinition;
-import io.partita.engine.api.table.KeySchema;
-import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.StreamSettings;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.api.table.TimeToLive;
-import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Alteration;
+import io.partita.parser.syntax.ConstraintClause;
 import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.Statement.ColumnDeclaration;
 import io.partita.parser.syntax.Statement.CreateTable;
 import io.partita.parser.syntax.Statement.IndexDeclaration;
 import io.partita.parser.syntax.Statement.KeyRole;
-import io.partita.planner.model.catalog.Column;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.definition.TableDraft.Slot;
 import io.partita.planner.model.catalog.NameCase;
-import io.partita.planner.model.catalog.NameMatch;
-import io.partita.planner.model.catalog.Sequence;
+import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.CapacityPlan;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.TableSwitches;
 import io.partita.planner.model.session.Execution.Warning;
-import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,94 +41,81 @@ final class TableDeclaration {
     private static final String CURE = "write one column as name TYPE PARTITION KEY, or add PRIMARY KEY (name)";
 
     private final CreateTable statement;
-    private final Map<String, ColumnDeclaration> declarations = new LinkedHashMap<>();
-    private final List<ColumnDefinition> columns = new ArrayList<>();
-    private final List<Column> known = new ArrayList<>();
+    private final TableDraft draft;
+    private final IndexAlterations indexes;
+    private final ConstraintAlterations constraints;
+    private final ColumnAlterations columns;
+    private final List<ConstraintClause> clauses = new ArrayList<>();
 
-    private final ColumnBinder binder;
-    private final Consumer<Warning> warnings;
-
-    TableDeclaration(CreateTable statement, ColumnBinder binder, Consumer<Warning> warnings) {
+    TableDeclaration(CreateTable statement, Binding binding) {
         this.statement = statement;
-        this.binder = binder;
-        this.warnings = warnings;
+        this.draft = new TableDraft(binding, statement.table().text());
+        this.indexes = new IndexAlterations(draft);
+        this.constraints = new ConstraintAlterations(draft, indexes);
+        this.columns = new ColumnAlterations(draft, constraints, indexes);
+        statement.columns().forEach(column -> clauses.addAll(column.constraints()));
+        clauses.addAll(statement.constraints());
     }
 
-    Plan bind() {
-        statement.columns().forEach(this::declare);
-        Sequence sequence = sequence();
-        KeySchema key = key();
-        uniqueKeys().forEach(new KeyConstraints(key, known)::checkUnique);
-        Map<String, String> tags = new HashMap<>(TableOptions.tags(statement.options()));
-        tags.putIfAbsent(NameCase.TAG, NameCase.of(statement.table()).text());
-        if (only(KeyRole.PARTITION_KEY) == null) {
-            tags.put(TableTraits.KIND_TAG, TableTraits.SQL);
-        }
-        TableDefinition definition = new TableDefinition(statement.table().text(), key, columns, indexes(key), tags);
-        TableSwitches switches = SwitchOptions.bind(statement.options(), definition);
-        StreamSettings stream = Objects.requireNonNullElse(switches.stream(), StreamSettings.NONE);
-        return new Plan.CreatingTable(
-                withCapacity(definition.withSettings(TableSettings.DEFAULT.withStream(stream))),
-                statement.ifNotExists(),
-                sequence,
-                Objects.requireNonNullElse(switches.timeToLive(), TimeToLive.NONE),
-                Objects.requireNonNullElse(switches.recoveryDays(), 0));
-    }
-
-    private TableDefinition withCapacity(TableDefinition plain) {
-        TableDefinition table = withCapacity(plain, Dimension.TABLE, statement.options());
+    /** @param impliesKey whether a table that declares no key may get one */
+    Plan.CreatingTable bind(boolean impliesKey, Plan.@Nullable Filling filling) {
+        options();
+        statement.columns().forEach(columns::declare);
+        statement.following().forEach(option -> take(option, draft, columns));
+        key(impliesKey);
+        // A foreign key may refer to a unique constraint that is written after it.
+        clauses.stream()
+                .filter(clause -> !(clause.rule() instanceof ConstraintClause.Primary))
+                .sorted(Comparator.comparing(clause -> clause.rule() instanceof ConstraintClause.References))
+                .forEach(constraints::add);
+        Map<String, List<Statement.Option>> capacities =
+                new LinkedHashMap<>(Map.of(Dimension.TABLE, statement.options()));
         for (IndexDeclaration index : statement.indexes()) {
-            table = withCapacity(table, index.name().text(), index.options());
+            capacities.put(TableKeys.indexName(indexes.add(index, "idx")), index.options());
         }
-        return table;
+        TableDefinition definition = new DraftResult(draft, indexes, statement.position()).definition();
+        TableSwitches switches = SwitchOptions.bind(statement.options(), definition);
+        TableDefinition table = definition.withSettings(
+                TableSettings.DEFAULT.withStream(Objects.requireNonNullElse(switches.stream(), StreamSettings.NONE)));
+        for (Map.Entry<String, List<Statement.Option>> holder : capacities.entrySet()) {
+            CapacityPlan plan = BillingOptions.bindNew(holder.getValue(), holder.getKey(), table);
+            table = plan.equals(CapacityPlan.NONE)
+                    ? table
+                    : BillingOptions.after(table, plan, holder.getKey(), holder.getValue());
+        }
+        return new Plan.CreatingTable(
+                table,
+                statement.ifNotExists(),
+                draft.newSequence,
+                Objects.requireNonNullElse(switches.timeToLive(), TimeToLive.NONE),
+                Objects.requireNonNullElse(switches.recoveryDays(), 0),
+                filling);
     }
 
-    private static TableDefinition withCapacity(TableDefinition table, String index, List<Statement.Option> options) {
-        CapacityPlan plan = BillingOptions.bindNew(options, index, table);
-        return plan.equals(CapacityPlan.NONE) ? table : BillingOptions.after(table, plan, index, options);
-    }
-
-    private @Nullable Sequence sequence() {
-        Sequence sequence = null;
-        for (ColumnDeclaration column : statement.columns()) {
-            if (column.identity().isPresent()) {
-                if (sequence != null) {
-                    throw Refusal.invalid("a table has at most one identity column", column.position());
-                }
-                Statement.Numbering numbering = column.identity().get().numbering();
-                sequence = new Sequence(
-                        ColumnBinder.sequenceName(statement.table().text(), column),
-                        numbering.start(),
-                        numbering.increment(),
-                        0);
+    private void options() {
+        draft.options.putAll(TableOptions.tags(statement.options()));
+        draft.options.putIfAbsent(NameCase.TAG, NameCase.of(statement.table()).text());
+        if (only(KeyRole.PARTITION_KEY) == null) {
+            draft.options.put(TableTraits.KIND_TAG, TableTraits.SQL);
+            if (draft.binding.catalog().isOnCurrentEngine()
+                    && !draft.binding.options().transactions().hasAmazonLimits()) {
+                draft.options.put(TableSchema.ANY_INDEX_KEYS, "true");
             }
         }
-        return sequence;
     }
 
-    private Stream<List<Identifier>> uniqueKeys() {
-        return Stream.concat(
-                columnsThat(ColumnDeclaration::unique),
-                statement.uniqueKeys().stream().map(Statement.KeyConstraint::columns));
-    }
-
-    private Stream<List<Identifier>> columnsThat(Predicate<ColumnDeclaration> test) {
-        return statement.columns().stream().filter(test).map(column -> List.of(column.name()));
-    }
-
-    private void declare(ColumnDeclaration declaration) {
-        Identifier name = declaration.name();
-        if (declarations.put(name.text(), declaration) != null) {
-            throw Refusal.twice("column", name);
+    /** Takes an option of MySQL. */
+    static void take(Alteration.TableOption option, TableDraft draft, ColumnAlterations columns) {
+        if (option instanceof Alteration.NextNumber number) {
+            columns.restart(Optional.empty(), number.next(), number.position());
+        } else if (option instanceof Alteration.SetComment comment) {
+            draft.comment = comment.text().isEmpty() ? null : comment.text();
+        } else {
+            draft.binding.warnWithoutEffect(((Alteration.WithoutEffect) option).text());
         }
-
-        SqlType type = KnownAttributeTypes.resolve(declaration.type());
-        String text = KnownAttributeTypes.text(declaration.type());
-        columns.add(binder.bind(declaration, statement.table().text()));
-        known.add(new Column(name.text(), type, text, Column.Origin.DECLARED));
     }
 
-    private KeySchema key() {
+    private void key(boolean mayBeImplied) {
         ColumnDeclaration partition = only(KeyRole.PARTITION_KEY);
         ColumnDeclaration primary = only(KeyRole.PRIMARY_KEY);
         ColumnDeclaration sort = only(KeyRole.SORT_KEY);
@@ -145,109 +126,96 @@ final class TableDeclaration {
                     primary.position());
         }
         ColumnDeclaration first = partition == null ? primary : partition;
-        if (!statement.primaryKey().isEmpty()) {
-            return keyOfConstraint(statement.primaryKey(), first == null ? sort : first);
-        } else if (first == null && sort == null) {
-            return impliedKey();
-        } else if (first == null) {
+        List<ConstraintClause> keys = clauses.stream()
+                .filter(clause -> clause.rule() instanceof ConstraintClause.Primary)
+                .toList();
+        if (keys.size() > 1) {
+            throw Refusal.invalid(
+                    "the table has a PRIMARY KEY clause already", keys.get(1).position());
+        } else if (!keys.isEmpty() && (first != null || sort != null)) {
+            throw Refusal.invalid(
+                    "the key is declared twice, by column "
+                            + (first == null ? sort : first).name().text() + " and by PRIMARY KEY (…)",
+                    ((ConstraintClause.Primary) keys.get(0).rule())
+                            .columns()
+                            .get(0)
+                            .position());
+        } else if (!keys.isEmpty()) {
+            constraints.add(keys.get(0));
+        } else if (first != null) {
+            draft.key = Stream.of(first, sort)
+                    .filter(Objects::nonNull)
+                    .map(this::keyColumn)
+                    .toList();
+        } else if (sort != null) {
             throw withoutKey();
+        } else if (mayBeImplied) {
+            implyKey();
         }
-        return new KeySchema(attribute(first), sort == null ? null : attribute(sort));
     }
 
-    /** The key of a table that declares none: the columns that are most likely to tell its rows apart. */
-    private KeySchema impliedKey() {
-        List<Identifier> names = Stream.of(
-                        uniqueKeys().filter(unique -> unique.size() <= 2),
-                        columnsThat(column -> column.identity().isPresent()),
-                        columnsThat(column ->
-                                mayBeKey(column) && column.name().text().equalsIgnoreCase("id")),
-                        columnsThat(TableDeclaration::mayBeKey))
+    private String keyColumn(ColumnDeclaration column) {
+        Slot slot = draft.slot(column.name().text()).orElseThrow();
+        if (!draft.isSqlTable() || !slot.isPackable()) {
+            KeyAttributes.of(slot.name(), slot.definition.type(), column.type().position());
+        }
+        return slot.name();
+    }
+
+    /** The columns that are most likely to tell the rows apart. Where no rules can be stored, any column has to do. */
+    private void implyKey() {
+        Stream<List<Slot>> uniques = clauses.stream()
+                .filter(ConstraintClause::isEnforced)
+                .map(ConstraintClause::rule)
+                .flatMap(rule -> rule instanceof ConstraintClause.Unique unique
+                                && unique.columns().size() <= 2
+                        ? Stream.of(
+                                unique.columns().stream().map(draft::existing).toList())
+                        : Stream.empty());
+        List<Slot> implied = Stream.of(
+                        uniques,
+                        columnsThat(slot -> slot.definition.byDefault() instanceof ColumnDefault.Identity),
+                        columnsThat(slot -> slot.name().equalsIgnoreCase("id")))
                 .flatMap(Function.identity())
+                .filter(key -> key.stream().allMatch(Slot::isPlain))
                 .findFirst()
-                .orElseThrow(this::withoutKey);
-        warnings.accept(new Warning(
-                Warning.IMPLIED_KEY,
-                "the table " + statement.table().text() + " declares no key, so its key is "
-                        + names.stream().map(Identifier::text).collect(Collectors.joining(", ", "(", ")"))
-                        + ": unique, never NULL and not updated; declare a PRIMARY KEY to choose another"));
-        return keyOfConstraint(names, null);
+                .orElseGet(() -> draft.keepsRules()
+                        ? List.of()
+                        : columnsThat(Slot::isPlain).findFirst().orElseThrow(this::withoutKey));
+        draft.key = implied.stream().map(Slot::name).toList();
+        if (!implied.isEmpty()) {
+            draft.options.put(TableTraits.IMPLIED_KEY_TAG, "true");
+            draft.binding
+                    .warnings()
+                    .add(new Warning(
+                            Warning.IMPLIED_KEY,
+                            "the table " + draft.name + " declares no key, so its key is ("
+                                    + String.join(", ", draft.key)
+                                    + "): unique and never NULL; declare a PRIMARY KEY to choose another"));
+        }
     }
 
-    private static boolean mayBeKey(ColumnDeclaration column) {
-        return KnownAttributeTypes.stored(KnownAttributeTypes.resolve(column.type()), column.type())
-                .mayBeKey();
+    private Stream<List<Slot>> columnsThat(Predicate<Slot> test) {
+        return draft.columns.stream().filter(test).map(List::of);
     }
 
     private QueryException withoutKey() {
         return Refusal.invalid(
-                "the table " + statement.table().text() + " has no partition key; " + CURE,
+                "the table " + draft.name + " has no partition key; " + CURE,
                 statement.table().position());
     }
 
     private @Nullable ColumnDeclaration only(KeyRole role) {
-        ColumnDeclaration found = null;
-        for (ColumnDeclaration column : statement.columns()) {
-            if (column.key().equals(Optional.of(role))) {
-                if (found != null) {
-                    throw Refusal.invalid(
-                            "the table has two columns with " + role.name().replace('_', ' ') + ", "
-                                    + found.name().text() + " and "
-                                    + column.name().text() + "; it can have one",
-                            column.position());
-                }
-                found = column;
-            }
-        }
-        return found;
-    }
-
-    private KeySchema keyOfConstraint(List<Identifier> names, @Nullable ColumnDeclaration marked) {
-        if (marked != null) {
+        List<ColumnDeclaration> marked = statement.columns().stream()
+                .filter(column -> column.key().equals(Optional.of(role)))
+                .toList();
+        if (marked.size() > 1) {
             throw Refusal.invalid(
-                    "the key is declared twice, by column " + marked.name().text() + " and by PRIMARY KEY (…)",
-                    names.get(0).position());
-        } else if (names.size() > 2) {
-            throw Refusal.invalid(
-                    "a primary key has a partition key and at most one sort key, not " + names.size() + " columns",
-                    names.get(2).position());
-        } else if (names.size() == 2 && names.get(0).text().equals(names.get(1).text())) {
-            throw Refusal.twice("key column", names.get(1));
+                    "the table has two columns with " + role.name().replace('_', ' ') + ", "
+                            + marked.get(0).name().text() + " and "
+                            + marked.get(1).name().text() + "; it can have one",
+                    marked.get(1).position());
         }
-        return new KeySchema(keyColumn(names.get(0)), names.size() == 2 ? keyColumn(names.get(1)) : null);
-    }
-
-    private KeyAttribute keyColumn(Identifier name) {
-        Optional<Column> column = new KnownAttributeTypes(() -> known).find(name);
-        ColumnDeclaration declaration =
-                column.map(found -> declarations.get(found.name())).orElse(null);
-        if (declaration == null) {
-            throw Refusal.invalid(
-                    "the key column " + name.text() + " is not declared; add it to the columns with its type",
-                    name.position());
-        }
-        return attribute(declaration);
-    }
-
-    private static KeyAttribute attribute(ColumnDeclaration column) {
-        SqlType type = KnownAttributeTypes.resolve(column.type());
-        return KeyAttributes.of(
-                column.name().text(),
-                KnownAttributeTypes.stored(type, column.type()),
-                column.type().position());
-    }
-
-    private List<IndexDefinition> indexes(KeySchema key) {
-        IndexBinder indexBinder = new IndexBinder(key, new KnownAttributeTypes(() -> known));
-        List<IndexDefinition> indexes = new ArrayList<>();
-        Set<String> names = new HashSet<>();
-        for (IndexDeclaration declaration : statement.indexes()) {
-            if (NameMatch.of(declaration.name(), names).found() != null) {
-                throw Refusal.twice("index", declaration.name());
-            }
-            names.add(declaration.name().text());
-            indexes.add(indexBinder.bind(declaration));
-        }
-        return indexes;
+        return marked.isEmpty() ? null : marked.get(0);
     }
 }

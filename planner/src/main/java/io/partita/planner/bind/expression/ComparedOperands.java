@@ -5,6 +5,7 @@ import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.planner.bind.bound.BoundRelation;
 import io.partita.planner.model.expression.Coercion;
+import io.partita.planner.model.expression.FoldedCase;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.expression.UntypedText;
@@ -90,7 +91,9 @@ public final class ComparedOperands {
         Side beside =
                 isConverted && first.type() == SqlType.STRING ? new Side(first.written(), subject, SqlType.ANY) : first;
         others.forEach(side -> compared.add(spelt(coerced(side, beside, hasFlags), side, first)));
-        return compared;
+        return bound.stream().anyMatch(expressions::ignoresCase)
+                ? compared.stream().map(FoldedCase::of).toList()
+                : compared;
     }
 
     /** Gives a value the spelling of the column beside it. A key stays as it is, so that a join can look it up.  */

@@ -11,9 +11,11 @@ import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.FoldedCase;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.TypedText;
@@ -330,18 +332,41 @@ public final class ExpressionBinder {
     /** How the column that a scalar reads spells its text, or null if it keeps any spelling. */
     @Nullable
     TypedText typedText(Scalar scalar) {
-        return scope == null ? null : typedText(scope.table(scalar), scope.attribute(scalar));
+        return typedText(declaredType(scalar));
     }
 
     @Nullable
     TypedText typedText(@Nullable String table, @Nullable String attribute) {
+        return typedText(declaredType(table, attribute));
+    }
+
+    private static @Nullable TypedText typedText(@Nullable String declared) {
+        return declared == null ? null : TypedText.of(DeclaredType.of(declared));
+    }
+
+    /** Whether a scalar is a column whose text is compared and ordered without case. */
+    public boolean ignoresCase(Scalar scalar) {
+        String declared = declaredType(scalar);
+        return declared != null && declared.startsWith(FoldedCase.TYPE);
+    }
+
+    /** The declared type of a column of a SQL table, or null. */
+    private @Nullable String declaredType(Scalar scalar) {
+        if (scope == null) {
+            return null;
+        }
+        String own = scope.declaredType(scalar);
+        return own == null ? declaredType(scope.table(scalar), scope.attribute(scalar)) : own;
+    }
+
+    private @Nullable String declaredType(@Nullable String table, @Nullable String attribute) {
         if (table == null || attribute == null) {
             return null;
         }
         SqlTable owner = binding.catalog().table(table);
         return owner.column(attribute)
                 .filter(column -> owner.isSqlTable())
-                .map(column -> TypedText.of(DeclaredType.of(column.declaredType())))
+                .map(Column::declaredType)
                 .orElse(null);
     }
 

@@ -8,7 +8,7 @@ import io.partita.parser.syntax.Expression.FunctionCall;
 import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
-import io.partita.planner.bind.definition.SequenceBinder;
+import io.partita.planner.model.catalog.SequenceFunction;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.AttributeTypes;
@@ -21,12 +21,15 @@ import io.partita.planner.model.function.LibraryFunction;
 import io.partita.planner.model.function.ListedFunction;
 import io.partita.planner.model.function.NamedFunction;
 import io.partita.planner.model.function.Parameter;
+import io.partita.planner.model.function.RandomUuid;
 import io.partita.planner.model.function.Signature;
 import io.partita.planner.model.interval.Interval;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Calls of functions. */
 public final class FunctionBinder {
@@ -39,10 +42,9 @@ public final class FunctionBinder {
     }
 
     Scalar bind(FunctionCall call) {
-        if (call.name().text().equalsIgnoreCase(SequenceBinder.NEXTVAL)) {
-            throw BindingRefusals.invalid(
-                    "NEXTVAL stands alone, as in SELECT NEXTVAL('name'); to number rows, declare an identity column",
-                    call.position());
+        Scalar drawn = drawn(call);
+        if (drawn != null) {
+            return drawn;
         }
         String name = call.name().text();
         NamedFunction named = FunctionLibrary.find(name);
@@ -75,6 +77,39 @@ public final class FunctionBinder {
         return named.operator() instanceof ScalarFunctions operator
                 ? bind(call, operator)
                 : bind(call, (LibraryFunction) named.operator());
+    }
+
+    /** The call of a function that gives another value each time; null for any other. */
+    private @Nullable Scalar drawn(FunctionCall call) {
+        String name = call.name().text().toUpperCase(Locale.ROOT);
+        SequenceFunction.Kind kind = Stream.of(SequenceFunction.Kind.values())
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElse(null);
+        if (kind == null && !RandomUuid.NAMES.contains(name)) {
+            return null;
+        }
+        int count = call.arguments().size();
+        if ((kind == null ? count > 0 : count < kind.fewest || count > kind.most)
+                || call.star()
+                || call.distinct()
+                || call.over().isPresent()
+                || call.filter().isPresent()) {
+            throw BindingRefusals.invalid(
+                    "wrong arguments: write "
+                            + (kind == null
+                                    ? name + "()"
+                                    : kind == SequenceFunction.Kind.NEXTVAL
+                                            ? "NEXTVAL('sequence')"
+                                            : kind == SequenceFunction.Kind.SETVAL
+                                                    ? "SETVAL('sequence', number [, taken])"
+                                                    : name + "('table', 'column')"),
+                    call.position());
+        } else if (kind == null) {
+            return new Scalar.Call(new RandomUuid(binding.catalog()::randomUuid), List.of());
+        }
+        binding.movesSequences().compareAndSet(false, kind != SequenceFunction.Kind.PG_GET_SERIAL_SEQUENCE);
+        return new Scalar.Call(new SequenceFunction(kind, binding.catalog()), expressions.bindAll(call.arguments()));
     }
 
     /** Returns the end of a message that names the nearest function, or an empty text if none is near. */

@@ -258,7 +258,11 @@ final class PredicateBinder {
         binding.parameters().expect(like.pattern(), SqlType.STRING, null);
         Optional<Expression> escape = like.escape();
         escape.ifPresent(character -> operands.add(expressions.bind(character)));
-        return new Scalar.Call(like.ignoringCase() ? ScalarFunctions.ILIKE : ScalarFunctions.LIKE, operands);
+        return new Scalar.Call(
+                like.ignoringCase() || expressions.ignoresCase(operands.get(0))
+                        ? ScalarFunctions.ILIKE
+                        : ScalarFunctions.LIKE,
+                operands);
     }
 
     // ---- IS ----

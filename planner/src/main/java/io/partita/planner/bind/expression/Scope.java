@@ -33,6 +33,11 @@ public interface Scope {
     @Nullable
     String table(Scalar scalar);
 
+    /** The declared type of a scalar, where the catalog does not have its table; or null. */
+    default @Nullable String declaredType(Scalar scalar) {
+        return null;
+    }
+
     /** How the statement spells a numbered column, or null. */
     default @Nullable Expression written(Scalar.Column column) {
         return null;

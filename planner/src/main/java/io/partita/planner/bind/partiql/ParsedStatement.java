@@ -25,7 +25,7 @@ public record ParsedStatement(
     /** Parses the text, and reports syntax errors as DynamoDB does. */
     public static ParsedStatement parse(PartiqlBinding binding) {
         try {
-            return of(StatementParser.parse(binding.text().text()), binding);
+            return of(StatementParser.parsePartiql(binding.text().text()), binding);
         } catch (SyntaxException failure) {
             throw SyntaxMistakes.translated(binding.text(), failure);
         }
@@ -41,8 +41,14 @@ public record ParsedStatement(
             checkClauses(insert, binding);
             return write(statement, Action.INSERT, insert.table(), Optional.empty(), binding);
         } else if (statement instanceof Statement.Update update) {
+            update.from().ifPresent(others -> {
+                throw PartiqlRefusals.clause("FROM", others.position());
+            });
             return write(statement, Action.UPDATE, update.table(), update.alias(), binding);
         } else if (statement instanceof Statement.Delete delete) {
+            delete.using().ifPresent(others -> {
+                throw PartiqlRefusals.clause("USING", others.position());
+            });
             return write(statement, Action.DELETE, delete.table(), delete.alias(), binding);
         }
         throw PartiqlRefusals.noDataManipulation();

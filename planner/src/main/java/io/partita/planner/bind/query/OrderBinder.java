@@ -10,6 +10,7 @@ import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.expression.Scope;
 import io.partita.planner.bind.expression.TimeComparison;
 import io.partita.planner.bind.table.ViewOutputs;
+import io.partita.planner.model.expression.FoldedCase;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.RowNode.SortTerm;
 import io.partita.planner.model.type.ColumnDescription;
@@ -53,7 +54,8 @@ final class OrderBinder {
     List<SortTerm> bind(List<SortItem> items) {
         List<SortTerm> terms = new ArrayList<>(items.size());
         for (SortItem item : items) {
-            terms.add(term(item, value(item.expression())));
+            Scalar value = value(item.expression());
+            terms.add(term(item, expressions.ignoresCase(value) ? FoldedCase.of(value) : value));
         }
         return terms;
     }
@@ -105,8 +107,9 @@ final class OrderBinder {
         for (int i = 0; i < order.size(); i++) {
             Scalar key = order.get(i).value();
             if (outputs.stream()
-                    .noneMatch(output ->
-                            key.equals(output) || key.equals(TimeComparison.sortKey(output, SqlType.INTERVAL)))) {
+                    .noneMatch(output -> key.equals(output)
+                            || key.equals(FoldedCase.of(output))
+                            || key.equals(TimeComparison.sortKey(output, SqlType.INTERVAL)))) {
                 throw BindingRefusals.invalid(
                         "a SELECT DISTINCT can only be ordered by what it selects",
                         query.orderBy().get(i).position());

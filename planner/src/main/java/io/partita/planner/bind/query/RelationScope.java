@@ -178,9 +178,8 @@ final class RelationScope implements Scope {
                 || !(of.source() instanceof FromSource.OfTable table)) {
             return List.of();
         }
-        return table.scope().table().description().definition().key().attributes().stream()
-                .<Scalar>map(
-                        key -> field(table, table.column(new Scalar.Attribute(Path.of(key.name()))), written(field)))
+        return table.scope().table().primaryKey().stream()
+                .<Scalar>map(key -> field(table, table.column(new Scalar.Attribute(Path.of(key))), written(field)))
                 .toList();
     }
 

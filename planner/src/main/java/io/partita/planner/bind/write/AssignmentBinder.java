@@ -25,8 +25,9 @@ import io.partita.planner.model.plan.WritePlan.Assignment;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/** SET and REMOVE: paths that do not overlap and are no part of the key, and what they become. */
+/** SET and REMOVE: paths that do not overlap, and what they become. Only a SQL table takes a new key for a row. */
 final class AssignmentBinder {
     private final Binding binding;
     private final SqlTable table;
@@ -51,6 +52,15 @@ final class AssignmentBinder {
             checkDisjoint(assignments, assignment.path(), clause.position());
             assignments.add(assignment);
         }
+        for (String column : table.rules().stamped()) {
+            if (assignments.stream()
+                    .noneMatch(assignment -> assignment.path().attribute().equals(column))) {
+                assignments.add(set(
+                        Path.of(column),
+                        new Expression.CurrentTime(Expression.TemporalKind.TIMESTAMP, Optional.empty(), Position.NONE),
+                        expressions));
+            }
+        }
         return assignments;
     }
 
@@ -60,7 +70,8 @@ final class AssignmentBinder {
             throw BindingRefusals.invalid("SET and REMOVE name attributes, not the whole item", expression.position());
         }
         Path path = attribute.path();
-        if (table.description().definition().key().contains(path.attribute())) {
+        if (table.definition().key().contains(path.attribute())
+                && !(table.isSqlTable() && use == Use.ASSIGNED && path.isTopLevel())) {
             throw BindingRefusals.invalid(RefusalTexts.keyUpdated(path.attribute()), expression.position());
         }
 
@@ -120,7 +131,9 @@ final class AssignmentBinder {
 
     private Assignment set(Path path, Expression written, ExpressionBinder binder) {
         ColumnRule column = path.isTopLevel() ? columns.of(path.attribute()) : ColumnRule.ANY;
-        Scalar value = binder.bindValue(written);
+        Scalar value = scope instanceof WriteScope names && names.readsOthers(written)
+                ? names.subquery(written)
+                : binder.bindValue(written);
         SqlType shown = path.isTopLevel() ? binding.names().type(table, path.attribute()) : SqlType.ANY;
         StoredForm form = new StoredForm(
                 path.toString(),

@@ -1,5 +1,6 @@
 package io.partita.planner.bind.write;
 
+import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Statement.Delete;
 import io.partita.planner.bind.bound.BoundHints;
 import io.partita.planner.bind.bound.BoundStatement;
@@ -22,11 +23,11 @@ public final class DeleteBinder {
         this.binding = binding;
     }
 
-    public BoundStatement bind(Delete delete) {
+    public BoundStatement bind(Delete delete, List<Query.CommonTable> with) {
         SqlTable table = binding.table(delete.table());
         TableScope scope = new TableScope(binding, table, delete.alias().orElse(null));
-        WriteScope names =
-                new WriteScope(binding, scope, new WrittenTable(delete.table(), delete.alias(), delete.hints()));
+        WriteScope names = new WriteScope(
+                binding, scope, new WrittenTable(delete.table(), delete.alias(), delete.hints(), delete.using(), with));
         ExpressionBinder expressions = new ExpressionBinder(binding, names);
         BoundHints hints = new HintBinder(binding, scope).bind(delete.hints());
         WriteConditions conditions = WriteConditions.of(binding, table, names, expressions, delete.where());

@@ -3,8 +3,8 @@ package io.partita.planner.bind.write;
 import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.ColumnDefinition;
-import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.MapLiteral;
 import io.partita.parser.syntax.Expression.RowValue;
@@ -24,6 +24,7 @@ import io.partita.planner.bind.table.HintBinder;
 import io.partita.planner.bind.table.TableScope;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.column.ColumnRules;
+import io.partita.planner.model.column.IdentityColumn;
 import io.partita.planner.model.column.RowDefaults;
 import io.partita.planner.model.column.StoredForm;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -39,6 +40,7 @@ import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** INSERT, UPSERT and REPLACE, and the rows that the statement says. */
@@ -56,7 +58,17 @@ public final class InsertBinder {
         this.table = binding.table(insert.table());
         this.scope = new TableScope(binding, table, null);
         this.values = new ExpressionBinder(binding, null);
-        this.defaults = DefaultBinder.of(table, binding);
+        RowDefaults declared = DefaultBinder.of(table, binding.catalog(), binding.options());
+        IdentityColumn identity = declared.identity();
+        this.defaults = identity == null || !insert.overridesIdentity()
+                ? declared
+                : new RowDefaults(
+                        declared.values(),
+                        new IdentityColumn(
+                                identity.name(),
+                                new ColumnDefault.Identity(
+                                        false, identity.identity().sequence()),
+                                identity.follows()));
     }
 
     public BoundStatement bind() {
@@ -70,6 +82,9 @@ public final class InsertBinder {
                 ColumnRules.of(table.description().definition()),
                 defaults,
                 conflict,
+                insert.onConflict()
+                        .map(clause -> ConflictTargets.of(clause, table))
+                        .orElse(WritePlan.ConflictTarget.KEY),
                 conflict == Conflict.UPDATE ? conflictUpdate() : null,
                 returning.bind(insert.returning(), ReturningBinder.WriteKind.INSERT));
         return insert.source() instanceof InsertQuery query
@@ -88,9 +103,8 @@ public final class InsertBinder {
         if (insert.onConflict().isEmpty()) {
             return Conflict.FAIL;
         }
-        Statement.OnConflict clause =
-                ConflictColumns.checked(insert.onConflict().get(), table);
-        if (clause instanceof Statement.DoUpdate) {
+        Statement.OnConflict clause = ConflictTargets.action(insert.onConflict().get());
+        if (clause instanceof Statement.DoUpdate || clause instanceof Statement.DoOverwrite) {
             return Conflict.UPDATE;
         }
         return clause instanceof Statement.DoNothing ? Conflict.IGNORE : Conflict.REPLACE;
@@ -98,13 +112,41 @@ public final class InsertBinder {
 
     private ConflictUpdate conflictUpdate() {
         Statement.DoUpdate clause =
-                (Statement.DoUpdate) ConflictColumns.checked(insert.onConflict().orElseThrow(), table);
+                ConflictTargets.action(insert.onConflict().orElseThrow()) instanceof Statement.DoUpdate update
+                        ? update
+                        : overwriting();
         boolean isOpaque = insert.source() instanceof InsertValue value && !(value.value() instanceof MapLiteral);
         ConflictScope names = new ConflictScope(scope, isOpaque ? Use.TESTED : Use.READ);
         ExpressionBinder expressions = new ExpressionBinder(binding, names);
         List<Assignment> assignments = new AssignmentBinder(binding, scope, names).bind(clause.assignments());
         WritePredicate predicate = WritePredicate.of(table, clause.where().map(expressions::condition));
         return new ConflictUpdate(assignments, predicate.guard(assignments));
+    }
+
+    /** Assigns each inserted column its new value. */
+    private Statement.DoUpdate overwriting() {
+        Position position = insert.position();
+        List<Identifier> listed =
+                insert.source() instanceof InsertRows rows ? rows.columns() : ((InsertQuery) insert.source()).columns();
+        List<Identifier> columns = listed.isEmpty()
+                ? table.definition().columns().stream()
+                        .map(column -> new Identifier(column.name(), true, position))
+                        .toList()
+                : listed;
+        return new Statement.DoUpdate(
+                columns.stream()
+                        .filter(column -> table.isSqlTable()
+                                || !table.primaryKey().contains(scope.attribute(column, Use.ASSIGNED)))
+                        .map(column -> new Statement.SetClause(
+                                new Expression.PathExpression(column, List.of(), position),
+                                new Expression.PathExpression(
+                                        new Identifier("EXCLUDED", false, position),
+                                        List.of(new Expression.NameStep(column, position)),
+                                        position),
+                                position))
+                        .toList(),
+                Optional.empty(),
+                position);
     }
 
     private List<Scalar> items() {
@@ -184,11 +226,10 @@ public final class InsertBinder {
     }
 
     private void checkComplete(List<InsertedColumn> columns, Position position) {
-        for (KeyAttribute key : table.description().definition().key().attributes()) {
-            if (!defaults.fills(key.name())
-                    && columns.stream().noneMatch(column -> column.name().equals(key.name()))) {
-                QueryException refusal =
-                        new QueryException(QueryErrorCode.NULL_KEY, RefusalTexts.keyMissing(key.name()));
+        for (String key : table.primaryKey()) {
+            if (!defaults.fills(key)
+                    && columns.stream().noneMatch(column -> column.name().equals(key))) {
+                QueryException refusal = new QueryException(QueryErrorCode.NULL_KEY, RefusalTexts.keyMissing(key));
                 throw BindingRefusals.at(refusal, position);
             }
         }
@@ -214,7 +255,9 @@ public final class InsertBinder {
     // ---- (columns) VALUES (..), (..) ----
 
     private List<Scalar> rows(InsertRows rows) {
-        List<InsertedColumn> columns = rows.columns().isEmpty() ? declared(rows) : named(rows.columns());
+        boolean isOfDefaults = rows.rows().get(0).elements().isEmpty();
+        List<InsertedColumn> columns =
+                rows.columns().isEmpty() && !isOfDefaults ? declared(rows) : named(rows.columns());
         String advice = rows.columns().isEmpty() ? " that the table declares; name the columns before VALUES" : "";
         List<Scalar> items = new ArrayList<>(rows.rows().size());
         for (RowValue row : rows.rows()) {

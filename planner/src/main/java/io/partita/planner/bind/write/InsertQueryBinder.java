@@ -1,6 +1,5 @@
 package io.partita.planner.bind.write;
 
-import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Statement.InsertQuery;
@@ -107,6 +106,7 @@ final class InsertQueryBinder {
                 put.columns(),
                 put.defaults().without(attributes),
                 put.conflict(),
+                put.target(),
                 put.update(),
                 put.returned());
         return new WritePlan.PutEach(
@@ -152,11 +152,11 @@ final class InsertQueryBinder {
     }
 
     private void checkComplete(List<String> attributes) {
-        for (KeyAttribute key : scope.table().description().definition().key().attributes()) {
-            if (!attributes.contains(key.name()) && !put.defaults().fills(key.name())) {
+        for (String key : scope.table().primaryKey()) {
+            if (!attributes.contains(key) && !put.defaults().fills(key)) {
                 throw new QueryException(
                         QueryErrorCode.NULL_KEY,
-                        "the query has no column for the key attribute " + key.name()
+                        "the query has no column for the key attribute " + key
                                 + ": name one so, with AS, or list the attributes behind the table",
                         source.position());
             }

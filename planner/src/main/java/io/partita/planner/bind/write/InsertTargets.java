@@ -80,8 +80,8 @@ final class InsertTargets {
     }
 
     private boolean goesByName(List<ColumnDescription> fixed, List<String> byName, boolean isStar) {
-        boolean hasKey = table.description().definition().key().attributes().stream()
-                .allMatch(key -> byName.contains(key.name()) || put.defaults().fills(key.name()));
+        boolean hasKey = table.primaryKey().stream()
+                .allMatch(key -> byName.contains(key) || put.defaults().fills(key));
         boolean fitsByPosition = fixed.size() <= declared.size();
         if (!hasKey || Set.copyOf(byName).size() < byName.size()) {
             // If neither way fits, the error about the names is the more helpful one.

@@ -1,5 +1,6 @@
 package io.partita.planner.bind.write;
 
+import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Statement.Update;
 import io.partita.planner.bind.bound.BoundHints;
 import io.partita.planner.bind.bound.BoundStatement;
@@ -24,12 +25,13 @@ public final class UpdateBinder {
     private final WriteScope names;
     private final ExpressionBinder expressions;
 
-    public UpdateBinder(Binding binding, Update update) {
+    public UpdateBinder(Binding binding, Update update, List<Query.CommonTable> with) {
         this.binding = binding;
         this.update = update;
         this.table = binding.table(update.table());
         this.scope = new TableScope(binding, table, update.alias().orElse(null));
-        this.names = new WriteScope(binding, scope, new WrittenTable(update.table(), update.alias(), update.hints()));
+        this.names = new WriteScope(
+                binding, scope, new WrittenTable(update.table(), update.alias(), update.hints(), update.from(), with));
         this.expressions = new ExpressionBinder(binding, names);
     }
 

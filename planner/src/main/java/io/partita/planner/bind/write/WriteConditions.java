@@ -46,7 +46,11 @@ final class WriteConditions {
             ExpressionBinder expressions,
             Optional<Expression> where) {
         WriteConditions conditions = new WriteConditions(binding, table, scope, where);
-        where.ifPresent(all -> conditions.bind(all, expressions));
+        if (scope.written().others().isPresent()) {
+            where.ifPresent(conditions.withSubqueries::add);
+        } else {
+            where.ifPresent(all -> conditions.bind(all, expressions));
+        }
         return conditions;
     }
 
@@ -64,9 +68,11 @@ final class WriteConditions {
         }
     }
 
-    /** Whether the items are found by a query, because the WHERE or an assignment has subqueries. */
+    /** Whether the items are found by a query, because the statement has subqueries or other tables. */
     boolean needQuery() {
-        return !withSubqueries.isEmpty() || !scope.subqueries().isEmpty();
+        return !withSubqueries.isEmpty()
+                || !scope.subqueries().isEmpty()
+                || scope.written().others().isPresent();
     }
 
     /** What is known without subqueries. */
@@ -107,11 +113,21 @@ final class WriteConditions {
                         .statement(scope.written().query(items, where))
                         .readingOnce(),
                 plan -> new Plan.Writing(new WritePlan.EachFound(
-                        table, (Plan.Reading) plan, attributes, rechecked, assignments, guard, returned)));
+                        table,
+                        (Plan.Reading) plan,
+                        attributes,
+                        rechecked,
+                        assignments,
+                        guard,
+                        scope.written().others().isPresent(),
+                        returned)));
     }
 
     /** The attributes that the parts with subqueries read of the table, under any alias: a subquery may read the written row. */
     private Set<String> rechecked() {
+        if (withSubqueries.isEmpty() && scope.subqueries().isEmpty()) {
+            return Set.of();
+        }
         List<SelectItem> parts = Stream.concat(withSubqueries.stream(), scope.subqueries().stream())
                 .<SelectItem>map(part -> new Output(part, Optional.empty(), part.position()))
                 .toList();

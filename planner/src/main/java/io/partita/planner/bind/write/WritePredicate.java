@@ -7,11 +7,13 @@ import io.partita.planner.bind.bound.BoundStatement;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.path.KeyEquality;
+import io.partita.planner.model.path.PackedTerms;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.plan.WritePlan.Assignment;
 import io.partita.planner.model.plan.WritePlan.Guard;
 import io.partita.planner.model.plan.WritePlan.ItemKey;
 import io.partita.planner.model.predicate.AttributePaths;
+import io.partita.planner.model.predicate.KnownValues;
 import io.partita.planner.model.predicate.PredicateSimplifier;
 import io.partita.planner.model.predicate.Pushable;
 import java.util.ArrayList;
@@ -61,7 +63,9 @@ public record WritePredicate(SqlTable table, List<Scalar> conjuncts) {
 
     /** The key that it says by equality, if the store can check everything else. */
     Optional<Keyed> keyed() {
-        Optional<KeyEquality> equality = KeyEquality.find(schema(table), conjuncts);
+        Optional<KeyEquality> equality = KeyEquality.find(
+                schema(table),
+                new PackedTerms(conjuncts, KnownValues.CONSTANTS).with(PackedTerms.of(table, schema(table))));
         return equality.filter(key -> key.rest().stream().allMatch(Pushable::test))
                 .filter(key -> leaves(key.rest()) <= MAX_LEAVES)
                 .map(key -> keyed(key, PredicateSimplifier.conjunction(key.rest())));

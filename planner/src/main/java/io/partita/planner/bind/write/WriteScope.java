@@ -2,6 +2,7 @@ package io.partita.planner.bind.write;
 
 import io.partita.engine.api.expression.Path;
 import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Operands;
 import io.partita.parser.syntax.Query.Output;
 import io.partita.parser.syntax.Query.SelectItem;
 import io.partita.planner.bind.context.Binding;
@@ -37,6 +38,12 @@ final class WriteScope extends ForwardingScope {
 
     WrittenTable written() {
         return written;
+    }
+
+    /** Whether an expression may read the tables after FROM, so that the query has to compute it, as it does a subquery. */
+    boolean readsOthers(Expression expression) {
+        return written.others().isPresent()
+                && Operands.anyMatch(expression, operand -> operand instanceof Expression.PathExpression);
     }
 
     /** Whether an attribute is none, but stands for a subquery. */

@@ -9,12 +9,18 @@ import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Query.Output;
 import io.partita.parser.syntax.Query.SelectItem;
+import io.partita.parser.syntax.Relation;
 import io.partita.parser.syntax.Relation.TableReference;
 import java.util.List;
 import java.util.Optional;
 
-/** The table of an UPDATE or DELETE as the statement names it, and queries of its rows. */
-record WrittenTable(Identifier table, Optional<Identifier> alias, List<Hint> hints) {
+/** The table of an UPDATE or DELETE as the statement names it, and queries of its rows, joined with the other tables of the statement. */
+record WrittenTable(
+        Identifier table,
+        Optional<Identifier> alias,
+        List<Hint> hints,
+        Optional<Relation> others,
+        List<Query.CommonTable> with) {
     SelectItem attribute(String name) {
         Identifier owner = alias.orElse(table);
         Position position = table.position();
@@ -24,7 +30,10 @@ record WrittenTable(Identifier table, Optional<Identifier> alias, List<Hint> hin
 
     Query query(List<SelectItem> items, Optional<Expression> where) {
         Position position = table.position();
-        TableReference from = new TableReference(table, Optional.empty(), alias, position);
+        Relation own = new TableReference(table, Optional.empty(), alias, position);
+        Relation from = others.<Relation>map(
+                        tables -> new Relation.Join(Relation.JoinKind.CROSS, own, tables, Optional.empty(), position))
+                .orElse(own);
         Query.Select select = new Query.Select(
                 hints,
                 false,
@@ -36,6 +45,6 @@ record WrittenTable(Identifier table, Optional<Identifier> alias, List<Hint> hin
                 Optional.empty(),
                 List.of(),
                 position);
-        return new Query(List.of(), false, select, List.of(), Optional.empty(), Optional.empty(), position);
+        return new Query(with, false, select, List.of(), Optional.empty(), Optional.empty(), position);
     }
 }

@@ -14,6 +14,7 @@ import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.model.catalog.DefinitionText;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.Moments;
 import io.partita.planner.model.expression.StoredTimeText;
 import io.partita.planner.model.expression.Tuple;
@@ -123,7 +124,7 @@ public final class ChangeTuples implements ItemCursor {
     }
 
     private static AttributeValue map(@Nullable Item item) {
-        return item == null ? AttributeValue.nullValue() : AttributeValue.of(item.attributes());
+        return item == null ? AttributeValue.nullValue() : AttributeValue.of(Hidden.without(item.attributes()));
     }
 
     @Override

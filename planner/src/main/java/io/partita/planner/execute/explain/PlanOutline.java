@@ -42,23 +42,26 @@ final class PlanOutline {
         } else if (plan instanceof Plan.DroppingTable dropping) {
             return Outline.of("DropTable " + dropping.table());
         } else if (plan instanceof Plan.TruncatingTable truncating) {
-            return Outline.of("TruncateTable " + truncating.table());
-        } else if (plan instanceof Plan.RedefiningTable redefining) {
-            return Outline.of("AlterTable " + redefining.table());
-        } else if (plan instanceof Plan.AlteringTable altering) {
-            return Outline.of("AlterTable " + altering.update().table());
+            return Outline.of("TruncateTable " + String.join(", ", truncating.tables()));
+        } else if (plan instanceof Plan.ChangingTable changing) {
+            return Outline.of("AlterTable " + changing.before().name());
+        } else if (plan instanceof Plan.CheckingTable checking) {
+            return Outline.of("CheckTable " + checking.table());
+        } else if (plan instanceof Plan.InOrder several) {
+            return new Outline(
+                    "InOrder", List.of(), several.plans().stream().map(this::of).toList());
         } else if (plan instanceof Plan.CreatingView creating) {
             return Outline.of("CreateView " + creating.view().name());
         } else if (plan instanceof Plan.DroppingView dropping) {
             return Outline.of("DropView " + dropping.view());
         } else if (plan instanceof Plan.CreatingSequence creating) {
             return Outline.of("CreateSequence " + creating.sequence().name());
-        } else if (plan instanceof Plan.RestartingSequence restarting) {
-            return Outline.of("AlterSequence " + restarting.sequence());
+        } else if (plan instanceof Plan.ChangingSequence changing) {
+            return Outline.of("AlterSequence " + changing.sequence());
         } else if (plan instanceof Plan.DroppingSequence dropping) {
             return Outline.of("DropSequence " + dropping.sequence());
         } else if (plan instanceof Plan.TakingNumber taking) {
-            return Outline.of("NextValue " + taking.sequence());
+            return Outline.of("MoveSequences", of(taking.query()));
         } else if (plan instanceof Plan.BackingUp backup) {
             return Outline.of("CreateBackup " + Objects.requireNonNullElse(backup.table(), "of all tables"));
         } else if (plan instanceof Plan.DroppingBackup dropping) {

@@ -2,6 +2,7 @@ package io.partita.planner.execute.explain;
 
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.table.KeySchema;
+import io.partita.planner.execute.constraint.ConstraintCosts;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarText;
@@ -30,6 +31,12 @@ final class WriteOutline {
     }
 
     Outline of(WritePlan write) {
+        if (write instanceof WritePlan.Steps steps) {
+            return new Outline(
+                    "Write in steps " + write.table().name(),
+                    List.of(new Outline.Text("order", "all rows are read before the first is written")),
+                    steps.steps().stream().map(this::of).toList());
+        }
         List<Outline.Detail> details = new ArrayList<>();
         List<Outline> inputs = new ArrayList<>();
         String step = verb(write) + " " + write.table().name();
@@ -67,6 +74,10 @@ final class WriteOutline {
         } else if (write instanceof WritePlan.DeleteEach delete) {
             addSearch(details, delete.search(), delete.guard());
             inputs.add(accesses.of(delete.search().access()));
+        }
+        List<String> costs = ConstraintCosts.of(write);
+        if (!costs.isEmpty()) {
+            details.add(new Outline.Lines("constraint", costs));
         }
         if (write.returned() != null) {
             details.add(new Outline.Text(

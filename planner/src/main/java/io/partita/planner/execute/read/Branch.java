@@ -173,9 +173,11 @@ record Branch(SqlTable table, @Nullable IndexDefinition index, KeyCondition key,
             List<AttributeValue> candidates = new ArrayList<>();
             for (AttributeValue value : values(scalar, arguments)) {
                 boolean fits = isTableKey(attribute) || KeyValues.fits(attribute, value);
-                AttributeValue candidate = fits
-                        ? KeyValues.candidate(attribute, KeyValidation.MAX_PARTITION_KEY_BYTES, scalar, value)
-                        : null;
+                AttributeValue candidate = takesAny(attribute)
+                        ? (value.type() == attribute.type() ? value : null)
+                        : fits
+                                ? KeyValues.candidate(attribute, KeyValidation.MAX_PARTITION_KEY_BYTES, scalar, value)
+                                : null;
                 if (candidate != null) {
                     candidates.add(candidate);
                 }
@@ -191,7 +193,7 @@ record Branch(SqlTable table, @Nullable IndexDefinition index, KeyCondition key,
             KeyAttribute ranged = range.ranged(schema);
             SortRanges.Filled sort = ranged == null || range.sort() == null
                     ? SortRanges.Filled.EVERYTHING
-                    : SortRanges.fill(ranged, range.sort(), arguments, isTableKey(ranged));
+                    : SortRanges.fill(ranged, range.sort(), arguments, isTableKey(ranged), takesAny(ranged));
             return sort.isNothing() ? List.of() : Collections.singletonList(sort.condition());
         }
 
@@ -201,6 +203,11 @@ record Branch(SqlTable table, @Nullable IndexDefinition index, KeyCondition key,
          */
         private boolean isTableKey(KeyAttribute attribute) {
             return table.description().definition().key().attributes().contains(attribute);
+        }
+
+        /** Whether an entry may have an empty or a long value in this attribute. */
+        private boolean takesAny(KeyAttribute attribute) {
+            return !isTableKey(attribute) && table.definition().takesAnyIndexKeys();
         }
 
         private static Collection<AttributeValue> values(Scalar scalar, Arguments arguments) {

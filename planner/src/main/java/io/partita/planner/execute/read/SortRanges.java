@@ -38,10 +38,18 @@ final class SortRanges {
      * The range.
      *
      * @param strict whether a value that does not have the type of the key is a mistake, or just matches nothing
+     * @param takesEmpty whether a key can be empty
      * @throws QueryException TYPE_MISMATCH if it is a mistake
      */
-    static Filled fill(KeyAttribute attribute, QueryRange.SortRange range, Arguments arguments, boolean strict) {
-        return strict || fits(attribute, range, arguments) ? fill(attribute, range, arguments) : Filled.NOTHING;
+    static Filled fill(
+            KeyAttribute attribute,
+            QueryRange.SortRange range,
+            Arguments arguments,
+            boolean strict,
+            boolean takesEmpty) {
+        return strict || fits(attribute, range, arguments)
+                ? fill(attribute, range, arguments, takesEmpty)
+                : Filled.NOTHING;
     }
 
     private static boolean fits(KeyAttribute attribute, QueryRange.SortRange range, Arguments arguments) {
@@ -57,14 +65,15 @@ final class SortRanges {
         throw new IllegalArgumentException("no sort key range: " + range);
     }
 
-    private static Filled fill(KeyAttribute attribute, QueryRange.SortRange range, Arguments arguments) {
+    private static Filled fill(
+            KeyAttribute attribute, QueryRange.SortRange range, Arguments arguments, boolean takesEmpty) {
         if (range instanceof QueryRange.Compare compare) {
             AttributeValue value = value(attribute, compare.value(), arguments);
-            return value == null ? Filled.NOTHING : compare(compare.comparator(), value);
+            return value == null ? Filled.NOTHING : compare(compare.comparator(), value, takesEmpty);
         } else if (range instanceof QueryRange.Between between) {
             AttributeValue low = value(attribute, between.low(), arguments);
             AttributeValue high = value(attribute, between.high(), arguments);
-            return low == null || high == null ? Filled.NOTHING : between(low, high);
+            return low == null || high == null ? Filled.NOTHING : between(low, high, takesEmpty);
         } else if (range instanceof QueryRange.BeginsWith beginsWith) {
             requireText(attribute);
             AttributeValue prefix = value(attribute, beginsWith.prefix(), arguments);
@@ -73,8 +82,8 @@ final class SortRanges {
         throw new IllegalArgumentException("no sort key range: " + range);
     }
 
-    private static Filled compare(Comparator comparator, AttributeValue value) {
-        if (!KeyValidation.isEmpty(value)) {
+    private static Filled compare(Comparator comparator, AttributeValue value, boolean takesEmpty) {
+        if (takesEmpty || !KeyValidation.isEmpty(value)) {
             return Filled.of(new KeyCondition.Compare(comparator, value));
         }
         return comparator == Comparator.GREATER || comparator == Comparator.GREATER_OR_EQUAL
@@ -82,9 +91,9 @@ final class SortRanges {
                 : Filled.NOTHING;
     }
 
-    private static Filled between(AttributeValue low, AttributeValue high) {
+    private static Filled between(AttributeValue low, AttributeValue high, boolean takesEmpty) {
         if (KeyValidation.isEmpty(low)) {
-            return compare(Comparator.LESS_OR_EQUAL, high);
+            return compare(Comparator.LESS_OR_EQUAL, high, takesEmpty);
         }
         return Values.compare(low, high) > 0 ? Filled.NOTHING : Filled.of(new KeyCondition.Between(low, high));
     }

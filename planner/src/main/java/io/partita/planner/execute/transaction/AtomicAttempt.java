@@ -3,7 +3,6 @@ package io.partita.planner.execute.transaction;
 import io.partita.engine.api.ForwardingStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
@@ -93,10 +92,15 @@ final class AtomicAttempt extends ForwardingStore implements UndoingStore {
     }
 
     private boolean isHeapFull() {
+        return heapBytes(transaction) > execution.options().maxIntermediateBytes();
+    }
+
+    /** A transaction that Amazon would take counts for nothing. */
+    static long heapBytes(Transaction transaction) {
         TrackedItems items = transaction.save().items();
         return items.size() > TransactWriteRequest.MAX_WRITES
-                && items.heapBytes() + (long) WRITE_HEAP * items.size()
-                        > execution.options().maxIntermediateBytes();
+                ? items.heapBytes() + (long) WRITE_HEAP * items.size()
+                : 0;
     }
 
     private boolean outgrows(StoreException failure) {
@@ -117,25 +121,11 @@ final class AtomicAttempt extends ForwardingStore implements UndoingStore {
         try {
             Commit commit = transaction.end(transactions.tokens().get());
             if (commit != null) {
-                execution.addCapacity(execution.apply(() -> send(commit)));
+                execution.addCapacity(execution.apply(() -> commit.sendCheaply(transactions.store(), () -> false)));
             }
             hasCommitted = true;
         } catch (QueryException failure) {
             commitFailure = failure;
-            throw failure;
-        }
-    }
-
-    private Consumed send(Commit commit) {
-        try {
-            return commit.sendCheaply(transactions.store());
-        } catch (QueryException failure) {
-            // Most often the answer was lost, and not the request: then the store knows the token.
-            if (failure.code() == QueryErrorCode.OUTCOME_UNKNOWN
-                    && !commit.isOneWrite()
-                    && commit.resolve(transactions.store()) == Resolution.COMMITTED) {
-                return Consumed.NOTHING;
-            }
             throw failure;
         }
     }

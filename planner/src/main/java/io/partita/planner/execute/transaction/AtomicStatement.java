@@ -81,9 +81,10 @@ public final class AtomicStatement {
     }
 
     /** Whether a commit has failed for what others did since the statement read, or are doing now. */
-    private static boolean isRace(QueryException failure) {
+    static boolean isRace(QueryException failure) {
         return failure.code() == QueryErrorCode.TRANSACTION_CONFLICT
                 || failure.code() == QueryErrorCode.DUPLICATE_KEY
+                || failure.code() == QueryErrorCode.FOREIGN_KEY_VIOLATION
                 || (failure.getCause() instanceof StoreException refusal
                         && (refusal.code() == ErrorCode.TRANSACTION_CONFLICT
                                 || (refusal.code() == ErrorCode.THROTTLED && !CapacityWait.isBeyondCapacity(refusal))));

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,7 @@ public final class Commit {
 
     private final @Nullable LockOwner locks;
     private final @Nullable TransactionSnapshot snapshot;
+    private final boolean hasRequirements;
     private final Set<String> tables = new LinkedHashSet<>();
 
     /**
@@ -68,6 +70,7 @@ public final class Commit {
         this.failures = new CommitFailures(items, schemas);
         this.isRepeatable = capabilities.transactions();
         this.locks = locks;
+        this.hasRequirements = items.stream().anyMatch(item -> item.required() != null);
         boolean onlyReads = writes.size() == items.size() && items.stream().allMatch(TrackedItem::isUnchanged);
         this.validation = onlyReads && ReadValidation.fits(items) ? new ReadValidation(items) : null;
     }
@@ -79,30 +82,51 @@ public final class Commit {
     /**
      * Sends it, ends the locks of the transaction, and returns the capacity of the writes.
      *
+     * @param pause waits before another attempt; false if there is to be none
      * @throws QueryException OUTCOME_UNKNOWN if it may have happened; after everything else it has not: TRANSACTION_CONFLICT if the
      *     transaction may succeed when it is run again, DUPLICATE_KEY, or what keeps the store from doing it
      */
-    public Consumed send(ItemStore store) {
-        return send(store, isRepeatable);
+    public Consumed send(ItemStore store, BooleanSupplier pause) {
+        return send(store, isRepeatable, pause);
     }
 
-    /** The same for a caller that does not {@link #resolve} a single write, which then needs no transaction. */
-    Consumed sendCheaply(ItemStore store) {
-        return send(store, !isOneWrite());
+    /** The same for a caller that does not {@link #resolve} it, so that a single write needs no transaction. It resolves any other itself. */
+    Consumed sendCheaply(ItemStore store, BooleanSupplier pause) {
+        boolean isOneWrite = request.writes().size() == 1 && !(request.writes().get(0) instanceof WriteRequest.Check);
+        try {
+            return send(store, !isOneWrite, pause);
+        } catch (QueryException failure) {
+            // Most often the answer was lost, and not the request: then the store knows the token.
+            if (failure.code() == QueryErrorCode.OUTCOME_UNKNOWN
+                    && !isOneWrite
+                    && resolve(store) == Resolution.COMMITTED) {
+                return Consumed.NOTHING;
+            }
+            throw failure;
+        }
     }
 
-    boolean isOneWrite() {
-        return request.writes().size() == 1 && !(request.writes().get(0) instanceof WriteRequest.Check);
+    /** Two commits that require the same parent lock it in turn. The one that finds it locked has written nothing, and comes again. */
+    private Consumed commit(ItemStore store, BooleanSupplier pause) {
+        while (true) {
+            try {
+                return store.commit(request);
+            } catch (StoreException failure) {
+                if (!hasRequirements || !CommitFailures.isOnlyLocked(failure) || !pause.getAsBoolean()) {
+                    throw failure;
+                }
+            }
+        }
     }
 
-    private Consumed send(ItemStore store, boolean asTransaction) {
+    private Consumed send(ItemStore store, boolean asTransaction, BooleanSupplier pause) {
         try {
             if (validation != null) {
                 validation.validate(store);
                 return Consumed.NOTHING;
             }
             Consumed consumed = asTransaction
-                    ? store.commit(request)
+                    ? commit(store, pause)
                     : store.write(request.writes().get(0)).consumed();
             if (locks != null) {
                 locks.committed();

@@ -1,5 +1,6 @@
 package io.partita.planner.execute.transaction;
 
+import io.partita.engine.api.backup.DriverTables;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.table.KeySchema;
@@ -100,7 +101,16 @@ final class CommitFailures {
 
     private static QueryException ofCondition(TrackedItem item, String name, StoreException reason) {
         StatementOrigin writer = item.writer();
-        if (writer != null && writer.isInsert() && item.isRead() && item.before() == null) {
+        Requirement required = item.required();
+        if (required != null && item.before() == null) {
+            QueryException violation = required.violation().get();
+            return QueryException.of(
+                    violation.code(),
+                    violation.getMessage() + "; another transaction came first, and nothing was committed",
+                    reason);
+        } else if (DriverTables.isCompanion(item.id().table())) {
+            return conflict("another transaction has changed what a constraint had checked" + by(writer), reason);
+        } else if (writer != null && writer.isInsert() && item.isRead() && item.before() == null) {
             return duplicate(name, item, reason);
         }
         return conflict(
@@ -135,5 +145,13 @@ final class CommitFailures {
                 && failure.reasons().stream()
                         .map(StoreException.Reason::failure)
                         .allMatch(reason -> reason == null || reason.code().retry() == ErrorCode.Retry.NEVER);
+    }
+
+    /** Whether a commit was cancelled only because other transactions were being committed. */
+    static boolean isOnlyLocked(StoreException failure) {
+        return failure.code() == ErrorCode.TRANSACTION_CANCELED
+                && failure.reasons().stream()
+                        .map(StoreException.Reason::failure)
+                        .allMatch(reason -> reason == null || reason.code() == ErrorCode.TRANSACTION_CONFLICT);
     }
 }

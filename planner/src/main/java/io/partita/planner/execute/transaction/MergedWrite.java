@@ -46,7 +46,9 @@ final class MergedWrite {
         String table = tracked.id().table();
         Item before = tracked.before();
         Item after = tracked.after();
-        if (!tracked.isRead()) {
+        if (tracked.isOnlyRequired()) {
+            return new WriteRequest.Check(table, tracked.id().key(), options(null));
+        } else if (!tracked.isRead()) {
             return after == null
                     ? new WriteRequest.Delete(table, tracked.id().key(), options(null))
                     : new WriteRequest.Put(table, after, options(null));
@@ -64,7 +66,12 @@ final class MergedWrite {
     }
 
     private WriteOptions options(@Nullable Condition condition) {
-        return new WriteOptions(condition, ReturnValues.NONE, false, tracked.schemaVersion());
+        Requirement required = tracked.required();
+        return new WriteOptions(
+                required == null ? condition : required.beside(condition),
+                ReturnValues.NONE,
+                false,
+                tracked.schemaVersion());
     }
 
     private WriteRequest withoutAnswer(WriteRequest request) {

@@ -37,12 +37,23 @@ public final class StoredItems {
         this.snapshot = snapshot;
     }
 
-    /** The item, or null if there is none. Each is read anew once it was taken. */
+    /** The item, or null if there is none. Each is read again once it was taken. */
     public @Nullable Item take(ItemId id) {
         Optional<Item> known = fetched.remove(id);
-        if (known != null) {
-            return known.orElse(null);
-        }
+        return known == null ? get(id) : known.orElse(null);
+    }
+
+    /** The item, which stays to be taken. */
+    public @Nullable Item peek(ItemId id) {
+        return fetched.computeIfAbsent(id, unknown -> Optional.ofNullable(get(id)))
+                .orElse(null);
+    }
+
+    boolean has(ItemId id) {
+        return fetched.containsKey(id);
+    }
+
+    private @Nullable Item get(ItemId id) {
         GetResponse response = store.get(new GetRequest(id.table(), id.key(), Projection.ALL, true, snapshot));
         consumed = consumed.plus(response.consumed());
         return response.item();

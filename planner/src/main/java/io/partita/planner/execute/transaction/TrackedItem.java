@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param isReplaced whether {@code after} owes nothing to {@code before} but what was seen
  * @param writer the statement that wrote it last, or null if it was only read
  * @param schemaVersion that its first write was planned for, or 0
+ * @param required by a constraint, or null
  */
 record TrackedItem(
         ItemId id,
@@ -28,20 +29,46 @@ record TrackedItem(
         SeenAttributes seen,
         boolean isReplaced,
         @Nullable StatementOrigin writer,
-        long schemaVersion) {
+        long schemaVersion,
+        @Nullable Requirement required) {
 
     /** An item as the store has it. */
     static TrackedItem read(ItemId id, @Nullable Item item) {
-        return new TrackedItem(id, true, item, item, null, SeenAttributes.NONE, false, null, 0);
+        return new TrackedItem(id, true, item, item, null, SeenAttributes.NONE, false, null, 0, null);
     }
 
     /** An item of which nothing needs to be known. */
     static TrackedItem unread(ItemId id) {
-        return new TrackedItem(id, false, null, null, null, SeenAttributes.NONE, false, null, 0);
+        return new TrackedItem(id, false, null, null, null, SeenAttributes.NONE, false, null, 0, null);
     }
 
     boolean isWritten() {
         return writer != null;
+    }
+
+    /** Whether only a constraint cares about it, so that statements still read it from the store. */
+    boolean isOnlyRequired() {
+        return !isRead && !isWritten();
+    }
+
+    /** With one more requirement, for a table whose schema has a version. */
+    TrackedItem requiring(Requirement more, long version) {
+        return new TrackedItem(
+                id,
+                isRead,
+                before,
+                after,
+                onlyWrite,
+                seen,
+                isReplaced,
+                writer,
+                schemaVersion == 0 ? version : schemaVersion,
+                more.and(required));
+    }
+
+    /** An item that was written unread, after the store was asked for it after all. */
+    TrackedItem readAs(@Nullable Item stored) {
+        return new TrackedItem(id, true, stored, after, null, seen, isReplaced, writer, schemaVersion, required);
     }
 
     /** After one more write. */
@@ -57,7 +84,8 @@ record TrackedItem(
                 seen.plus(evaluation.used()).plus(shown),
                 isReplaced || !(request instanceof WriteRequest.UpdateItem),
                 by,
-                isWritten() ? schemaVersion : request.options().schemaVersion());
+                isWritten() ? schemaVersion : request.options().schemaVersion(),
+                required);
     }
 
     /** After the values of attributes were shown to the program, or decided what it was told. */
@@ -65,17 +93,22 @@ record TrackedItem(
         if (!isRead || (onlyWrite == null && seen.contains(attributes))) {
             return this;
         }
-        return new TrackedItem(id, true, before, after, null, seen.plus(attributes), isReplaced, writer, schemaVersion);
+        return new TrackedItem(
+                id, true, before, after, null, seen.plus(attributes), isReplaced, writer, schemaVersion, required);
     }
 
     /** What is left of it when all its writes are taken back. */
     TrackedItem unwritten() {
-        return new TrackedItem(id, isRead, before, before, null, seen, false, null, 0);
+        return new TrackedItem(id, isRead, before, before, null, seen, false, null, 0, null);
     }
 
     /** Whether there is nothing to write, because the item was only read or has become again what it was. */
     boolean isUnchanged() {
-        return isRead && onlyWrite == null && Objects.equals(before, after) && (!isReplaced || after == null);
+        return isRead
+                && required == null
+                && onlyWrite == null
+                && Objects.equals(before, after)
+                && (!isReplaced || after == null);
     }
 
     /** Whether everything that the transaction has seen of the item is still so. */

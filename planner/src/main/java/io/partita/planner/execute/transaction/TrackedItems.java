@@ -83,7 +83,11 @@ record TrackedItems(PSortedMap<Place, Entry> places, int size, long bytes, long 
     TrackedItems with(TrackedItem item, Set<String> indexed) {
         Place place = Place.of(item.id());
         Entry old = places.get(place);
-        Entry entry = new Entry(item, old == null ? size : old.number());
+        Requirement required =
+                old == null || item.required() != null ? null : old.item().required();
+        Entry entry = new Entry(
+                required == null ? item : item.requiring(required, old.item().schemaVersion()),
+                old == null ? size : old.number());
         PSortedMap<Place, Entry> next = places.plus(place, entry);
         for (String attribute : indexed) {
             Place from = old == null ? null : inIndex(old.item(), attribute);

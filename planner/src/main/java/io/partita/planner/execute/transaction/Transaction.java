@@ -16,6 +16,7 @@ import io.partita.planner.model.session.TransactionOptions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
@@ -58,6 +59,7 @@ public final class Transaction {
     private volatile Isolation isolation;
     private volatile TransactionLimit limit = TransactionLimit.AMAZON;
     private volatile int statements;
+    private volatile StatementOrigin latest = new StatementOrigin(0, "", false);
     private volatile boolean ended;
 
     /**
@@ -106,6 +108,7 @@ public final class Transaction {
      */
     StatementStore begin(StatementOrigin origin, boolean isOptimistic, TransactionOptions options) {
         statements = origin.number();
+        latest = origin;
         limit = options.limit(store.capabilities());
         checksRanges = !options.hasAmazonLimits();
         if (snapshot == null && (isReadOnly || checksReads()) && options.hasSnapshots(store.capabilities())) {
@@ -152,9 +155,10 @@ public final class Transaction {
         for (ItemId id : keptReads.subList(savepoint.keptReads(), keptReads.size())) {
             TrackedItem then = restored.get(id);
             TrackedItem now = items.get(id);
-            if (now != null && (then != null || now.isRead())) {
+            if (now != null && ((then != null && !then.isOnlyRequired()) || now.isRead())) {
                 restored = restored.with(
-                        then == null ? now.unwritten() : then.showing(now.seen()), tables.indexed(id.table()));
+                        then == null || then.isOnlyRequired() ? now.unwritten() : then.showing(now.seen()),
+                        tables.indexed(id.table()));
             }
         }
         items = restored;
@@ -215,6 +219,11 @@ public final class Transaction {
         return items.size() + lockCount() > 0 || (own != null && own.hasPages());
     }
 
+    /** The items as the running statement has left them so far, for its constraints. */
+    public CurrentItems current() {
+        return new CurrentItems(store, this, latest);
+    }
+
     // ---- for statements that lock rows ----
 
     /** The owner of its locks. */
@@ -251,7 +260,7 @@ public final class Transaction {
      */
     public synchronized void keepLocked(ItemId id, @Nullable Item item) {
         lockedItems.add(id);
-        TrackedItem known = items.get(id);
+        TrackedItem known = tracked(id);
         track((known == null ? TrackedItem.read(id, item) : known).showing(SeenAttributes.ALL));
     }
 
@@ -320,14 +329,28 @@ public final class Transaction {
         return tables;
     }
 
+    /** The item if the transaction has read or written it. */
     @Nullable
     TrackedItem tracked(ItemId id) {
-        return items.get(id);
+        TrackedItem item = items.get(id);
+        return item == null || item.isOnlyRequired() ? null : item;
+    }
+
+    synchronized void require(ItemId id, Requirement requirement, long schemaVersion) {
+        TrackedItem known = items.get(id);
+        TrackedItem next = (known == null ? TrackedItem.unread(id) : known).requiring(requirement, schemaVersion);
+        if (known == null
+                || known.required() == null
+                || !Objects.equals(
+                        known.required().condition(),
+                        Objects.requireNonNull(next.required()).condition())) {
+            track(next);
+        }
     }
 
     /** Keeps an item that was read, unless another thread has done so before; returns the one that is kept. */
     synchronized TrackedItem trackRead(TrackedItem read) {
-        TrackedItem known = items.get(read.id());
+        TrackedItem known = tracked(read.id());
         if (known != null) {
             return known;
         }

@@ -23,6 +23,7 @@ final class FoundWriter {
     private final GuardedWrites writes;
     private final ReadContext context;
     private final String verb;
+    private final boolean isJoined;
 
     FoundWriter(WritePlan.EachFound write, ReadContext context) {
         this.writes = new GuardedWrites(
@@ -31,6 +32,7 @@ final class FoundWriter {
                 .rechecking(write.rechecked(), outdated::add);
         this.table = write.table();
         this.context = context;
+        this.isJoined = write.isJoined();
         this.verb = write.assignments() == null ? "deleted" : "updated";
     }
 
@@ -46,15 +48,15 @@ final class FoundWriter {
     Written execute(Supplier<RowSource> query) {
         try (ChunkedWrites chunks = new ChunkedWrites(context, verb)) {
             try {
-                write(query, key -> true, chunks);
+                write(query, isJoined ? new HashSet<PrimaryKey>()::add : key -> true, chunks);
                 for (int round = 1; !outdated.isEmpty(); round++) {
                     if (round == MOST_ROUNDS) {
                         throw contended();
                     }
                     context.workers().pause().inSteps(Duration.ofMillis(round), context.execution());
-                    Set<PrimaryKey> keys = Set.copyOf(outdated);
+                    Set<PrimaryKey> keys = new HashSet<>(outdated);
                     outdated.clear();
-                    write(query, keys::contains, chunks);
+                    write(query, keys::remove, chunks);
                 }
                 return chunks.finish();
             } catch (QueryException failure) {

@@ -3,38 +3,61 @@ package io.partita.planner.execute.write;
 import io.partita.planner.model.catalog.Sequence;
 import io.partita.planner.model.catalog.Sequences;
 import io.partita.planner.model.session.Execution;
-import org.jspecify.annotations.Nullable;
+import java.util.HashMap;
+import java.util.Map;
 
-/** The generated numbers of one statement or batch, taken from their sequence in blocks. For one thread. */
-final class IdentityValues {
+/** The generated numbers of one statement or batch, taken from their sequences in blocks. For one thread. */
+public final class IdentityValues {
     private static final int LARGEST_BLOCK = 1_024;
 
     private final Sequences sequences;
     private final Execution execution;
-    private @Nullable Sequence block;
-    private int nextSize;
-    private int left;
+    private final int rows;
+    private final Map<String, Block> blocks = new HashMap<>();
+    private final Map<String, Long> highest = new HashMap<>();
+
+    /** @param end how many numbers of the sequence are taken when the block is used up */
+    private record Block(Sequence sequence, long end, int size) {
+        boolean isUsedUp() {
+            return sequence.taken() == end;
+        }
+    }
 
     /**
      * Takes nothing yet.
      *
      * @param rows how many numbers are expected; after them, the blocks double in size
      */
-    IdentityValues(Sequences sequences, Execution execution, int rows) {
+    public IdentityValues(Sequences sequences, Execution execution, int rows) {
         this.execution = execution;
         this.sequences = sequences;
-        this.nextSize = rows;
+        this.rows = rows;
     }
 
-    long next(String sequence) {
-        if (block == null || left == 0) {
-            block = sequences.take(sequence, nextSize, cost -> execution.addRequest(cost, 0, 0));
-            left = nextSize;
-            nextSize = (int) Math.min(2L * nextSize, LARGEST_BLOCK);
+    public long next(String sequence) {
+        flush();
+        Block block = blocks.get(sequence);
+        if (block == null || block.isUsedUp()) {
+            int size = block == null ? rows : (int) Math.min(2L * block.size(), LARGEST_BLOCK);
+            Sequence taken = sequences.take(sequence, size, cost -> execution.addRequest(cost, 0, 0));
+            block = new Block(taken, taken.taken() + size, size);
         }
-        long number = block.next();
-        block = block.after(1);
-        left--;
-        return number;
+        blocks.put(sequence, new Block(block.sequence().after(1), block.end(), block.size()));
+        return block.sequence().next();
+    }
+
+    /** Notes a number that a row has, and that its sequence is to go on after. */
+    void given(String sequence, long number) {
+        highest.merge(sequence, number, Math::max);
+        blocks.computeIfPresent(
+                sequence, (name, block) -> block.isUsedUp() || block.sequence().next() <= number ? null : block);
+    }
+
+    /** Moves the sequences past the given numbers. */
+    void flush() {
+        if (!highest.isEmpty()) {
+            highest.forEach(sequences::pass);
+            highest.clear();
+        }
     }
 }

@@ -9,11 +9,12 @@ import io.partita.engine.api.request.ReturnValues;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
-import io.partita.planner.execute.read.KeyValues;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.RowRules;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.plan.WritePlan.Conflict;
@@ -42,6 +43,10 @@ final class PutWriter {
                         returning.condition(), returning.returnValues(), put.conflict() == Conflict.UPDATE));
     }
 
+    IdentityValues numbers() {
+        return numbers;
+    }
+
     private boolean returnsOld() {
         return put.returned() != null
                 && (put.returned().image() == Image.ALL_OLD || put.returned().image() == Image.MODIFIED_OLD);
@@ -64,12 +69,15 @@ final class PutWriter {
                     "an item is a map, not a "
                             + (value == null ? "MISSING" : value.type().words()));
         }
-        Item item = Item.of(put.defaults().fill(map.entries(), arguments, numbers::next));
+        Item item =
+                Item.of(put.defaults().fill(Hidden.without(map.entries()), arguments, numbers::next, numbers::given));
         if (put.columns() != null) {
             item = put.columns().row(item, arguments);
         }
         WriteKeys.require(put.table(), item);
-        return new PendingPut(item);
+        RowRules rules = put.table().rowRules();
+        rules.check(item, arguments);
+        return new PendingPut(rules.complete(item));
     }
 
     private final class PendingPut implements PendingWrite {
@@ -100,8 +108,7 @@ final class PutWriter {
             } else if (put.conflict() == Conflict.FAIL) {
                 throw QueryException.of(
                         QueryErrorCode.DUPLICATE_KEY,
-                        "Duplicate primary key exists in table \"" + table.name() + "\": "
-                                + WriteKeys.text(table, KeyValues.of(WriteKeys.schema(table), item)),
+                        String.valueOf(WriteKeys.duplicate(table, item).getMessage()),
                         failure);
             } else if (put.update() != null && failure.item() != null) {
                 return update(put.update(), failure.item());

@@ -33,6 +33,7 @@ final class QueryWriter {
                         chunks.add(writer.prepare(row));
                     }
                 }
+                writer.numbers().flush();
                 return chunks.finish();
             } catch (QueryException failure) {
                 throw chunks.halfWay(

@@ -39,7 +39,9 @@ final class RowsWriter {
 
     Written execute() {
         try {
-            return write(rows());
+            List<PendingWrite> rows = rows();
+            writer.numbers().flush();
+            return write(rows);
         } finally {
             memory.release();
         }

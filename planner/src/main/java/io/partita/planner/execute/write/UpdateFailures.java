@@ -11,10 +11,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Adds the names of attributes to the errors of an update, for which a store gives none. */
-final class UpdateFailures {
+public final class UpdateFailures {
     private UpdateFailures() {}
 
-    static QueryException of(StoreException failure, WriteRequest request) {
+    public static QueryException of(StoreException failure, WriteRequest request) {
         QueryException plain = QueryException.of(failure);
         if (failure.code() != ErrorCode.VALIDATION || !(request instanceof WriteRequest.UpdateItem item)) {
             return plain;

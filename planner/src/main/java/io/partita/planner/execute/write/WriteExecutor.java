@@ -25,9 +25,10 @@ public final class WriteExecutor {
      */
     public static Written execute(WritePlan write, ReadContext context, Sequences sequences) {
         if (isSingle(write)) {
-            return new WriteSender(context)
-                    .executeOne(
-                            prepare(write, context.arguments(), new IdentityValues(sequences, context.execution(), 1)));
+            IdentityValues numbers = new IdentityValues(sequences, context.execution(), 1);
+            PendingWrite one = prepare(write, context.arguments(), numbers);
+            numbers.flush();
+            return new WriteSender(context).executeOne(one);
         } else if (write instanceof WritePlan.Put put) {
             return new RowsWriter(put, context, sequences).execute();
         } else if (write instanceof WritePlan.UpdateEach update) {
@@ -104,6 +105,7 @@ public final class WriteExecutor {
                 writes.add(null);
             }
         }
+        numbers.flush();
         results.addAll(store.execute(writes));
         refused.forEach((index, refusal) -> results.set(index, new WriteResult.Failure(refusal)));
         return results;

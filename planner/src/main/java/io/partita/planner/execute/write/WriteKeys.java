@@ -10,13 +10,16 @@ import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.planner.execute.read.KeyValues;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.ScalarText;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The keys of items that are written. */
-final class WriteKeys {
+public final class WriteKeys {
     private WriteKeys() {}
 
     static KeySchema schema(SqlTable table) {
@@ -28,9 +31,12 @@ final class WriteKeys {
      *
      * @throws QueryException NULL_KEY or TYPE_MISMATCH
      */
-    static void require(SqlTable table, Item item) {
+    public static void require(SqlTable table, Item item) {
         for (KeyAttribute attribute : schema(table).attributes()) {
             AttributeValue value = item.get(attribute.name());
+            if (Hidden.isName(attribute.name())) {
+                continue;
+            }
             if (value == null || value.type() == AttributeType.NULL) {
                 throw new QueryException(
                         QueryErrorCode.NULL_KEY,
@@ -60,5 +66,18 @@ final class WriteKeys {
 
     static String text(SqlTable table, PrimaryKey key) {
         return text(table, key.partition(), key.sort());
+    }
+
+    /** The error of a row whose primary key another one has. */
+    public static QueryException duplicate(SqlTable table, Item row) {
+        String values = table.primaryKey().stream()
+                .map(column -> column + " = " + ScalarText.of(row.get(column)))
+                .collect(Collectors.joining(", "));
+        return new QueryException(
+                QueryErrorCode.DUPLICATE_KEY,
+                "Duplicate primary key exists in table \"" + table.name() + "\": " + values
+                        + (table.isSqlTable()
+                                ? ", against the constraint \"" + TableKeys.keyName(table.definition()) + "\""
+                                : ""));
     }
 }

@@ -10,12 +10,16 @@ import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.StreamView;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TimeToLive;
-import io.partita.parser.StatementParser;
+import io.partita.parser.syntax.ConstraintClause;
+import io.partita.planner.model.constraint.RowRules;
+import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.constraint.TableRules;
+import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -31,14 +35,16 @@ public final class DefinitionText {
 
     private final TimeToLive timeToLive;
     private final int recoveryDays;
+    private final TableRules rules;
 
     private DefinitionText(TableDefinition table, TimeToLive timeToLive, int recoveryDays) {
         this.recoveryDays = recoveryDays;
         this.timeToLive = timeToLive;
         this.table = table;
+        this.rules = KeptRules.of(table, unbound -> RowRules.NONE).stored();
     }
 
-    /** A CREATE TABLE statement, without a semicolon. */
+    /** A CREATE TABLE statement, and those for the indexes that it cannot declare, without a last semicolon. */
     public static String of(TableDefinition table, TimeToLive timeToLive, int recoveryDays) {
         return new DefinitionText(table, timeToLive, recoveryDays).statement();
     }
@@ -55,9 +61,7 @@ public final class DefinitionText {
 
     /** A name as a statement must have it: in double quotes unless it is plain and not reserved. */
     public static String name(String name) {
-        boolean isPlain = name.matches("[A-Za-z_][A-Za-z0-9_]*")
-                && !StatementParser.reservedWords().contains(name.toUpperCase(Locale.ROOT));
-        return isPlain ? name : quoted(name);
+        return RuleText.ofName(name);
     }
 
     /** A name that was created in quotes keeps them, so that the statement recreates the same name. */
@@ -71,18 +75,77 @@ public final class DefinitionText {
 
     private String statement() {
         List<String> parts = TableTraits.isSqlTable(table) ? sqlColumns() : documentColumns();
-        table.indexes().forEach(index -> parts.add(index(index)));
+        rules.constraints().stream()
+                .filter(constraint -> !(constraint instanceof TableConstraint.Unique unique && unique.isIndex()))
+                .map(DefinitionText::constraint)
+                .forEach(parts::add);
+        List<String> following = new ArrayList<>();
+        for (IndexDefinition index : TableKeys.declaredIndexes(table)) {
+            TableConstraint.Unique unique =
+                    TableKeys.uniqueOf(index, rules.constraints()).orElse(null);
+            if (unique != null && unique.isIndex()) {
+                following.add(
+                        ";\nCREATE UNIQUE INDEX " + name(unique.name()) + " ON " + name(table.name()) + body(index));
+            } else if (unique == null) {
+                boolean isSql = index.key().attributes().stream().anyMatch(attribute -> Hidden.isName(attribute.name()))
+                        || table.index(index.name() + TableKeys.SIBLING).isPresent();
+                if (TableKeys.condition(index.key(), rules.packed()) != null) {
+                    following.add(";\nCREATE INDEX " + name(index.name()) + " ON " + name(table.name()) + body(index));
+                } else {
+                    parts.add(isSql ? "INDEX " + name(index.name()) + body(index) : index(index));
+                }
+            }
+        }
         String name = name(table.name(), NameCase.parse(table.tags().get(NameCase.TAG)));
-        return "CREATE TABLE " + name + " (\n    " + String.join(",\n    ", parts) + "\n)" + options();
+        return "CREATE TABLE " + name + " (\n    " + String.join(",\n    ", parts) + "\n)" + options()
+                + String.join("", following);
     }
 
     private List<String> sqlColumns() {
         List<String> parts = new ArrayList<>();
         table.columns().forEach(column -> parts.add(name(column.name()) + " " + type(column)));
-        parts.add(table.key().attributes().stream()
-                .map(key -> name(key.name()))
-                .collect(Collectors.joining(", ", "PRIMARY KEY (", ")")));
+        List<String> key = TableKeys.primaryKey(table, rules);
+        if (!key.isEmpty()) {
+            parts.add((table.tags().containsKey(TableTraits.KEY_NAME_TAG)
+                            ? "CONSTRAINT " + name(TableKeys.keyName(table)) + " "
+                            : "")
+                    + "PRIMARY KEY " + names(key));
+        }
         return parts;
+    }
+
+    private static String names(List<String> columns) {
+        return columns.stream().map(DefinitionText::name).collect(Collectors.joining(", ", "(", ")"));
+    }
+
+    private static String constraint(TableConstraint constraint) {
+        String rule;
+        if (constraint instanceof TableConstraint.ForeignKey key) {
+            rule = "FOREIGN KEY " + names(key.columns()) + " REFERENCES " + name(key.parent()) + " "
+                    + names(key.referenced()) + action("DELETE", key.onDelete()) + action("UPDATE", key.onUpdate());
+        } else {
+            rule = constraint instanceof TableConstraint.Unique unique
+                    ? "UNIQUE (" + String.join(", ", unique.parts()) + ")"
+                    : "CHECK (" + ((TableConstraint.Check) constraint).condition() + ")";
+        }
+        return "CONSTRAINT " + name(constraint.name()) + " " + rule + (constraint.isEnforced() ? "" : " NOT ENFORCED");
+    }
+
+    private static String action(String event, ConstraintClause.Action action) {
+        return action == ConstraintClause.Action.NO_ACTION ? "" : " ON " + event + " " + action.words();
+    }
+
+    /** An index by its columns and expressions. */
+    private String body(IndexDefinition index) {
+        String condition = TableKeys.condition(index.key(), rules.packed());
+        return TableKeys.parts(index.key().attributes(), rules.packed()).stream()
+                        .map(part -> RuleText.column(part) == null ? "(" + part + ")" : part)
+                        .collect(Collectors.joining(", ", " (", ")"))
+                + (index.projection().equals(IndexProjection.ALL)
+                        ? ""
+                        : " PROJECTION " + projection(index.projection()))
+                + with(CapacityText.options(table.settings(), index.name()))
+                + (condition == null ? "" : " WHERE " + condition);
     }
 
     private List<String> documentColumns() {
@@ -166,14 +229,22 @@ public final class DefinitionText {
         return name(attribute.name()) + " " + type + role(attribute, schema);
     }
 
-    private static String type(ColumnDefinition column) {
+    private String type(ColumnDefinition column) {
         DeclaredType declared = DeclaredType.of(column);
-        return declared.text() + (declared.isRequired() ? " NOT NULL" : "") + byDefault(column);
+        return declared.text()
+                + (declared.isRequired() ? " NOT NULL" : "")
+                + byDefault(column)
+                + (rules.stamped().contains(column.name()) ? " ON UPDATE CURRENT_TIMESTAMP" : "");
     }
 
-    private static String byDefault(ColumnDefinition column) {
+    private String byDefault(ColumnDefinition column) {
         ColumnDefault byDefault = column.byDefault();
-        return byDefault == null ? "" : " " + byDefault.clause();
+        return byDefault == null
+                ? ""
+                : byDefault instanceof ColumnDefault.Identity
+                                && table.tags().containsKey(TableTraits.AUTO_INCREMENT_TAG)
+                        ? " AUTO_INCREMENT"
+                        : " " + byDefault.clause();
     }
 
     private boolean isDeclared(String attribute) {

@@ -2,6 +2,7 @@ package io.partita.planner.model.catalog;
 
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.Item;
+import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.type.SqlType;
 import java.util.Map;
 import java.util.Set;
@@ -28,7 +29,7 @@ public final class InferredTypes {
         Map<String, SqlType> onlyNull = new TreeMap<>();
         for (Item item : items) {
             item.attributes().forEach((name, value) -> {
-                if (known.contains(name)) {
+                if (known.contains(name) || Hidden.isName(name)) {
                     return;
                 } else if (value.type() == AttributeType.NULL) {
                     onlyNull.put(name, SqlType.ANY);

@@ -2,6 +2,7 @@ package io.partita.planner.model.catalog;
 
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.Item;
+import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.type.SqlType;
 import java.time.Duration;
 import java.util.Comparator;
@@ -36,7 +37,9 @@ record SeenTypes(Map<Attribute, Long> lastSeen) {
                 Set<AttributeType> ofName = types.get(name);
                 if (ofName != null) {
                     ofName.add(value.type());
-                } else if (types.size() < InferredTypes.MAX_ATTRIBUTES && !known.contains(name)) {
+                } else if (types.size() < InferredTypes.MAX_ATTRIBUTES
+                        && !known.contains(name)
+                        && !Hidden.isName(name)) {
                     types.put(name, EnumSet.of(value.type()));
                 }
             });

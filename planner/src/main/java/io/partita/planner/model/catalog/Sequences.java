@@ -1,15 +1,20 @@
 package io.partita.planner.model.catalog;
 
+import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.document.StoredMap;
+import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.expression.Update;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.Consumed;
+import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.ReturnValues;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
@@ -19,13 +24,18 @@ import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * The sequences of a store: one item each in an ordinary table, so that they work over any endpoint. Nothing is cached
@@ -36,10 +46,15 @@ import java.util.function.Supplier;
 public final class Sequences {
     static final String TABLE = "partita_sequences";
 
+    private static final int MOST_ATTEMPTS = 3;
     private static final String NAME = "name";
     private static final String START = "start";
     private static final String INCREMENT = "increment";
     private static final String TAKEN = "taken";
+    private static final String FIRST = "first";
+    private static final String MIN = "min";
+    private static final String MAX = "max";
+    private static final String CYCLES = "cycles";
 
     private static final TableDefinition DEFINITION = new TableDefinition(
             TABLE, new KeySchema(new KeyAttribute(NAME, AttributeType.S), null), List.of(), List.of(), Map.of());
@@ -61,16 +76,37 @@ public final class Sequences {
 
     /** Creates a sequence; false if its name is taken. */
     public boolean create(Sequence sequence) {
-        Item item = Item.of(Map.of(
-                NAME,
-                AttributeValue.of(sequence.name()),
+        Map<String, AttributeValue> item = new HashMap<>(attributes(sequence));
+        item.put(NAME, AttributeValue.of(sequence.name()));
+        return ask(() -> SystemTables.put(store, DEFINITION, Item.of(item), false));
+    }
+
+    /** Creates the sequence of a column, and returns its name. A renamed table keeps its sequence, so the wanted name can be taken. */
+    public String createUnderFreeName(Sequence wanted) {
+        Sequence sequence = wanted;
+        for (int suffix = 1; !create(sequence); suffix++) {
+            sequence = wanted.named(wanted.name() + suffix);
+        }
+        return sequence.name();
+    }
+
+    private static Map<String, AttributeValue> attributes(Sequence sequence) {
+        Sequence.Limits limits = sequence.limits();
+        return Map.of(
                 START,
                 AttributeValue.of(sequence.start()),
                 INCREMENT,
                 AttributeValue.of(sequence.increment()),
                 TAKEN,
-                AttributeValue.of(sequence.taken())));
-        return ask(() -> SystemTables.put(store, DEFINITION, item, false));
+                AttributeValue.of(sequence.taken()),
+                FIRST,
+                AttributeValue.of(limits.first()),
+                MIN,
+                AttributeValue.of(limits.min()),
+                MAX,
+                AttributeValue.of(limits.max()),
+                CYCLES,
+                AttributeValue.of(limits.cycles()));
     }
 
     /** Drops a sequence; false if there is none of this name. */
@@ -78,53 +114,104 @@ public final class Sequences {
         return ask(() -> SystemTables.delete(store, DEFINITION, name.toLowerCase(Locale.ROOT)));
     }
 
-    /** Sets the number that a sequence gives out next. */
-    public void restart(String name, long start) {
-        update(name, set(START, start), set(TAKEN, 0));
+    /** Replaces a sequence by what follows from it. It repeats that if another client takes numbers meanwhile. */
+    public void change(String name, UnaryOperator<Sequence> change) {
+        while (true) {
+            Sequence now = take(name, 0, cost -> {});
+            List<Update.Action> actions = new ArrayList<>();
+            new TreeMap<>(attributes(change.apply(now)))
+                    .forEach((attribute, value) ->
+                            actions.add(new Update.SetTo(Path.of(attribute), new Update.Constant(value))));
+            if (updateIfStill(now, actions)) {
+                return;
+            }
+        }
     }
 
-    /** Takes numbers with one write, and returns the sequence as it was before. */
-    public Sequence take(String name, int count, Consumer<Consumed> cost) {
-        WriteResponse response = update(name, new Update.Add(Path.of(TAKEN), AttributeValue.of(count)));
-        cost.accept(response.consumed());
-        return sequence(Objects.requireNonNull(response.attributes()));
-    }
-
-    private static Update.Action set(String attribute, long value) {
-        return new Update.SetTo(Path.of(attribute), new Update.Constant(AttributeValue.of(value)));
-    }
-
-    private WriteResponse update(String name, Update.Action... actions) {
-        PrimaryKey key = PrimaryKey.of(AttributeValue.of(name.toLowerCase(Locale.ROOT)));
-        WriteOptions options = SystemTables.ifPresent(DEFINITION).returning(ReturnValues.ALL_OLD);
+    private boolean updateIfStill(Sequence read, List<Update.Action> actions) {
+        Condition unchanged = new Condition.And(List.of(
+                Condition.equal(Path.of(START), AttributeValue.of(read.start())),
+                Condition.equal(Path.of(TAKEN), AttributeValue.of(read.taken()))));
         try {
-            return store.write(new WriteRequest.UpdateItem(TABLE, key, new Update(List.of(actions)), options));
+            store.write(new WriteRequest.UpdateItem(
+                    TABLE, key(read.name()), new Update(actions), WriteOptions.onlyIf(unchanged)));
+            return true;
         } catch (StoreException failure) {
             if (SystemTables.isAbsent(failure)) {
-                throw new QueryException(
-                        QueryErrorCode.UNKNOWN_TABLE,
-                        "there is no sequence \"" + name + "\"; CREATE SEQUENCE " + DefinitionText.name(name)
-                                + " START WITH .. creates it");
+                return false;
             }
             throw QueryException.of(failure);
         }
     }
 
-    private static Sequence sequence(Item item) {
-        if (item.get(NAME) instanceof AttributeValue.StringValue name
-                && item.get(START) instanceof NumberValue start
-                && item.get(INCREMENT) instanceof NumberValue increment
-                && item.get(TAKEN) instanceof NumberValue taken) {
-            return new Sequence(
-                    name.value(),
-                    start.value().longValue(),
-                    increment.value().longValue(),
-                    taken.value().longValue());
+    /** Makes a sequence go on after a number, unless it does so already. */
+    public void pass(String name, long number) {
+        Item item = ask(() -> store.get(new GetRequest(TABLE, key(name), Projection.ALL, true)))
+                .item();
+        Sequence now = item == null ? null : sequence(item);
+        long missing = now == null
+                ? 0
+                : now.numbers(now.start(), number)
+                                .min(BigInteger.valueOf(Long.MAX_VALUE))
+                                .longValue()
+                        - now.taken();
+        if (missing > 0) {
+            take(name, missing, cost -> {});
         }
-        throw new QueryException(
-                QueryErrorCode.INVALID_DEFINITION,
-                "an item of " + TABLE
-                        + " lacks a number in start, increment or taken; delete it, and create the sequence again");
+    }
+
+    /** Takes numbers with one write, and returns the sequence as it was before. The write is repeated if its outcome is unknown, which can only leave a gap. */
+    public Sequence take(String name, long count, Consumer<Consumed> cost) {
+        Update add = new Update(List.of(new Update.Add(Path.of(TAKEN), AttributeValue.of(count))));
+        WriteRequest request = new WriteRequest.UpdateItem(
+                TABLE, key(name), add, SystemTables.ifPresent(DEFINITION).returning(ReturnValues.ALL_OLD));
+        for (int attempt = 1; ; attempt++) {
+            try {
+                WriteResponse response = store.write(request);
+                cost.accept(response.consumed());
+                return sequence(Objects.requireNonNull(response.attributes()));
+            } catch (StoreException failure) {
+                if (SystemTables.isAbsent(failure)) {
+                    throw new QueryException(
+                            QueryErrorCode.UNKNOWN_TABLE,
+                            "there is no sequence \"" + name + "\"; CREATE SEQUENCE " + DefinitionText.name(name)
+                                    + " START WITH .. creates it");
+                } else if (failure.code().outcome() != ErrorCode.Outcome.UNKNOWN) {
+                    throw QueryException.of(failure);
+                } else if (attempt == MOST_ATTEMPTS || CallLimit.current().reasonOfThisThread() != null) {
+                    throw QueryException.of(new StoreException(
+                            ErrorCode.UNAVAILABLE,
+                            "the sequence \"" + name + "\" gave no number: " + failure.getMessage(),
+                            CallLimit.current().reasonOfThisThread()));
+                }
+            }
+        }
+    }
+
+    private static PrimaryKey key(String name) {
+        return PrimaryKey.of(AttributeValue.of(name.toLowerCase(Locale.ROOT)));
+    }
+
+    /** Drivers before 0.3.0 store no limits. */
+    private static Sequence sequence(Item item) {
+        StoredMap map = new StoredMap(item.attributes());
+        try {
+            Sequence plain = new Sequence(map.text(NAME), map.number(START), map.number(INCREMENT), map.number(TAKEN));
+            return !map.has(FIRST)
+                    ? plain
+                    : new Sequence(
+                            plain.name(),
+                            plain.start(),
+                            plain.increment(),
+                            plain.taken(),
+                            new Sequence.Limits(map.number(FIRST), map.number(MIN), map.number(MAX), map.flag(CYCLES)));
+        } catch (IllegalArgumentException | ArithmeticException damaged) {
+            throw QueryException.of(
+                    QueryErrorCode.INVALID_DEFINITION,
+                    "an item of " + TABLE
+                            + " lacks a number in start, increment or taken; delete it, and create the sequence again",
+                    damaged);
+        }
     }
 
     private static <T> T ask(Supplier<T> request) {

@@ -1,20 +1,31 @@
 package io.partita.planner.model.catalog;
 
+import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.backup.DriverTables;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.expression.Projection;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.request.GetRequest;
+import io.partita.engine.api.request.Snapshot;
+import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.table.TimeToLive;
 import io.partita.parser.syntax.Identifier;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.SessionOptions;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -38,6 +49,7 @@ public final class SqlCatalog {
     private final TableSamples samples;
     private final CollectionSamples collections;
     private final Views views;
+    private final TableUpkeep upkeep;
     private final Map<String, SqlTable> tables = new ConcurrentHashMap<>();
     private final Map<String, TimeToLive> timesToLive = new ConcurrentHashMap<>();
     private final AtomicLong version = new AtomicLong();
@@ -52,6 +64,12 @@ public final class SqlCatalog {
      * @param refresher asks for them again, beside whoever noticed
      */
     public SqlCatalog(ItemStore store, InstantSource clock, Executor refresher) {
+        this(store, clock, refresher, TableUpkeep.NONE);
+    }
+
+    /** The same for tables that may have rules. */
+    public SqlCatalog(ItemStore store, InstantSource clock, Executor refresher, TableUpkeep upkeep) {
+        this.upkeep = upkeep;
         this.store = store;
         this.clock = clock;
         this.refresher = refresher;
@@ -76,8 +94,26 @@ public final class SqlCatalog {
         if (view != null) {
             return view;
         }
-        table = describe(name.text());
+        try {
+            table = describe(name.text());
+        } catch (QueryException failure) {
+            return inOtherCase(name, failure);
+        }
         return table == null ? similar(name, views()) : table;
+    }
+
+    /** A policy denies a name in another letter case before the store says that no table has it. */
+    private Named inOtherCase(Identifier name, QueryException failure) {
+        if (!name.quoted()
+                && failure.getCause() instanceof StoreException denial
+                && denial.code() == ErrorCode.ACCESS_DENIED) {
+            try {
+                return similar(name, views());
+            } catch (QueryException none) {
+                failure.addSuppressed(none);
+            }
+        }
+        throw failure;
     }
 
     /** The one that is meant by a name which no table has exactly. */
@@ -112,11 +148,70 @@ public final class SqlCatalog {
 
     /** The table of exactly this name as the store describes it now, or else the view; null if there is neither. */
     public @Nullable Named exactly(String name) {
-        SqlTable table = describe(name);
+        SqlTable table = describeOrRecover(name);
         if (table == null && tables.containsKey(name)) {
             invalidate(name);
         }
         return table == null ? views().get(name) : table;
+    }
+
+    /** A table as statements see it, which need not exist. */
+    public SqlTable of(TableDescription description) {
+        List<Column> columns = TableColumns.of(description.definition());
+        return new SqlTable(
+                description,
+                columns,
+                CollectionSizes.UNKNOWN,
+                KeptRules.of(
+                        description.definition(),
+                        stored -> upkeep.bind(new SqlTable(description, columns, CollectionSizes.UNKNOWN, stored))));
+    }
+
+    /**
+     * The table once no change keeps a statement from using it.
+     *
+     * @throws QueryException LOCK_NOT_AVAILABLE after the lock time-out
+     */
+    public SqlTable settled(SqlTable table, boolean writes, SessionOptions options) {
+        SqlTable now = table;
+        while (now.isUnsettled(writes)) {
+            upkeep.settle(table.name(), writes, options);
+            invalidate(table.name());
+            now = table(table.name());
+        }
+        return now;
+    }
+
+    /** Waits for the change that hides the rows of a table. The table may be gone afterwards. */
+    public void settle(String table, SessionOptions options) {
+        upkeep.settle(table, false, options);
+        invalidate(table);
+    }
+
+    /** If the guard table of a table is gone, marks its guards as missing, so that the next write rebuilds them. */
+    public boolean disownIfGuardsAreLost(SqlTable table) {
+        invalidate(table.rules().guards().name());
+        if (hasTable(table.rules().guards().name())) {
+            return false;
+        }
+        try {
+            store.updateTable(new TableUpdate.Alter(
+                    table.name(),
+                    table.name(),
+                    table.rules().withGuards(null).in(table.definition().schema()),
+                    null,
+                    table.description().schemaStatus().version()));
+        } catch (StoreException failure) {
+            if (!failure.isSchemaChanged() && failure.code() != ErrorCode.RESOURCE_NOT_FOUND) {
+                throw QueryException.of(failure);
+            }
+        }
+        invalidate(table.name());
+        return true;
+    }
+
+    public UUID randomUuid() {
+        return upkeep.randomUuid();
     }
 
     /** Whether there is a table of exactly this name. */
@@ -155,11 +250,14 @@ public final class SqlCatalog {
         return store.capabilities();
     }
 
-    /** All views, by name; not cached. */
+    /** All views, by name; not cached. A user who may not read them has none. */
     public Map<String, View> views() {
         try {
             return views.read();
         } catch (StoreException failure) {
+            if (failure.code() == ErrorCode.ACCESS_DENIED) {
+                return Map.of();
+            }
             throw QueryException.of(failure);
         }
     }
@@ -195,7 +293,7 @@ public final class SqlCatalog {
      * Reads up to 100 items of the table and of each of its indexes unless it did so lately.
      */
     public SqlTable withCollectionSizes(SqlTable table) {
-        return new SqlTable(table.description(), table.columns(), collections.of(table.description()));
+        return new SqlTable(table.description(), table.columns(), collections.of(table.description()), table.kept());
     }
 
     /**
@@ -220,10 +318,15 @@ public final class SqlCatalog {
         return tables.getOrDefault(planned.name(), planned);
     }
 
-    /** The names of all tables, in order; not cached. */
+    /** The names of all tables without their companions, in order; not cached. */
     public List<String> tableNames() {
         try {
-            return store.listTables();
+            return store.listTables().stream()
+                    .map(name -> name.startsWith(DriverTables.NEXT) ? name.substring(DriverTables.NEXT.length()) : name)
+                    .filter(name -> !DriverTables.isCompanion(name))
+                    .distinct()
+                    .sorted()
+                    .toList();
         } catch (StoreException failure) {
             throw QueryException.of(failure);
         }
@@ -307,14 +410,33 @@ public final class SqlCatalog {
 
     private @Nullable SqlTable find(String name) {
         SqlTable known = tables.get(name);
-        return known == null ? describe(name) : known;
+        return known == null ? describeOrRecover(name) : known;
+    }
+
+    /** A table is missing for a moment while its key changes, and stays so if that was interrupted. */
+    private @Nullable SqlTable describeOrRecover(String name) {
+        SqlTable table = describe(name);
+        if (table != null || DriverTables.isCompanion(name) || SystemTables.contains(name) || !hasSuccessor(name)) {
+            return table;
+        }
+        upkeep.settle(name, false, SessionOptions.DEFAULT);
+        return describe(name);
+    }
+
+    private boolean hasSuccessor(String name) {
+        try {
+            return store.describeKeys(DriverTables.NEXT + name) != null;
+        } catch (StoreException absentOrDenied) {
+            CallLimit.current().check();
+            return false;
+        }
     }
 
     private @Nullable SqlTable describe(String name) {
         try {
             long asked = version.get();
             TableDescription description = store.describeTable(name);
-            SqlTable table = new SqlTable(description, TableColumns.of(description.definition()));
+            SqlTable table = of(description);
             SqlTable before = tables.put(name, table);
             if (version.get() != asked || description.status() == TableDescription.Status.CREATING) {
                 // The table may have changed meanwhile, or is not complete yet. The next caller asks again.
@@ -365,6 +487,29 @@ public final class SqlCatalog {
                 return table;
             }
             throw QueryException.of(failure);
+        }
+    }
+
+    /** Whether the store is an engine of Partita that has schema records. */
+    public boolean isOnCurrentEngine() {
+        return store.capabilities().snapshots() != Snapshot.Support.NONE;
+    }
+
+    /** Whether this client can store rules. At other endpoints that takes the permission for a system table. */
+    public boolean keepsRules() {
+        if (isOnPartita()) {
+            return isOnCurrentEngine();
+        }
+        try {
+            store.get(new GetRequest(
+                    TableSchema.SYSTEM_TABLE,
+                    new PrimaryKey(AttributeValue.of("-"), AttributeValue.of("-")),
+                    Projection.ALL,
+                    false));
+            return true;
+        } catch (StoreException failure) {
+            CallLimit.current().check();
+            return failure.code() != ErrorCode.ACCESS_DENIED;
         }
     }
 }

@@ -1,7 +1,11 @@
 package io.partita.planner.model.catalog;
 
 import io.partita.engine.api.request.WriteOptions;
+import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
+import io.partita.planner.model.constraint.PendingChange;
+import io.partita.planner.model.constraint.RowRules;
+import io.partita.planner.model.constraint.TableRules;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,7 +17,7 @@ import java.util.Optional;
  *     has its key columns first
  * @param collections what is known of its item collections
  */
-public record SqlTable(TableDescription description, List<Column> columns, CollectionSizes collections)
+public record SqlTable(TableDescription description, List<Column> columns, CollectionSizes collections, KeptRules kept)
         implements Named {
 
     /** The SQLSTATE of the warning about a schema record that is damaged or forbidden. */
@@ -23,9 +27,9 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
         columns = List.copyOf(columns);
     }
 
-    /** A table of whose item collections nothing is known. */
+    /** A table without rules, of whose item collections nothing is known. */
     public SqlTable(TableDescription description, List<Column> columns) {
-        this(description, columns, CollectionSizes.UNKNOWN);
+        this(description, columns, CollectionSizes.UNKNOWN, KeptRules.NONE);
     }
 
     @Override
@@ -36,6 +40,36 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
     @Override
     public NameCase nameCase() {
         return NameCase.of(description.definition());
+    }
+
+    public TableDefinition definition() {
+        return description.definition();
+    }
+
+    public TableRules rules() {
+        return kept.stored();
+    }
+
+    /**
+     * Its rules, bound.
+     *
+     * @throws io.partita.planner.model.error.QueryException INVALID_DEFINITION if this release cannot read them
+     */
+    public RowRules rowRules() {
+        return kept.bound();
+    }
+
+    /** The columns of its primary key, in their order; none if it has no primary key. */
+    public List<String> primaryKey() {
+        return TableKeys.primaryKey(definition(), rules());
+    }
+
+    /** Whether a statement has to wait for a change, or for new guards. */
+    public boolean isUnsettled(boolean writes) {
+        PendingChange change = rules().change();
+        return (change != null && (writes || change.steps().hidesRows()))
+                || definition().tags().containsKey(TableTraits.FILLING_TAG)
+                || (writes && rules().lackGuards(description.created()));
     }
 
     /** Whether CREATE TABLE made it without PARTITION KEY. Every other table is a document table. */

@@ -6,6 +6,8 @@ import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.model.catalog.Column.Origin;
+import io.partita.planner.model.constraint.RowRules;
+import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
@@ -17,10 +19,10 @@ import java.util.Map;
 import java.util.Set;
 
 /** The columns of a table: its key, the declared ones, the keys of its indexes, and what a sample shows. */
-final class TableColumns {
+public final class TableColumns {
     private TableColumns() {}
 
-    static List<Column> of(TableDefinition definition) {
+    public static List<Column> of(TableDefinition definition) {
         Map<String, ColumnDefinition> declared = new LinkedHashMap<>();
         definition.columns().forEach(column -> declared.put(column.name(), column));
         Map<String, Column> columns = new LinkedHashMap<>();
@@ -34,10 +36,28 @@ final class TableColumns {
             // Reinsertion moves a column to the end, which leaves all of them in the declared order.
             declared.keySet().forEach(name -> columns.put(name, columns.remove(name)));
         }
+        if (Hidden.isName(key.partition().name())
+                || (key.hasSort() && Hidden.isName(key.sort().name()))) {
+            markPackedKey(columns, definition);
+        }
         for (IndexDefinition index : definition.indexes()) {
             index.key().attributes().forEach(attribute -> addKey(columns, attribute, Origin.INDEX_KEY, declared));
         }
         return List.copyOf(columns.values());
+    }
+
+    private static void markPackedKey(Map<String, Column> columns, TableDefinition definition) {
+        List<String> key = TableKeys.primaryKey(
+                definition, KeptRules.of(definition, unbound -> RowRules.NONE).stored());
+        key.forEach(name -> columns.computeIfPresent(
+                name,
+                (same, column) -> new Column(
+                        name,
+                        column.type(),
+                        column.declaredType(),
+                        name.equals(key.get(0)) ? Origin.PARTITION_KEY : Origin.SORT_KEY,
+                        true,
+                        column.byDefault())));
     }
 
     static SqlTable withSampled(SqlTable table, Map<String, SqlType> sampled) {
@@ -51,11 +71,14 @@ final class TableColumns {
                 columns.add(new Column(name, type, type.sqlName(), Origin.SAMPLED));
             }
         });
-        return new SqlTable(table.description(), columns, table.collections());
+        return new SqlTable(table.description(), columns, table.collections(), table.kept());
     }
 
     private static void addKey(
             Map<String, Column> columns, KeyAttribute key, Origin origin, Map<String, ColumnDefinition> declared) {
+        if (Hidden.isName(key.name())) {
+            return;
+        }
         ColumnDefinition declaration = declared.get(key.name());
         SqlType type = SqlType.of(key.type());
         columns.putIfAbsent(

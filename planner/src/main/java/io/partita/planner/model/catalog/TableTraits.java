@@ -2,6 +2,7 @@ package io.partita.planner.model.catalog;
 
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.planner.model.expression.Hidden;
 
 /**
  * The kind of a table and whether it is closed, as the options of its schema record them. Their names do not begin with {@code partita:},
@@ -14,6 +15,18 @@ public final class TableTraits {
     public static final String COLUMNS_TAG = "partita.columns";
     public static final String CLOSED = "closed";
     public static final String OPEN = "open";
+
+    /** The name of the primary key, unless it is the usual one. */
+    public static final String KEY_NAME_TAG = "partita.key_name";
+
+    /** Marks a key that no statement has declared, so that ADD PRIMARY KEY may replace it. */
+    public static final String IMPLIED_KEY_TAG = "partita.implied_key";
+
+    /** Marks an identity column that goes on above the values that statements give it. */
+    public static final String AUTO_INCREMENT_TAG = "partita.auto_increment";
+
+    /** Marks a table that has yet to get its rows back after a change of its key. */
+    public static final String FILLING_TAG = "partita.filling";
 
     private TableTraits() {}
 
@@ -29,6 +42,9 @@ public final class TableTraits {
 
     /** CREATE TABLE declares the key columns, and the protocol does not. */
     static boolean declaresKey(TableDefinition table) {
-        return table.columns().stream().map(ColumnDefinition::name).anyMatch(table.key()::contains);
+        return table.columns().stream()
+                .map(ColumnDefinition::name)
+                .anyMatch(column -> table.key().contains(column)
+                        || Hidden.isName(table.key().partition().name()));
     }
 }

@@ -51,7 +51,8 @@ public final class ColumnRule {
         this.stored = stored;
         this.role = role;
         this.bound = declared.isKept() ? Bound.of(declared, type) : null;
-        this.isJson = declared.name().equals("JSON");
+        this.isJson = declared.name().equals("JSON")
+                || (isOfSqlTable && declared.name().equals("JSONB"));
     }
 
     String name() {
@@ -66,6 +67,27 @@ public final class ColumnRule {
     /** Whether every value of the stored type is taken as it is. */
     public boolean takesAll() {
         return bound == null && canonical == null && !isTemporal() && !isJson;
+    }
+
+    /** Whether it takes every value of another column as it is. */
+    public boolean takesAllOf(ColumnRule other) {
+        boolean isSameKind = stored == other.stored
+                && isJson == other.isJson
+                && (type == other.type || (!isTemporal() && !other.isTemporal()));
+        if (!isSameKind
+                || (canonical != null && canonical != other.canonical)
+                || (bound != null && other.bound == null)) {
+            return false;
+        }
+        return bound == null
+                || (bound instanceof LengthBound own
+                        && other.bound instanceof LengthBound others
+                        && own.length() >= others.length())
+                || (bound instanceof NumberBound own
+                        && other.bound instanceof NumberBound others
+                        && own.scale() >= others.scale()
+                        && own.holds(others.min())
+                        && own.holds(others.max()));
     }
 
     /** The range of its numbers, or null. */

@@ -1,5 +1,6 @@
 package io.partita.planner.model.column;
 
+import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.ColumnDefinition;
@@ -11,6 +12,7 @@ import io.partita.planner.model.column.ColumnRule.Role;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
@@ -57,7 +59,7 @@ public final class ColumnRules {
                 column.name(),
                 declared,
                 type == null ? SqlType.of(column.type()) : type,
-                column.type(),
+                column.type() == AttributeType.NULL ? null : column.type(),
                 role,
                 isOfSqlTable);
     }
@@ -65,6 +67,11 @@ public final class ColumnRules {
     /** What a column takes that is in no key. */
     public static ColumnRule ofPlain(ColumnDefinition column) {
         return rule(column, Role.PLAIN, false);
+    }
+
+    /** The same in a SQL table. */
+    public static ColumnRule ofDeclared(ColumnDefinition column) {
+        return rule(column, Role.PLAIN, true);
     }
 
     /** What an attribute takes. */
@@ -81,7 +88,7 @@ public final class ColumnRules {
         Map<String, AttributeValue> changed = null;
         for (Map.Entry<String, AttributeValue> attribute : item.attributes().entrySet()) {
             ColumnRule rule = rules.get(attribute.getKey());
-            if (rule == null && isClosed) {
+            if (rule == null && isClosed && !Hidden.isName(attribute.getKey())) {
                 throw undeclared(attribute.getKey());
             }
             AttributeValue value = attribute.getValue();

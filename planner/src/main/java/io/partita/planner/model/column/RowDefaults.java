@@ -3,11 +3,15 @@ package io.partita.planner.model.column;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.planner.model.catalog.SequenceFunction;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.TextReadings;
+import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ObjLongConsumer;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -44,15 +48,23 @@ public record RowDefaults(
      * A row with its defaults. NULL stays, except in the identity column.
      *
      * @param numbers takes the next number of the sequence with a name
+     * @param passed receives a number that the sequence with a name has to go on after
      */
     public Map<String, AttributeValue> fill(
-            Map<String, AttributeValue> row, Arguments arguments, ToLongFunction<String> numbers) {
+            Map<String, AttributeValue> row,
+            Arguments arguments,
+            ToLongFunction<String> numbers,
+            ObjLongConsumer<String> passed) {
         if (values.isEmpty() && identity == null) {
             return row;
         }
         Map<String, AttributeValue> filled = new HashMap<>(row);
-        values.forEach(
-                (column, value) -> filled.computeIfAbsent(column, absent -> value.evaluate(Item.EMPTY, arguments)));
+        values.forEach((column, value) -> filled.computeIfAbsent(column, absent -> {
+            String sequence = SequenceFunction.numbering(value, arguments);
+            return sequence == null
+                    ? value.evaluate(Item.EMPTY, arguments)
+                    : AttributeValue.of(numbers.applyAsLong(sequence));
+        }));
         if (identity != null) {
             AttributeValue given = row.get(identity.name());
             if (given == null || given.type() == AttributeType.NULL) {
@@ -62,6 +74,13 @@ public record RowDefaults(
                                 numbers.applyAsLong(identity.identity().sequence())));
             } else if (identity.identity().always()) {
                 throw identity.takesNoValue();
+            } else if (identity.follows()) {
+                AttributeValue number =
+                        given instanceof AttributeValue.StringValue text ? TextReadings.number(text.value()) : given;
+                if (number instanceof AttributeValue.NumberValue whole
+                        && whole.value().abs().compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) < 0) {
+                    passed.accept(identity.identity().sequence(), whole.value().longValue());
+                }
             }
         }
         return filled;

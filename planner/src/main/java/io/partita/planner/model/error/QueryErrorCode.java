@@ -33,6 +33,11 @@ public enum QueryErrorCode {
     VALUE_TOO_LARGE("22001"),
     NULL_KEY("23502"),
     DUPLICATE_KEY("23505"),
+    FOREIGN_KEY_VIOLATION("23503"),
+    CHECK_VIOLATION("23514"),
+    /** A foreign key depends on what the statement would drop or change. */
+    DEPENDENT_OBJECTS("2BP01"),
+    SEQUENCE_EXHAUSTED("2200H"),
     /** The condition of a keyed write was false, in the partiql dialect. */
     CONDITION_FAILED("23P01"),
     /** The scan policy refuses the statement. */

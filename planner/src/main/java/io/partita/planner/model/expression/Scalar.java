@@ -188,7 +188,7 @@ public sealed interface Scalar {
     record WholeItem() implements Scalar {
         @Override
         public AttributeValue evaluate(Item item, Arguments arguments) {
-            return AttributeValue.of(item.attributes());
+            return AttributeValue.of(Hidden.without(item.attributes()));
         }
 
         @Override

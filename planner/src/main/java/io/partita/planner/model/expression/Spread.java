@@ -38,6 +38,8 @@ public final class Spread {
         return call.function().isImplicit()
                 || call.function() instanceof KeyFunction
                 || call.function() instanceof TimeKeys
+                || call.function() == Packing.KEY
+                || call.function() == FoldedCase.FOLD
                 || call.function() == ScalarFunctions.TIME_ORDER;
     }
 

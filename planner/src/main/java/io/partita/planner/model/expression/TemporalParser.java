@@ -67,9 +67,10 @@ final class TemporalParser {
 
     private LocalDate date() {
         int year = digits(4, 4);
-        require('-');
+        char separator = next < text.length() && text.charAt(next) == '/' ? '/' : '-';
+        require(separator);
         int month = digits(1, 2);
-        require('-');
+        require(separator);
         return LocalDate.of(year, month, digits(1, 2));
     }
 

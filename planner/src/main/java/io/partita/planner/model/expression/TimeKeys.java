@@ -170,6 +170,16 @@ public enum TimeKeys implements ScalarFunction {
         return merged(ranges);
     }
 
+    /** The earlier or the later of a time that clocks of the session show, and what they show in UTC at that moment. */
+    static String localOrUtc(String shown, boolean isEarlier, Arguments arguments) {
+        if (shown.length() <= DATE) {
+            return shown;
+        }
+        String local = shown.substring(shown.indexOf(END) + 1);
+        String utc = utc(shown, arguments);
+        return (local.compareTo(utc) < 0) == isEarlier ? local : utc;
+    }
+
     private static boolean isWritable(OffsetDateTime moment) {
         return moment.getYear() >= 0 && moment.getYear() <= 9999;
     }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Three-valued logic over attribute values: a boolean is true or false, and everything else (NULL, MISSING, a value
  * that is no boolean) is unknown.
  */
-final class Truth {
+public final class Truth {
     static final AttributeValue TRUE = AttributeValue.of(true);
     static final AttributeValue FALSE = AttributeValue.of(false);
     static final AttributeValue UNKNOWN = AttributeValue.nullValue();
@@ -20,7 +20,7 @@ final class Truth {
         return value ? TRUE : FALSE;
     }
 
-    static boolean isTrue(@Nullable AttributeValue value) {
+    public static boolean isTrue(@Nullable AttributeValue value) {
         return value instanceof BooleanValue bool && bool.value();
     }
 
@@ -29,7 +29,7 @@ final class Truth {
     }
 
     /** Whether it is neither NULL nor MISSING. */
-    static boolean isKnown(@Nullable AttributeValue value) {
+    public static boolean isKnown(@Nullable AttributeValue value) {
         return value != null && value != UNKNOWN;
     }
 

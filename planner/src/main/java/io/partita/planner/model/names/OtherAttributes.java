@@ -4,6 +4,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.MapValue;
 import io.partita.engine.api.item.Item;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
 import java.util.HashMap;
@@ -37,7 +38,7 @@ public record OtherAttributes(Set<String> shown) implements ScalarFunction {
         Map<String, AttributeValue> others = new HashMap<>();
         for (Scalar operand : operands) {
             entries(operand, item, arguments).forEach((name, value) -> {
-                if (!shown.contains(name)) {
+                if (!shown.contains(name) && !Hidden.isName(name)) {
                     others.putIfAbsent(name, value);
                 }
             });

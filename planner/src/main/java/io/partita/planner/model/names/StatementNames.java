@@ -7,6 +7,7 @@ import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableSamples;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.names.UnsampledName.Use;
 import io.partita.planner.model.type.SqlType;
 import java.util.Comparator;
@@ -104,6 +105,15 @@ public final class StatementNames {
      * @throws QueryException UNKNOWN_COLUMN if the columns of the tables are closed and do not include it
      */
     public String use(List<SqlTable> tables, Identifier name, Use use) {
+        if (Hidden.isName(name.text())) {
+            if (use == Use.ASSIGNED || use == Use.REMOVED) {
+                throw new QueryException(
+                        QueryErrorCode.INVALID_STATEMENT,
+                        "names that begin with " + Hidden.PREFIX + " belong to the driver; choose another name",
+                        name.position());
+            }
+            return name.text();
+        }
         Optional<Column> known =
                 tables.stream().flatMap(table -> find(table, name).stream()).findFirst();
         Mention mention = new Mention(tables, name, use);

@@ -7,6 +7,7 @@ import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableDescription.IndexDescription;
 import io.partita.engine.api.table.TableDescription.Size;
 import io.partita.engine.api.table.TableDescription.Status;
+import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.predicate.AttributePaths;
@@ -89,7 +90,15 @@ public record AccessTarget(SqlTable table, @Nullable IndexDefinition index, bool
         }
         return index.key().attributes().stream()
                 .map(KeySchema.KeyAttribute::name)
-                .filter(attribute -> !tableKey().contains(attribute) && !Presence.isImplied(conjuncts, attribute))
+                .filter(attribute -> !isInEveryItem(attribute) && !Presence.isImplied(conjuncts, attribute))
                 .toList();
+    }
+
+    /** Only the planner knows whether it may read a partial index. */
+    private boolean isInEveryItem(String attribute) {
+        return tableKey().contains(attribute)
+                || table.rules().packed().containsKey(attribute)
+                || (table.isSqlTable()
+                        && table.column(attribute).filter(Column::isRequired).isPresent());
     }
 }

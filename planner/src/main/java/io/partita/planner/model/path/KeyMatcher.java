@@ -2,6 +2,8 @@ package io.partita.planner.model.path;
 
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.KeyParts;
 import io.partita.planner.model.expression.BoundFunction;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Spread;
@@ -19,6 +21,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -30,15 +33,27 @@ public final class KeyMatcher {
     private static final int MAX_COMBINATIONS = 10_000;
 
     private final KeySchema key;
+    private final Map<String, KeyParts> packed;
     private final KnownValues known;
 
     public KeyMatcher(KeySchema key, KnownValues known) {
+        this(key, Map.of(), known);
+    }
+
+    /** For a key of a table or of one of its indexes, which may be packed. */
+    public KeyMatcher(SqlTable table, KeySchema key, KnownValues known) {
+        this(key, PackedTerms.of(table, key), known);
+    }
+
+    private KeyMatcher(KeySchema key, Map<String, KeyParts> packed, KnownValues known) {
+        this.packed = packed;
         this.key = key;
         this.known = known;
     }
 
     /** What the conjuncts say, or nothing if they do not say what the partition key is. */
-    public Optional<KeyMatch> match(List<Scalar> conjuncts) {
+    public Optional<KeyMatch> match(List<Scalar> written) {
+        List<Scalar> conjuncts = new PackedTerms(written, known).with(packed);
         Set<Scalar> consumed = new HashSet<>();
         List<List<Scalar>> leading = new ArrayList<>();
         for (KeyAttribute attribute : key.partitions()) {

@@ -1,15 +1,15 @@
 package io.partita.planner.model.plan;
 
-import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.table.TableDefinition;
-import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.table.TimeToLive;
+import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.Statement.Dependents;
 import io.partita.parser.syntax.Statement.ExplainFormat;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.Sequence;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.constraint.PendingChange;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.type.ColumnDescription;
@@ -96,27 +96,55 @@ public sealed interface Plan {
             boolean ifNotExists,
             @Nullable Sequence sequence,
             TimeToLive timeToLive,
-            int recoveryDays)
+            int recoveryDays,
+            @Nullable Filling filling)
             implements Defining {}
+
+    /**
+     * The rows of CREATE TABLE … AS.
+     *
+     * @param attributes one for each column of the query
+     */
+    record Filling(Reading query, List<String> attributes) {
+        public Filling {
+            attributes = List.copyOf(attributes);
+        }
+    }
+
+    /** Several definitions of one statement, one after the other. */
+    record InOrder(List<Defining> plans) implements Defining {
+        public InOrder {
+            plans = List.copyOf(plans);
+        }
+    }
 
     /**
      * DROP TABLE.
      *
      * @param ifExists whether a missing table is no error
+     * @param followers the foreign keys to it, which are dropped first
      */
-    record DroppingTable(String table, boolean ifExists, Dependents dependents) implements Defining {}
+    record DroppingTable(String table, boolean ifExists, Dependents dependents, List<PendingChange.Follower> followers)
+            implements Defining {
+        public DroppingTable {
+            followers = List.copyOf(followers);
+        }
+    }
 
     /** CREATE SEQUENCE. */
     record CreatingSequence(Sequence sequence, boolean ifNotExists) implements Defining {}
 
-    /** ALTER SEQUENCE … RESTART WITH. */
-    record RestartingSequence(String sequence, long start) implements Defining {}
+    /** ALTER SEQUENCE. */
+    record ChangingSequence(String sequence, boolean ifExists, Statement.Numbering options) implements Defining {}
 
     /** DROP SEQUENCE. */
     record DroppingSequence(String sequence, boolean ifExists) implements Defining {}
 
-    /** SELECT NEXTVAL: one row with one column of this label. */
-    record TakingNumber(String sequence, String label) implements Plan {}
+    /** A query that moves sequences. All its rows are computed before the first one is returned. */
+    record TakingNumber(Reading query) implements Plan {}
+
+    /** CHECK TABLE: rebuilds guards and hidden attributes, and returns the violations. */
+    record CheckingTable(String table) implements Plan {}
 
     /**
      * CREATE VIEW.
@@ -133,17 +161,6 @@ public sealed interface Plan {
      * @param ifExists whether a missing view is no error
      */
     record DroppingView(String view, boolean ifExists) implements Defining {}
-
-    /**
-     * CREATE INDEX and DROP INDEX.
-     *
-     * @param tolerant whether an index that is there already (or missing, to drop) is no error
-     */
-    record AlteringTable(TableUpdate update, boolean tolerant, List<TableUpdate> following) implements Defining {
-        public AlteringTable {
-            following = List.copyOf(following);
-        }
-    }
 
     /** A statement about backups. It is refused or accepted wherever a definition is. */
     sealed interface OfBackups extends Defining {}
@@ -178,27 +195,32 @@ public sealed interface Plan {
     record Unchanged() implements Defining {}
 
     /** TRUNCATE TABLE. */
-    record TruncatingTable(String table) implements Defining {}
+    record TruncatingTable(List<String> tables, boolean restartsIdentity) implements Defining {
+        public TruncatingTable {
+            tables = List.copyOf(tables);
+        }
+    }
 
     /**
-     * ALTER TABLE of columns, options and the name.
+     * ALTER TABLE, COMMENT ON, CREATE INDEX and DROP INDEX.
      *
-     * @param name the name from here on, or null if it stays
-     * @param schema the schema from here on
-     * @param version of the schema that it was made from
-     * @param backfill the defaults of new columns, which the existing items get
+     * @param before as the statement has read it
+     * @param followers the foreign keys of other tables that change with it
+     * @param sequence of a new identity column, or null; it gets another name if this one is taken
+     * @param indexCapacity of new indexes, by name
      */
-    record RedefiningTable(
-            String table,
-            @Nullable String name,
-            TableSchema schema,
-            long version,
-            Map<String, Scalar> backfill,
+    record ChangingTable(
+            SqlTable before,
+            TableDefinition after,
+            RowRewrite rows,
+            List<PendingChange.Follower> followers,
+            @Nullable Sequence sequence,
+            Map<String, CapacityPlan> indexCapacity,
             TableSwitches switches)
             implements Defining {
-        public RedefiningTable {
-
-            backfill = Map.copyOf(backfill);
+        public ChangingTable {
+            followers = List.copyOf(followers);
+            indexCapacity = Map.copyOf(indexCapacity);
         }
     }
 

@@ -10,6 +10,7 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.type.ColumnDescription;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A write of items, each of them one conditional request or a few. */
@@ -21,6 +22,40 @@ public sealed interface WritePlan {
     default boolean failsOnDuplicates() {
         WritePlan put = this instanceof PutEach each ? each.put() : this;
         return put instanceof Put rows && rows.conflict() == Conflict.FAIL;
+    }
+
+    /** Whether it puts rows. */
+    default boolean inserts() {
+        return this instanceof Put || this instanceof PutEach;
+    }
+
+    /** The attributes that it assigns or removes in rows that exist. */
+    default Set<String> assigned() {
+        WritePlan write = this instanceof PutEach each ? each.put() : this;
+        if (write instanceof Steps steps) {
+            return steps.steps().stream()
+                    .flatMap(step -> step.assigned().stream())
+                    .collect(Collectors.toSet());
+        }
+        List<Assignment> assignments = write instanceof Put put && put.update() != null
+                ? put.update().assignments()
+                : write instanceof Update update
+                        ? update.assignments()
+                        : write instanceof UpdateEach update
+                                ? update.assignments()
+                                : write instanceof EachFound found ? found.assignments() : null;
+        return assignments == null
+                ? Set.of()
+                : assignments.stream()
+                        .map(assignment -> assignment.path().attribute())
+                        .collect(Collectors.toSet());
+    }
+
+    default ConflictTarget conflictTarget() {
+        WritePlan write = this instanceof Steps steps ? steps.steps().get(0) : this;
+        return (write instanceof PutEach each ? each.put() : write) instanceof Put put
+                ? put.target()
+                : ConflictTarget.KEY;
     }
 
     /** What RETURNING asks for, or null. */
@@ -41,6 +76,7 @@ public sealed interface WritePlan {
             @Nullable ColumnRules columns,
             RowDefaults defaults,
             Conflict conflict,
+            ConflictTarget target,
             @Nullable ConflictUpdate update,
             @Nullable Returned returned)
             implements WritePlan {
@@ -70,6 +106,39 @@ public sealed interface WritePlan {
         @Override
         public @Nullable Returned returned() {
             return put.returned();
+        }
+    }
+
+    /**
+     * Several writes of one table as one statement: the clauses of MERGE, or rows of VALUES that have subqueries. All their queries
+     * are read before the first row is written.
+     */
+    record Steps(List<WritePlan> steps) implements WritePlan {
+        public Steps {
+            steps = List.copyOf(steps);
+        }
+
+        @Override
+        public SqlTable table() {
+            return steps.get(0).table();
+        }
+
+        @Override
+        public @Nullable Returned returned() {
+            return steps.get(0).returned();
+        }
+    }
+
+    /**
+     * The conflicts that ON CONFLICT handles. Any other one is an error.
+     *
+     * @param uniques the names of constraints that have guards
+     */
+    record ConflictTarget(boolean isKey, Set<String> uniques) {
+        public static final ConflictTarget KEY = new ConflictTarget(true, Set.of());
+
+        public ConflictTarget {
+            uniques = Set.copyOf(uniques);
         }
     }
 
@@ -148,6 +217,7 @@ public sealed interface WritePlan {
      * @param rechecked the attributes that subqueries, or conditions with subqueries, read; if one of them changes
      *     before its item is written, the query runs again for that item
      * @param assignments null for a delete
+     * @param isJoined whether the query may find an item several times, of which the first counts
      */
     record EachFound(
             SqlTable table,
@@ -156,6 +226,7 @@ public sealed interface WritePlan {
             Set<String> rechecked,
             @Nullable List<Assignment> assignments,
             Guard guard,
+            boolean isJoined,
             @Nullable Returned returned)
             implements WritePlan {
         public EachFound {

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,7 @@ public final class Execution extends CallLimit {
 
     private @Nullable Execution parent;
     private volatile boolean cancelled;
+    private volatile Consumer<Progress> listener = progress -> {};
 
     /**
      * @param maxRows rows to return at most; 0 for all
@@ -84,6 +86,15 @@ public final class Execution extends CallLimit {
 
     public ZoneId timeZone() {
         return timeZone;
+    }
+
+    /** Names who is told, in the statement's thread, how far long work has come. */
+    public void onProgress(Consumer<Progress> newListener) {
+        listener = newListener;
+    }
+
+    public void report(Progress progress) {
+        listener.accept(progress);
     }
 
     /** Asks the execution to stop; that also ends a request to an endpoint. */
@@ -260,7 +271,21 @@ public final class Execution extends CallLimit {
 
         /** A statement that has waited for the capacity of a table. */
         public static final String THROTTLED = "01P15";
+
+        /** A statement or clause of another database that has nothing to act on. */
+        public static final String WITHOUT_EFFECT = "01P16";
+
+        /** A change of a column that a view may read. */
+        public static final String VIEW_AFFECTED = "01P17";
     }
+
+    /**
+     * How far a pass over the rows of a table has come.
+     *
+     * @param task such as {@code checking orders}
+     * @param total an estimate
+     */
+    public record Progress(String task, long rows, long total) {}
 
     /** When an execution must have ended. */
     public interface Deadline {

@@ -9,6 +9,7 @@ public final class TypeNames {
             Map.entry("STRING", SqlType.STRING),
             Map.entry("VARCHAR", SqlType.STRING),
             Map.entry("CHARACTER VARYING", SqlType.STRING),
+            Map.entry("VARCHAR_IGNORECASE", SqlType.STRING),
             Map.entry("NVARCHAR", SqlType.STRING),
             Map.entry("CHAR", SqlType.STRING),
             Map.entry("CHARACTER", SqlType.STRING),

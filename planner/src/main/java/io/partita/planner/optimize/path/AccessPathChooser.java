@@ -6,6 +6,8 @@ import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.TableKeys;
+import io.partita.planner.model.constraint.KeyParts;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.path.AccessChoice;
@@ -15,6 +17,7 @@ import io.partita.planner.model.path.Candidate;
 import io.partita.planner.model.path.Estimate;
 import io.partita.planner.model.path.KeyMatcher;
 import io.partita.planner.model.path.KeyedAccess;
+import io.partita.planner.model.path.PackedTerms;
 import io.partita.planner.model.predicate.AttributePaths;
 import io.partita.planner.model.predicate.KnownValues;
 import java.util.ArrayList;
@@ -92,7 +95,8 @@ public final class AccessPathChooser {
         List<CostedPath> keyed = new ArrayList<>();
         List<CostedPath> scans = new ArrayList<>();
         for (AccessTarget target : targets()) {
-            List<KeyedAccess> ways = KeyedAccess.find(new KeyMatcher(target.key(), known), request.conjuncts());
+            List<KeyedAccess> ways =
+                    KeyedAccess.find(new KeyMatcher(request.table(), target.key(), known), request.conjuncts());
             if (ways.isEmpty()) {
                 passOver(target, withoutKeyCondition(target));
             }
@@ -207,7 +211,9 @@ public final class AccessPathChooser {
         AccessTarget target = AccessTarget.of(request.table(), index);
         String obstacle = obstacle(target);
         if (obstacle == null
-                && new KeyMatcher(index.key(), known).match(request.conjuncts()).isEmpty()) {
+                && new KeyMatcher(request.table(), index.key(), known)
+                        .match(request.conjuncts())
+                        .isEmpty()) {
             obstacle = withoutKeyCondition(target);
         }
         if (obstacle != null) {
@@ -228,6 +234,14 @@ public final class AccessPathChooser {
         if (request.rules().mustBeConsistent() && target.isGlobalIndex()) {
             return "it is not strongly consistent, as no global index is";
         }
+        KeyParts packed = PackedTerms.of(request.table(), target.key())
+                .get(target.key().partition().name());
+        if (packed != null
+                && packed.condition() != null
+                && !new PackedTerms(request.conjuncts(), known).implies(packed.condition())) {
+            return "it holds only rows with "
+                    + TableKeys.condition(target.key(), request.table().rules().packed());
+        }
         List<String> sparse = target.sparseBeyond(request.conjuncts());
         if (sparse.isEmpty()) {
             return null;
@@ -241,7 +255,7 @@ public final class AccessPathChooser {
         List<KeyAttribute> partitions = target.key().partitions();
         return "no condition on " + (partitions.size() > 1 ? "each attribute of " : "") + "partition key "
                 + partitions.stream()
-                        .map(attribute -> '"' + attribute.name() + '"')
+                        .map(attribute -> '"' + TableKeys.shown(target.table(), attribute) + '"')
                         .collect(Collectors.joining(", "));
     }
 

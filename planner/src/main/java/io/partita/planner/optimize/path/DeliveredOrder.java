@@ -2,12 +2,18 @@ package io.partita.planner.optimize.path;
 
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.planner.model.constraint.KeyPart;
+import io.partita.planner.model.constraint.KeyParts;
+import io.partita.planner.model.expression.PackedBytes;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.UntypedText;
 import io.partita.planner.model.path.AccessTarget;
 import io.partita.planner.model.path.KeyMatch;
+import io.partita.planner.model.path.PackedTerms;
 import io.partita.planner.model.path.QueryRange;
 import io.partita.planner.model.predicate.KeyTerm;
+import io.partita.planner.model.predicate.KnownValues;
+import io.partita.planner.model.predicate.Presence;
 import io.partita.planner.model.type.SqlType;
 import java.util.HashSet;
 import java.util.List;
@@ -55,7 +61,15 @@ record DeliveredOrder(boolean wanted, boolean ascending, boolean merged) {
             return new DeliveredOrder(true, true, false);
         }
         List<KeyAttribute> sorts = ordering(target.key(), ranges);
-        if (sorts.isEmpty() || !terms.get(0).attribute().equals(sorts.get(0).name())) {
+        KeyParts packed = sorts.isEmpty()
+                ? null
+                : PackedTerms.of(target.table(), target.key()).get(sorts.get(0).name());
+        if (packed != null) {
+            return !several && follows(terms, packed, target, request)
+                    ? new DeliveredOrder(true, terms.get(0).ascending(), false)
+                    : OTHER;
+        } else if (sorts.isEmpty()
+                || !terms.get(0).attribute().equals(sorts.get(0).name())) {
             return OTHER;
         }
         // In one item collection of a table no two items have one sort key, so that further terms decide nothing.
@@ -83,6 +97,24 @@ record DeliveredOrder(boolean wanted, boolean ascending, boolean merged) {
                                                 == terms.get(0).ascending())
                 && target.table().columns().stream()
                         .noneMatch(column -> target.key().contains(column.name()) && TIMES.contains(column.type()));
+    }
+
+    /** Whether the terms are the next columns of a packed key, which is never cut off and has no NULL in them. */
+    private static boolean follows(List<OrderTerm> terms, KeyParts key, AccessTarget target, AccessRequest request) {
+        PackedTerms conditions = new PackedTerms(request.conjuncts(), KnownValues.CONSTANTS);
+        List<KeyPart> open =
+                key.parts().stream().filter(part -> !conditions.isFixed(part)).toList();
+        boolean isExact = target.index() == null
+                || key.parts().stream().mapToInt(KeyPart::mostBytes).sum() <= PackedBytes.LIMIT;
+        return isExact
+                && terms.size() <= open.size()
+                && IntStream.range(0, terms.size()).allMatch(i -> {
+                    KeyPart part = open.get(i);
+                    return terms.get(i).attribute().equals(part.column())
+                            && terms.get(i).ascending() == terms.get(0).ascending()
+                            && !part.ignoresCase()
+                            && (part.isRequired() || Presence.isImplied(request.conjuncts(), part.column()));
+                });
     }
 
     /** The attributes that have one value in all items that qualify. */

@@ -61,7 +61,9 @@ final class ScanAdvice {
     }
 
     private boolean isMatched(IndexDefinition index) {
-        return new KeyMatcher(index.key(), known).match(request.conjuncts()).isPresent();
+        return new KeyMatcher(request.table(), index.key(), known)
+                .match(request.conjuncts())
+                .isPresent();
     }
 
     /** An index whose partition key is known, but which may lack items that qualify. */

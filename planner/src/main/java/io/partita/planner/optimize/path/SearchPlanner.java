@@ -17,6 +17,7 @@ import io.partita.planner.model.plan.WritePlan.Search;
 import io.partita.planner.model.predicate.AttributePaths;
 import io.partita.planner.model.predicate.KnownValues;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -73,6 +74,14 @@ public final class SearchPlanner {
     private boolean movesItems(AccessPath path, List<Assignment> assignments) {
         Set<String> assigned = new HashSet<>();
         assignments.forEach(assignment -> assigned.add(assignment.path().attribute()));
+        table.rowRules().packed().forEach((attribute, key) -> {
+            if (!Collections.disjoint(assigned, key.attributes())) {
+                assigned.add(attribute);
+            }
+        });
+        if (assigned.stream().anyMatch(table.definition().key()::contains)) {
+            return true;
+        }
         for (IndexDefinition index : table.description().definition().indexes()) {
             boolean moves =
                     index.key().attributes().stream().anyMatch(attribute -> assigned.contains(attribute.name()));

@@ -99,26 +99,23 @@ class DefinitionBinderTest {
     @Test
     void anIndexCanBeAddedAndDropped() {
         store.createTable(table("CREATE TABLE orders (customer STRING PARTITION KEY, total NUMBER)"));
-        Plan.AlteringTable added = (Plan.AlteringTable) bind("CREATE INDEX by_total ON orders (total NUMBER)");
-        TableUpdate.AddIndex addition = (TableUpdate.AddIndex) added.update();
-        assertThat(addition.index().key()).isEqualTo(new KeySchema(TOTAL, null));
-        store.updateTable(addition);
-        assertThat(((Plan.AlteringTable) Definitions.bind(
-                                new SqlCatalog(store, InstantSource.system(), Runnable::run),
-                                "DROP INDEX BY_TOTAL ON orders"))
-                        .update())
-                .isEqualTo(new TableUpdate.DropIndex("orders", "by_total"));
+        Plan.ChangingTable added = (Plan.ChangingTable) bind("CREATE INDEX by_total ON orders (total NUMBER)");
+        IndexDefinition index = added.after().indexes().get(0);
+        assertThat(index.key()).isEqualTo(new KeySchema(TOTAL, null));
+        store.updateTable(new TableUpdate.AddIndex("orders", index));
+        Plan dropped = Definitions.bind(
+                new SqlCatalog(store, InstantSource.system(), Runnable::run), "DROP INDEX BY_TOTAL ON orders");
+        assertThat(((Plan.ChangingTable) dropped).after().indexes()).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        CREATE TABLE t (a BOOLEAN)                                             | line 1, column 14 | has no partition key
         CREATE TABLE t (a STRING PARTITION KEY, b STRING PARTITION KEY)        | line 1, column 41 | two columns with PARTITION KEY, a and b
         CREATE TABLE t (a STRING PARTITION KEY, b STRING SORT KEY, c STRING SORT KEY) | line 1, column 60 | two columns with SORT KEY
         CREATE TABLE t (a LIST PARTITION KEY)                                  | line 1, column 19 | the key column a is a list
         CREATE TABLE t (a STRING PARTITION KEY, a NUMBER)                      | line 1, column 41 | the column a is declared twice
         CREATE TABLE t (a WIBBLE PARTITION KEY)                                | line 1, column 19 | there is no type WIBBLE
-        CREATE TABLE t (a STRING, PRIMARY KEY (b))                             | line 1, column 40 | the key column b is not declared
+        CREATE TABLE t (a STRING, PRIMARY KEY (b))                             | line 1, column 40 | table t declares no column b
         CREATE TABLE t (a STRING PARTITION KEY, INDEX i (b))                   | line 1, column 50 | the type of b is not declared
         CREATE TABLE t (a STRING PARTITION KEY, LOCAL INDEX i (b STRING))      | line 1, column 41 | without a sort key cannot have local indexes
         CREATE TABLE t (a STRING PARTITION KEY) WITH (stream = 'x')            | line 1, column 56 | stream is 'new_and_old', 'new'

@@ -95,7 +95,7 @@ final class TransactionModelTest {
             Commit commit = transaction.end("t" + seed);
             boolean commits = random.nextInt(4) > 0;
             if (commits && commit != null) {
-                commit.send(bench.plainStore());
+                commit.send(bench.plainStore(), () -> false);
             }
             assertThat(sorted(all(bench.plainStore(), scanOf(ReadOptions.DEFAULT))))
                     .as("seed " + seed)
@@ -129,7 +129,7 @@ final class TransactionModelTest {
             Commit commit = transaction.end("s" + seed);
             try {
                 if (commit != null) {
-                    commit.send(bench.plainStore());
+                    commit.send(bench.plainStore(), () -> false);
                 }
             } catch (QueryException conflict) {
                 assertThat(conflict.code()).isEqualTo(QueryErrorCode.TRANSACTION_CONFLICT);

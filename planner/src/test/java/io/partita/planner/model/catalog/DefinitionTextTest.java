@@ -29,7 +29,7 @@ class DefinitionTextTest {
     @ValueSource(
             strings = {
                 "CREATE TABLE t (id STRING PARTITION KEY)",
-                "CREATE TABLE t (id SERIAL, a STRING NOT NULL DEFAULT 'a (NULL)', b INT DEFAULT (1 + 2))",
+                "CREATE TABLE t (id SERIAL PRIMARY KEY, a STRING NOT NULL DEFAULT 'a (NULL)', b INT DEFAULT (1 + 2))",
                 "CREATE TABLE t (id BINARY PARTITION KEY, at NUMBER SORT KEY)",
                 "CREATE TABLE t (a VARCHAR(20), b DECIMAL(10, 2), c BOOLEAN, PRIMARY KEY (a, b))",
                 "CREATE TABLE \"my-table\" (\"a b\" STRING PARTITION KEY, \"it\"\"s\" STRING SORT KEY)",

@@ -145,7 +145,10 @@ class TableSamplesTest {
         assertThat(denied.samples().typeOf(denied.table("items"), "n")).isEqualTo(SqlType.NUMBER);
         assertThat(bench.store().requests()).isEmpty();
         bench.executor()
-                .execute(new Plan.TruncatingTable("items"), Arguments.NONE, Execution.of(SessionOptions.DEFAULT));
+                .execute(
+                        new Plan.TruncatingTable(List.of("items"), false),
+                        Arguments.NONE,
+                        Execution.of(SessionOptions.DEFAULT));
         assertThat(listed(client(), true).isDenied()).isTrue();
     }
 

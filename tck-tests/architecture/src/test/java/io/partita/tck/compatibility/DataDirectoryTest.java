@@ -54,6 +54,22 @@ class DataDirectoryTest {
         }
     }
 
+    @Test
+    void withConstraintsAndPackedKeys() throws Exception {
+        Released.unpack("constraints.tgz", directory);
+        try (Connection connection =
+                        DriverManager.getConnection("jdbc:partita:file:" + directory.resolve("constraints"));
+                Statement statement = connection.createStatement()) {
+            assertThatThrownBy(() -> statement.execute("INSERT INTO owners (mail) VALUES ('Ada')"))
+                    .hasMessageContaining("owners_mail_key");
+            assertThat(statement.executeUpdate("DELETE FROM owners WHERE LOWER(mail) = 'ada'"))
+                    .isOne();
+            ResultSet rows = statement.executeQuery("SELECT SUM(n) FROM visits WHERE day = '2026-01-01' AND room = 1");
+            assertThat(rows.next()).isTrue();
+            assertThat(rows.getInt(1)).isEqualTo(2);
+        }
+    }
+
     /** Its records are older than a day. Only a database that is open for reading does not trim them. */
     @Test
     void withAStreamAndATimeToLive() throws Exception {

@@ -48,6 +48,8 @@ class ErrorsPageTest {
                 Warning.THROTTLED,
                 Warning.SHORT_NAME,
                 Warning.IMPLIED_KEY,
+                Warning.WITHOUT_EFFECT,
+                Warning.VIEW_AFFECTED,
                 Warning.COMMITTED_FIRST,
                 Warning.NOTHING_TO_END,
                 SqlTable.UNREADABLE_SCHEMA));

@@ -88,6 +88,9 @@ public final class Benchmarks {
         if (settings.wants("transactions")) {
             new Transactions(settings, report, directory.resolve("transactions")).run();
         }
+        if (settings.wants("constraints")) {
+            new Constraints(settings, report, directory).run();
+        }
         if (settings.wants("large")) {
             new LargeTransactions(settings, report, directory).run();
         }

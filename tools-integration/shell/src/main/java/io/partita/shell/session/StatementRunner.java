@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class StatementRunner {
     private static final Set<String> DESCRIPTIONS = Set.of("EXPLAIN", "SHOW");
     private static final Set<String> WRITES =
-            Set.of("INSERT", "UPSERT", "REPLACE", "UPDATE", "DELETE", "TRUNCATE", "FROM");
+            Set.of("INSERT", "UPSERT", "REPLACE", "UPDATE", "DELETE", "MERGE", "WITH", "TRUNCATE", "FROM");
     /** What EXPLAIN and SHOW CREATE TABLE call the column that holds lines of text. */
     private static final Set<String> TEXT_COLUMNS = Set.of("plan", "statement");
 
@@ -61,7 +61,7 @@ final class StatementRunner {
         try (Statement statement = connection.createStatement()) {
             running = statement;
             try (StatementWarnings warnings = new StatementWarnings(statement, this::warn)) {
-                if (statement.execute(text)) {
+                if (execute(statement, text)) {
                     showRows(text, warnings.watch(statement.getResultSet()));
                 } else {
                     showCount(text, statement.getLargeUpdateCount());
@@ -78,6 +78,13 @@ final class StatementRunner {
         } finally {
             running = null;
             output.flush();
+        }
+    }
+
+    private static boolean execute(Statement statement, String text) throws SQLException {
+        try (StatementProgress progress = new StatementProgress()) {
+            statement.unwrap(PartitaStatement.class).setProgressListener(progress);
+            return statement.execute(text);
         }
     }
 

@@ -96,7 +96,7 @@ public final class Importer {
     }
 
     private int keyHash(Item item) {
-        int hash = 0;
+        int hash = keys.isEmpty() ? Long.hashCode(item.line() / options.batchItems()) : 0;
         for (String key : keys) {
             Object value = item.attributes().get(key);
             Object canonical = value instanceof BigDecimal number ? number.stripTrailingZeros() : value;

@@ -13,6 +13,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,27 @@ public final class KeySample implements RecordSource {
                     "the key " + key + " is text, so 10 sorts before 9; " + key + ":number in --key makes it a number");
         }
         return type;
+    }
+
+    /** The attributes of the first record that is an item. */
+    List<String> names() {
+        return sample.stream()
+                .filter(SourceRecord.Item.class::isInstance)
+                .limit(1)
+                .flatMap(record -> ((SourceRecord.Item) record).attributes().keySet().stream())
+                .toList();
+    }
+
+    /** The one type that the values of an attribute have; AUTO if there are several, or it is no type of keys. */
+    ColumnType typeOf(String name) {
+        List<ColumnType> types = sample.stream()
+                .filter(SourceRecord.Item.class::isInstance)
+                .map(record -> ((SourceRecord.Item) record).attributes().get(name))
+                .filter(Objects::nonNull)
+                .map(KeySample::type)
+                .distinct()
+                .toList();
+        return types.size() == 1 ? types.get(0) : ColumnType.AUTO;
     }
 
     /** Adds a note for each key attribute of an existing table that has another type in the file. */

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /**
  * A table to make: its key as it is written on the command line, {@code country:string,id:number}.
  *
- * @param keys partition key, and sort key if there is one
+ * @param keys partition key, and sort key if there is one; none for a table that keeps every row
  */
 public record NewTable(String table, List<KeyColumn> keys) {
     private static final Set<ColumnType> KEY_TYPES = Set.of(ColumnType.TEXT, ColumnType.NUMBER, ColumnType.BINARY);
@@ -80,10 +80,22 @@ public record NewTable(String table, List<KeyColumn> keys) {
     }
 
     /** Makes the table, unless it is there. */
-    public void create(Connection connection) throws SQLException {
+    public void create(Connection connection, KeySample records) throws SQLException {
         try (Statement statement = connection.createStatement()) {
-            statement.execute(statement());
+            statement.execute(keys.isEmpty() ? withoutKey(records) : statement());
         }
+    }
+
+    /** Its one declared column spreads the rows over partitions. A column named id would become the primary key. */
+    private String withoutKey(KeySample records) throws SQLException {
+        String column = records.names().stream()
+                .filter(name -> !name.equalsIgnoreCase("id"))
+                .findFirst()
+                .orElseThrow(() ->
+                        new SQLException("the file has no column by which to spread its rows; name a key with --key"));
+        ColumnType type = records.typeOf(column);
+        return "CREATE TABLE IF NOT EXISTS " + SqlName.quoted(table) + " (" + SqlName.quoted(column) + " "
+                + (type == ColumnType.AUTO ? "ANY" : typeName(type)) + ")";
     }
 
     /** Removes the table, which was made for items of which none could be written; if others wrote any, it stays. */

@@ -46,9 +46,8 @@ public record TableKey(
                 keys.put(rows.getInt("KEY_SEQ"), rows.getString("COLUMN_NAME"));
             }
         }
-        return keys.isEmpty()
-                ? Optional.empty()
-                : Optional.of(withColumns(List.copyOf(keys.values()), metadata, table));
+        return Optional.of(withColumns(List.copyOf(keys.values()), metadata, table))
+                .filter(found -> !found.names().isEmpty());
     }
 
     private static TableKey withColumns(List<String> keys, DatabaseMetaData metadata, String table)

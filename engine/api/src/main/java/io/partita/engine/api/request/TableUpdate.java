@@ -55,7 +55,10 @@ public sealed interface TableUpdate {
         /** The same change of the table as it is described. */
         public Alter on(TableDescription now) {
             TableSchema schema = new TableSchema(
-                    columns, TableSchema.optionsIn(tags), now.definition().comment());
+                    columns,
+                    TableSchema.optionsIn(tags),
+                    now.definition().comment(),
+                    now.definition().rules());
             return new Alter(
                     table,
                     name,

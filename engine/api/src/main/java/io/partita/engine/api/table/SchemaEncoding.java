@@ -13,10 +13,12 @@ import io.partita.engine.api.table.ColumnDefinition.Nullability;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +31,7 @@ public final class SchemaEncoding {
     private static final String COLUMNS = "columns";
     private static final String OPTIONS = "options";
     private static final String COMMENT = "comment";
+    private static final String RULES = "rules";
     private static final String NAME = "name";
     private static final String TYPE = "type";
     private static final String TYPE_NAME = "typeName";
@@ -37,7 +40,7 @@ public final class SchemaEncoding {
     private static final String SEQUENCE = "sequence";
     private static final String ALWAYS = "always";
 
-    private static final Set<String> OF_SCHEMA = Set.of(COLUMNS, OPTIONS, COMMENT);
+    private static final Set<String> OF_SCHEMA = Set.of(COLUMNS, OPTIONS, COMMENT, RULES);
     private static final Set<String> OF_COLUMN =
             Set.of(NAME, TYPE, TYPE_NAME, NULLABILITY, DEFAULT, SEQUENCE, ALWAYS, COMMENT);
 
@@ -53,6 +56,9 @@ public final class SchemaEncoding {
                         schema.columns().stream().map(SchemaEncoding::encode).toList()));
         document.put(OPTIONS, AttributeValue.of(options));
         put(document, COMMENT, schema.comment());
+        if (!schema.rules().isEmpty()) {
+            document.put(RULES, AttributeValue.of(new TreeMap<>(schema.rules())));
+        }
         return AttributeValue.of(document);
     }
 
@@ -92,7 +98,10 @@ public final class SchemaEncoding {
                 listed.elements().stream().map(SchemaEncoding::decodeColumn).toList();
         Map<String, String> options = new TreeMap<>();
         map.entries().keySet().forEach(name -> options.put(name, text(map.entries(), name)));
-        return new TableSchema(columns, options, comment(document));
+        if (!(document.getOrDefault(RULES, AttributeValue.of(Map.of())) instanceof MapValue rules)) {
+            throw damaged("its rules are not a map");
+        }
+        return new TableSchema(columns, options, comment(document), rules.entries());
     }
 
     private static ColumnDefinition decodeColumn(AttributeValue value) {
@@ -168,9 +177,28 @@ public final class SchemaEncoding {
             list.elements().forEach(element -> add(digest, element));
         } else if (value instanceof BooleanValue flag) {
             add(digest, 'B', Boolean.toString(flag.value()));
+        } else if (value instanceof StringValue text) {
+            add(digest, 'S', text.value());
         } else {
-            add(digest, 'S', ((StringValue) value).value());
+            add(digest, 'V', value.type().name());
+            elements(value).sorted().forEach(element -> add(digest, 'S', element));
         }
+    }
+
+    /** The texts of a number, of a binary, or of the elements of a set. */
+    private static Stream<String> elements(AttributeValue value) {
+        if (value instanceof AttributeValue.StringSetValue set) {
+            return set.elements().stream();
+        } else if (value instanceof AttributeValue.NumberSetValue set) {
+            return set.elements().stream().map(AttributeValue::of).flatMap(SchemaEncoding::elements);
+        } else if (value instanceof AttributeValue.BinarySetValue set) {
+            return set.elements().stream().flatMap(SchemaEncoding::elements);
+        } else if (value instanceof AttributeValue.NumberValue number) {
+            return Stream.of(number.value().stripTrailingZeros().toString());
+        }
+        return value instanceof AttributeValue.BinaryValue binary
+                ? Stream.of(HexFormat.of().formatHex(binary.bytes()))
+                : Stream.empty();
     }
 
     private static void add(MessageDigest digest, char kind, String text) {

@@ -1,6 +1,7 @@
 package io.partita.engine.api.table;
 
 import io.partita.engine.api.capacity.Dimension;
+import io.partita.engine.api.item.AttributeValue;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,9 +27,10 @@ public record TableDefinition(
         List<IndexDefinition> indexes,
         Map<String, String> tags,
         TableSettings settings,
-        @Nullable String comment) {
+        @Nullable String comment,
+        Map<String, AttributeValue> rules) {
 
-    /** Without a comment. */
+    /** Without a comment and rules. */
     public TableDefinition(
             String name,
             KeySchema key,
@@ -36,7 +38,7 @@ public record TableDefinition(
             List<IndexDefinition> indexes,
             Map<String, String> tags,
             TableSettings settings) {
-        this(name, key, columns, indexes, tags, settings, null);
+        this(name, key, columns, indexes, tags, settings, null, Map.of());
     }
 
     /** With the settings that tables have by default. */
@@ -53,6 +55,7 @@ public record TableDefinition(
         columns = List.copyOf(columns);
         indexes = List.copyOf(indexes);
         tags = Map.copyOf(tags);
+        rules = Map.copyOf(rules);
     }
 
     /** A table with a key and nothing else. */
@@ -61,20 +64,20 @@ public record TableDefinition(
     }
 
     public TableDefinition withIndexes(List<IndexDefinition> newIndexes) {
-        return new TableDefinition(name, key, columns, newIndexes, tags, settings, comment);
+        return new TableDefinition(name, key, columns, newIndexes, tags, settings, comment, rules);
     }
 
     public TableDefinition withSettings(TableSettings newSettings) {
-        return new TableDefinition(name, key, columns, indexes, tags, newSettings, comment);
+        return new TableDefinition(name, key, columns, indexes, tags, newSettings, comment, rules);
     }
 
     public TableDefinition withName(String newName) {
-        return new TableDefinition(newName, key, columns, indexes, tags, settings, comment);
+        return new TableDefinition(newName, key, columns, indexes, tags, settings, comment, rules);
     }
 
     /** The part of the definition that is the table's schema record. */
     public TableSchema schema() {
-        return new TableSchema(columns, TableSchema.optionsIn(tags), comment);
+        return new TableSchema(columns, TableSchema.optionsIn(tags), comment, rules);
     }
 
     /** With another schema. The other tags stay. */
@@ -86,7 +89,13 @@ public record TableDefinition(
     public TableDefinition with(TableSchema schema, Map<String, String> otherTags) {
         Map<String, String> all = new HashMap<>(otherTags);
         all.putAll(schema.options());
-        return new TableDefinition(name, key, schema.columns(), indexes, all, settings, schema.comment());
+        return new TableDefinition(
+                name, key, schema.columns(), indexes, all, settings, schema.comment(), schema.rules());
+    }
+
+    /** Whether its indexes take empty keys, and keys of any length. */
+    public boolean takesAnyIndexKeys() {
+        return tags.containsKey(TableSchema.ANY_INDEX_KEYS);
     }
 
     /** The index of exactly this name. */

@@ -1,5 +1,6 @@
 package io.partita.engine.api.table;
 
+import io.partita.engine.api.item.AttributeValue;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,15 +11,20 @@ import org.jspecify.annotations.Nullable;
  * its {@link TableDescription.SchemaStatus#version}.
  *
  * @param columns in their order, with their defaults, constraints and comments
+ * @param rules constraints and hidden attributes, as a document that only the query layer reads
  * @param options the kind of the table and its options, under the names of the tags that show them
  */
 public record TableSchema(
         List<ColumnDefinition> columns,
         Map<String, String> options,
-        @Nullable String comment) {
+        @Nullable String comment,
+        Map<String, AttributeValue> rules) {
 
     /** The table that holds schema records at an endpoint whose catalog does not. */
     public static final String SYSTEM_TABLE = "partita_schemas";
+
+    /** The option by which the indexes of a table on Partita's engine take empty keys, and keys of any length. */
+    public static final String ANY_INDEX_KEYS = "partita.any_index_keys";
 
     /** That of a table which the protocol has made. */
     public static final TableSchema EMPTY = new TableSchema(List.of(), Map.of(), null);
@@ -26,6 +32,20 @@ public record TableSchema(
     public TableSchema {
         columns = List.copyOf(columns);
         options = Map.copyOf(options);
+        rules = Map.copyOf(rules);
+    }
+
+    /** Without rules. */
+    public TableSchema(List<ColumnDefinition> columns, Map<String, String> options, @Nullable String comment) {
+        this(columns, options, comment, Map.of());
+    }
+
+    public TableSchema withRules(Map<String, AttributeValue> others) {
+        return new TableSchema(columns, options, comment, others);
+    }
+
+    public TableSchema withOptions(Map<String, String> others) {
+        return new TableSchema(columns, others, comment, rules);
     }
 
     /** Whether a tag of this name shows an option. */
@@ -47,12 +67,12 @@ public record TableSchema(
         return others;
     }
 
-    /** Whether the table or one of its columns has a comment, which tags cannot hold. */
-    public boolean hasComments() {
-        return comment != null || columns.stream().anyMatch(column -> column.comment() != null);
+    /** Whether it has comments or rules, which tags cannot hold. */
+    public boolean needsRecord() {
+        return !rules.isEmpty() || comment != null || columns.stream().anyMatch(column -> column.comment() != null);
     }
 
-    /** The schema after a client that knows no comments has replaced its columns and options. */
+    /** The schema after a client that knows neither comments nor rules has replaced its columns and options. */
     public TableSchema redeclared(List<ColumnDefinition> newColumns, Map<String, String> newOptions) {
         Map<String, @Nullable String> comments = new HashMap<>();
         columns.forEach(column -> comments.put(column.name(), column.comment()));
@@ -61,6 +81,7 @@ public record TableSchema(
                         .map(column -> column.withComment(comments.get(column.name())))
                         .toList(),
                 newOptions,
-                comment);
+                comment,
+                rules);
     }
 }

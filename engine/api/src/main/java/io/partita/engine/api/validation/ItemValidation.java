@@ -103,7 +103,7 @@ public final class ItemValidation {
         for (IndexDefinition index : table.indexes()) {
             for (KeyAttribute attribute : index.key().attributes()) {
                 AttributeValue value = item.get(attribute.name());
-                if (value != null) {
+                if (!isAbsent(table, value)) {
                     checkIndexKeyType(index, attribute, value.type());
                 }
             }
@@ -119,7 +119,7 @@ public final class ItemValidation {
         checkDocument(item);
         for (IndexDefinition index : table.indexes()) {
             for (KeyAttribute attribute : index.key().attributes()) {
-                checkUpdatedIndexKey(index, attribute, item.get(attribute.name()));
+                checkUpdatedIndexKey(table, index, attribute, item.get(attribute.name()));
             }
         }
         if (item.sizeBytes() > ItemSize.MAX_ITEM_BYTES) {
@@ -201,11 +201,13 @@ public final class ItemValidation {
     private static void checkIndexKey(TableDefinition table, IndexDefinition index, Item item) {
         for (KeyAttribute attribute : index.key().attributes()) {
             AttributeValue value = item.get(attribute.name());
-            if (value == null || table.key().contains(attribute.name())) {
+            if (isAbsent(table, value) || table.key().contains(attribute.name())) {
                 continue;
             }
             checkIndexKeyType(index, attribute, value.type());
-            if (KeyValidation.isEmpty(value)) {
+            if (table.takesAnyIndexKeys()) {
+                continue;
+            } else if (KeyValidation.isEmpty(value)) {
                 throw StoreException.validation(
                         "One or more parameter values are not valid. A value specified for a secondary index key is not supported. "
                                 + "The AttributeValue for a key attribute cannot contain an empty "
@@ -229,15 +231,17 @@ public final class ItemValidation {
     }
 
     private static void checkUpdatedIndexKey(
-            IndexDefinition index, KeyAttribute attribute, @Nullable AttributeValue value) {
-        if (value == null) {
+            TableDefinition table, IndexDefinition index, KeyAttribute attribute, @Nullable AttributeValue value) {
+        if (isAbsent(table, value)) {
             return;
         }
         if (value.type() != attribute.type()) {
             throw StoreException.validation(
                     "The update expression attempted to update the secondary index key to unsupported type");
         }
-        if (KeyValidation.isEmpty(value)) {
+        if (table.takesAnyIndexKeys()) {
+            return;
+        } else if (KeyValidation.isEmpty(value)) {
             throw StoreException.validation(
                     "One or more parameter values are not valid. The update expression attempted to update a secondary index key to a value that is not supported. "
                             + "The AttributeValue for a key attribute cannot contain an empty "
@@ -249,5 +253,10 @@ public final class ItemValidation {
             throw StoreException.validation(
                     "The update expression attempted to update the secondary index key beyond allowed size limits");
         }
+    }
+
+    /** A row of a SQL table may have held NULL since before the index was created. */
+    private static boolean isAbsent(TableDefinition table, @Nullable AttributeValue value) {
+        return value == null || (value.type() == AttributeType.NULL && table.takesAnyIndexKeys());
     }
 }

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The limits of tables and indexes. The name of a table may be shorter than the service has it, which wants three
+ * The limits of tables and indexes. The name of a table or index may be shorter than the service has it, which wants three
  * characters: the server checks that for its protocol.
  *
  * <p>Source: <a href="https://docs.aws.amazon.com/amazondynamodb/latest/APIReference/API_CreateTable.html">CreateTable</a>;
@@ -39,7 +39,7 @@ public final class TableValidation {
     /** The most bytes of a schema record. With its key, it fits into an item. */
     public static final int MAX_SCHEMA_BYTES = 380 * 1024;
 
-    private static final int MIN_INDEX_NAME_LENGTH = 3;
+    private static final int MIN_INDEX_NAME_LENGTH = 1;
     private static final int MAX_NAME_LENGTH = 255;
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9_.-]+");
     private static final String INVALID = "One or more parameter values were invalid: ";

@@ -49,10 +49,6 @@ class TableValidationTest {
                                 + "' at 'attributeName' failed to satisfy constraint: "
                                 + "Member must have length less than or equal to 255"),
                 arguments(
-                        indexed(global("ix", key("a", "b"))),
-                        "1 validation error detected: Value 'ix' at 'indexName' failed to satisfy constraint: "
-                                + "Member must have length greater than or equal to 3"),
-                arguments(
                         indexed(global("one", key("a", "b")), global("one", key("c", "d"))),
                         INVALID + "Duplicate index name: one"),
                 arguments(

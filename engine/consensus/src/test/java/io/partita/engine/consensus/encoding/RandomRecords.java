@@ -129,7 +129,7 @@ final class RandomRecords {
                         next(Instant.class),
                         count,
                         placement,
-                        definition.schema().hasComments() || random.nextBoolean());
+                        definition.schema().needsRecord() || random.nextBoolean());
         return Objects.requireNonNull(catalog.table(definition.name()));
     }
 

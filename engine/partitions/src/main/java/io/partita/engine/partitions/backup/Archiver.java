@@ -104,7 +104,7 @@ final class Archiver {
         }
         copyInBackground(due);
         List<Inventory.Entry> entries = catalog.tables().stream()
-                .filter(table -> !DriverTables.PASSING.contains(table.name()))
+                .filter(table -> !DriverTables.isPassing(table.name()))
                 .map(table -> new Inventory.Entry(table.name(), table.id(), table.created(), chains.get(table.id())))
                 .toList();
         if (!entries.equals(listed) || tables.isEmpty()) {

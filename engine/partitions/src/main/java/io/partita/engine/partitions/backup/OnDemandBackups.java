@@ -58,7 +58,7 @@ final class OnDemandBackups implements JobWork {
         List<Table> tables = table != null
                 ? List.of(context.table(table))
                 : context.catalog().visible().tables().stream()
-                        .filter(each -> !DriverTables.PASSING.contains(each.name()))
+                        .filter(each -> !DriverTables.isPassing(each.name()))
                         .toList();
         if (tables.isEmpty()) {
             return List.of();

@@ -21,7 +21,7 @@ public sealed interface CatalogCommand extends Command {
 
         public CreateTable {
             if (!asRecord) {
-                requireNoComments(definition);
+                requireNoRecord(definition);
             }
         }
 
@@ -40,7 +40,7 @@ public sealed interface CatalogCommand extends Command {
     /** Gives a table another definition with the same key and indexes, whatever it has now. For feature levels below 3. */
     record RedefineTable(String table, TableDefinition definition) implements CatalogCommand {
         public RedefineTable {
-            requireNoComments(definition);
+            requireNoRecord(definition);
         }
     }
 
@@ -156,9 +156,9 @@ public sealed interface CatalogCommand extends Command {
      */
     record ReportCopies() implements CatalogCommand {}
 
-    private static void requireNoComments(TableDefinition definition) {
-        if (definition.schema().hasComments()) {
-            throw new IllegalArgumentException("only a schema record holds comments");
+    private static void requireNoRecord(TableDefinition definition) {
+        if (definition.schema().needsRecord()) {
+            throw new IllegalArgumentException("only a schema record holds comments and rules");
         }
     }
 }

@@ -70,7 +70,7 @@ final class PageReads {
         KeyCondition condition = request.key();
         ReadOptions options = request.options();
         target.check(options);
-        QueryCheck.check(target.keyspace().key(), condition);
+        QueryCheck.check(target, condition);
         target.checkFilterHasNoKeys(options.filter());
         KeyRange range = CollectionRange.of(target.keyspace(), condition);
         Item startKey = options.startKey();

@@ -15,7 +15,8 @@ final class QueryCheck {
     private QueryCheck() {}
 
     /** @throws StoreException VALIDATION if the condition asks for something that this key cannot have */
-    static void check(KeySchema schema, KeyCondition condition) {
+    static void check(ReadTarget target, KeyCondition condition) {
+        KeySchema schema = target.keyspace().key();
         int given = 1 + condition.further().size();
         if (given < schema.partitions().size()) {
             throw StoreException.validation("Query condition missed key schema element: "
@@ -28,7 +29,9 @@ final class QueryCheck {
             AttributeValue value =
                     i == 0 ? condition.partition() : condition.further().get(i - 1);
             checkType(part, value);
-            KeyValidation.check(new KeySchema(part, null), PrimaryKey.of(value));
+            if (!target.takesAnyKeys()) {
+                KeyValidation.check(new KeySchema(part, null), PrimaryKey.of(value));
+            }
         }
         KeyCondition.SortCondition sort = condition.sort();
         if (sort == null) {

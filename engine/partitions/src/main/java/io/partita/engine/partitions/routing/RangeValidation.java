@@ -54,7 +54,7 @@ final class RangeValidation {
             if (target.isGlobalIndex() || reads.queries().size() > MOST_RANGES) {
                 whole.add(query.table());
             } else {
-                QueryCheck.check(target.keyspace().key(), query.key());
+                QueryCheck.check(target, query.key());
                 Table table = target.table();
                 ranges.add(
                         table.partitions(),

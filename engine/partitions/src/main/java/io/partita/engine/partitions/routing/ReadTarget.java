@@ -32,6 +32,10 @@ record ReadTarget(Table table, @Nullable Index index) {
         return index != null && index.isGlobal();
     }
 
+    boolean takesAnyKeys() {
+        return index != null && table.definition().takesAnyIndexKeys();
+    }
+
     Keyspace keyspace() {
         return index == null ? table.items() : index.keyspace();
     }

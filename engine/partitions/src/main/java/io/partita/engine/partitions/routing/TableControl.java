@@ -17,6 +17,7 @@ import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableDescription.IndexDescription;
 import io.partita.engine.api.table.TableDescription.Size;
 import io.partita.engine.api.table.TableDescription.Status;
+import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.api.table.TimeToLive;
 import io.partita.engine.api.validation.TableValidation;
@@ -73,6 +74,7 @@ public final class TableControl {
 
     public TableDescription create(TableDefinition declared) {
         TableValidation.check(declared);
+        declared.indexes().forEach(this::checkName);
         checkFeatures(
                 declared.settings().capacity().maxima(),
                 declared.settings().capacity().warm(),
@@ -90,7 +92,7 @@ public final class TableControl {
                 switched(scaled, declared.settings().stream().view());
         Placement placement = changes.placement();
         changes.make(new CatalogCommand.CreateTable(
-                definition, clock.instant(), partitionsPerTable, placement, storesAsRecord(definition)));
+                forAllNodes(definition), clock.instant(), partitionsPerTable, placement, storesAsRecord(definition)));
 
         return changed(definition.name());
     }
@@ -286,17 +288,33 @@ public final class TableControl {
         }
     }
 
+    private void checkName(IndexDefinition index) {
+        if (index.name().length() < 3) {
+            requireCommitTimes("Index names of fewer than 3 characters need");
+        }
+    }
+
+    /** Older replicas would refuse the writes that the others apply to indexes which take any keys. */
+    private TableDefinition forAllNodes(TableDefinition definition) {
+        if (catalog.hasCommitTimes()) {
+            return definition;
+        }
+        Map<String, String> options = new HashMap<>(definition.schema().options());
+        options.remove(TableSchema.ANY_INDEX_KEYS);
+        return definition.withSchema(definition.schema().withOptions(options));
+    }
+
     private void replace(Table table, TableDefinition definition) {
         changes.make(
                 storesAsRecord(definition)
                         ? new CatalogCommand.AlterTable(table.name(), table.version(), definition)
-                        : new CatalogCommand.RedefineTable(table.name(), definition));
+                        : new CatalogCommand.RedefineTable(table.name(), forAllNodes(definition)));
     }
 
     /** @throws StoreException NOT_SUPPORTED if only a record can hold the definition, and a node knows no records */
     private boolean storesAsRecord(TableDefinition definition) {
-        if (definition.schema().hasComments()) {
-            requireCommitTimes("Comments need");
+        if (definition.schema().needsRecord()) {
+            requireCommitTimes("Constraints, comments and packed keys need");
         }
 
         return catalog.hasCommitTimes();
@@ -326,6 +344,7 @@ public final class TableControl {
         } else if (table.index(add.index().name()) == null) {
             List<IndexDefinition> indexes = new ArrayList<>(table.definition().indexes());
             indexes.add(add.index());
+            checkName(add.index());
             TableValidation.check(table.definition().withIndexes(indexes));
             TableSettings unused = CapacityRules.withIndex(
                     table.definition().withIndexes(indexes), add.index().name(), add.capacity());

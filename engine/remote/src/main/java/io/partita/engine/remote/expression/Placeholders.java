@@ -5,6 +5,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.remote.value.WireValues;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -30,7 +31,7 @@ final class Placeholders {
 
     String name(String attribute) {
         return names.computeIfAbsent(attribute, name -> {
-            String placeholder = "#n" + attributes.size();
+            String placeholder = "#" + word("n", attributes.size());
             attributes.put(placeholder, name);
             return placeholder;
         });
@@ -38,10 +39,17 @@ final class Placeholders {
 
     String value(AttributeValue value) {
         return values.computeIfAbsent(value, constant -> {
-            String placeholder = ":v" + constants.size();
+            String placeholder = ":" + word("v", constants.size());
             constants.put(placeholder, WireValues.of(constant));
             return placeholder;
         });
+    }
+
+    /** Two characters for the first 1,296, because an expression has at most 4 KB. */
+    private static String word(String letter, int index) {
+        return index < 10
+                ? letter + index
+                : Integer.toString(index, Character.MAX_RADIX).toUpperCase(Locale.ROOT);
     }
 
     /** The path with each of its names behind a placeholder, for instance {@code #n0.#n1[2]}. */

@@ -49,6 +49,10 @@ final class ItemSchemas {
         this.backoff = backoff;
     }
 
+    String systemTable() {
+        return items.systemTable();
+    }
+
     private boolean hasTags(TableDescription table) {
         return table.tableArn() != null && probe.get().declaredColumns();
     }
@@ -58,7 +62,7 @@ final class ItemSchemas {
         Map<String, String> shown = hasTags(table) ? tags.latest(table) : Map.of();
         Revision record;
         try {
-            record = table.tableName().equals(TableSchema.SYSTEM_TABLE) ? null : items.read(table);
+            record = table.tableName().equals(systemTable()) ? null : items.read(table);
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.CORRUPTION) {
                 return fromTags(table, shown, failure);
@@ -67,10 +71,7 @@ final class ItemSchemas {
             }
             // Policies deny the system table whether it exists or not, so only tags can show a record.
             boolean mayExist = shown == null || !hasTags(table) || SchemaTags.revision(shown) > 0;
-            return fromTags(
-                    table,
-                    shown,
-                    mayExist ? denial("its schema record", "GetItem of " + TableSchema.SYSTEM_TABLE) : null);
+            return fromTags(table, shown, mayExist ? denial("its schema record", "GetItem of " + systemTable()) : null);
         }
         return record == null
                 ? fromTags(table, shown, shown == null ? denial("its tags", "ListTagsOfResource") : null)

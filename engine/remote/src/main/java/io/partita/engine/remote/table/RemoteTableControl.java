@@ -40,7 +40,10 @@ import software.amazon.awssdk.services.dynamodb.model.UpdateTableRequest;
 /** Makes, describes, changes and drops tables, and waits until that is so. Safe to share between threads. */
 public final class RemoteTableControl {
     /** What names of tables are like. */
-    private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9_.-]{3,255}");
+    private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9_.-]{1,255}");
+
+    /** Only a server of this release or a later one has tables with shorter names. */
+    private static final int SHORTEST_NAME = 3;
 
     /** With the default pauses, about 20 seconds. A table that is being restored may take hours. */
     private static final int LOOKS_FOR_A_NEW_TABLE = 17;
@@ -59,11 +62,17 @@ public final class RemoteTableControl {
      * @param capabilities of the endpoint; asked for when they matter
      */
     public RemoteTableControl(
-            Nodes nodes, KnownKeys knownKeys, EndpointProbe capabilities, Backoff backoff, LongSupplier nanoTime) {
+            Nodes nodes,
+            KnownKeys knownKeys,
+            EndpointProbe capabilities,
+            Backoff backoff,
+            LongSupplier nanoTime,
+            String schemaPrefix) {
         this.nodes = nodes;
         this.knownKeys = knownKeys;
         this.tags = new TableTags(nodes, capabilities, backoff, nanoTime);
-        this.schemas = new ItemSchemas(new SchemaItems(nodes, backoff), tags, capabilities, backoff);
+        this.schemas = new ItemSchemas(
+                new SchemaItems(nodes, backoff, schemaPrefix + TableSchema.SYSTEM_TABLE), tags, capabilities, backoff);
         this.capabilities = capabilities;
         this.capacity = new RemoteCapacity(nodes, capabilities);
         this.backoff = backoff;
@@ -100,7 +109,7 @@ public final class RemoteTableControl {
             throw new StoreException(
                     ErrorCode.ACCESS_DENIED,
                     "tags cannot hold the declarations of table \"" + name
-                            + "\"; allow dynamodb:PutItem and dynamodb:CreateTable of " + TableSchema.SYSTEM_TABLE);
+                            + "\"; allow dynamodb:PutItem and dynamodb:CreateTable of " + schemas.systemTable());
         }
         return AcceptedChange.finish(name, () -> {
             if (keeper != Keeper.CATALOG && !all.isEmpty()) {
@@ -412,13 +421,19 @@ public final class RemoteTableControl {
     }
 
     private static software.amazon.awssdk.services.dynamodb.model.TableDescription describe(Nodes nodes, String table) {
-        if (!NAME.matcher(table).matches()) {
-            // An endpoint finds fault with the name, but whoever asks wants to know whether there is such a table.
-            throw new StoreException(
-                    ErrorCode.RESOURCE_NOT_FOUND, "Requested resource not found: Table: " + table + " not found");
+        if (NAME.matcher(table).matches()) {
+            try {
+                return nodes.call(CallEffect.READ, client -> client.describeTable(request -> request.tableName(table)))
+                        .table();
+            } catch (StoreException failure) {
+                if (table.length() >= SHORTEST_NAME || failure.code() != ErrorCode.VALIDATION) {
+                    throw failure;
+                }
+            }
         }
-        return nodes.call(CallEffect.READ, client -> client.describeTable(request -> request.tableName(table)))
-                .table();
+        // An endpoint finds fault with the name, but the caller wants to know whether there is such a table.
+        throw new StoreException(
+                ErrorCode.RESOURCE_NOT_FOUND, "Requested resource not found: Table: " + table + " not found");
     }
 
     private static boolean isSettled(TableDescription description) {

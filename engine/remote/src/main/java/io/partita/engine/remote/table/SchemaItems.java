@@ -27,21 +27,21 @@ import software.amazon.awssdk.services.dynamodb.model.TableDescription;
  */
 final class SchemaItems {
 
-    private static final String TABLE = TableSchema.SYSTEM_TABLE;
     private static final String NAME = "name";
     private static final String ID = "id";
     private static final String SCHEMA = "schema";
     private static final String REVISION = "revision";
     private static final String IN_TAGS = "inTags";
 
-    private static final TableDefinition DEFINITION = TableDefinition.of(
-            TABLE, new KeySchema(new KeyAttribute(NAME, AttributeType.S), new KeyAttribute(ID, AttributeType.S)));
+    private static final KeySchema KEY =
+            new KeySchema(new KeyAttribute(NAME, AttributeType.S), new KeyAttribute(ID, AttributeType.S));
 
     /** With the default pauses, about a minute. */
     private static final int LOOKS_FOR_THE_TABLE = 38;
 
     private final Nodes nodes;
     private final Backoff backoff;
+    private final String systemTable;
 
     /** The names of the tables whose records this client has read. */
     private final Set<String> recorded = ConcurrentHashMap.newKeySet();
@@ -54,9 +54,14 @@ final class SchemaItems {
      */
     record Revision(TableSchema schema, long revision, boolean isInTags) {}
 
-    SchemaItems(Nodes nodes, Backoff backoff) {
+    SchemaItems(Nodes nodes, Backoff backoff, String systemTable) {
+        this.systemTable = systemTable;
         this.nodes = nodes;
         this.backoff = backoff;
+    }
+
+    String systemTable() {
+        return systemTable;
     }
 
     /** Tells a table from others that have had its name. Some endpoints have no ids. */
@@ -79,9 +84,10 @@ final class SchemaItems {
         try {
             item = nodes.call(
                             CallEffect.READ,
-                            TABLE,
-                            client -> client.getItem(request ->
-                                    request.tableName(TABLE).key(key(table)).consistentRead(true)))
+                            systemTable,
+                            client -> client.getItem(request -> request.tableName(systemTable)
+                                    .key(key(table))
+                                    .consistentRead(true)))
                     .item();
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.RESOURCE_NOT_FOUND) {
@@ -90,7 +96,7 @@ final class SchemaItems {
             throw failure.code() == ErrorCode.VALIDATION
                     ? new StoreException(
                             ErrorCode.CORRUPTION,
-                            "the table " + TABLE + " has another key than (name, id); drop it",
+                            "the table " + systemTable + " has another key than (name, id); drop it",
                             failure)
                     : failure;
         }
@@ -101,7 +107,7 @@ final class SchemaItems {
         return decode(table, item);
     }
 
-    private static Revision decode(TableDescription table, Map<String, AttributeValue> item) {
+    private Revision decode(TableDescription table, Map<String, AttributeValue> item) {
         AttributeValue revision = item.get(REVISION);
         AttributeValue schema = item.get(SCHEMA);
         try {
@@ -116,7 +122,7 @@ final class SchemaItems {
             throw new StoreException(
                     ErrorCode.CORRUPTION,
                     damaged.getMessage() + "; use the release that wrote it, or go back to the tags with DELETE FROM "
-                            + TABLE + " WHERE name = '" + table.tableName() + "'",
+                            + systemTable + " WHERE name = '" + table.tableName() + "'",
                     damaged);
         }
     }
@@ -132,7 +138,7 @@ final class SchemaItems {
         item.put(SCHEMA, WireValues.of(SchemaEncoding.encode(schema)));
         item.put(REVISION, number(revision));
         PutItemRequest request = PutItemRequest.builder()
-                .tableName(TABLE)
+                .tableName(systemTable)
                 .item(item)
                 .conditionExpression(before == null ? "attribute_not_exists(#r)" : "#r = :r")
                 .expressionAttributeNames(Map.of("#r", REVISION))
@@ -140,7 +146,7 @@ final class SchemaItems {
                 .build();
         for (int looks = 1; ; looks++) {
             try {
-                nodes.call(CallEffect.WRITE, TABLE, client -> client.putItem(request));
+                nodes.call(CallEffect.WRITE, systemTable, client -> client.putItem(request));
                 return true;
             } catch (StoreException failure) {
                 if (failure.code() == ErrorCode.CONDITIONAL_CHECK_FAILED) {
@@ -158,7 +164,9 @@ final class SchemaItems {
 
     private void createTable() {
         try {
-            nodes.call(CallEffect.WRITE, client -> client.createTable(TableRequests.create(DEFINITION, Map.of())));
+            nodes.call(
+                    CallEffect.WRITE,
+                    client -> client.createTable(TableRequests.create(TableDefinition.of(systemTable, KEY), Map.of())));
         } catch (StoreException failure) {
             if (failure.code() != ErrorCode.RESOURCE_IN_USE) {
                 throw failure;
@@ -171,8 +179,8 @@ final class SchemaItems {
         try {
             nodes.call(
                     CallEffect.WRITE,
-                    TABLE,
-                    client -> client.updateItem(request -> request.tableName(TABLE)
+                    systemTable,
+                    client -> client.updateItem(request -> request.tableName(systemTable)
                             .key(key(table))
                             .updateExpression("SET #t = :t")
                             .conditionExpression("#r = :r")
@@ -195,9 +203,9 @@ final class SchemaItems {
             // Deleting twice does no harm, so it is repeated as a read is.
             nodes.call(
                     CallEffect.READ,
-                    TABLE,
+                    systemTable,
                     client -> client.deleteItem(
-                            request -> request.tableName(TABLE).key(key(table))));
+                            request -> request.tableName(systemTable).key(key(table))));
         } catch (StoreException absentOrDenied) {
             // A record that stays does no harm, because no other table gets its id.
         }

@@ -17,7 +17,7 @@ final class SchemaTags {
 
     /** Whether tags hold all of the schema beside these other tags. */
     static boolean express(TableSchema schema, Map<String, String> otherTags) {
-        return !schema.hasComments() && fit(schema, otherTags);
+        return !schema.needsRecord() && fit(schema, otherTags);
     }
 
     /** Whether tags hold its columns and options. */

@@ -49,7 +49,7 @@ public final class Call {
                 mayWait,
                 client,
                 null,
-                new TableNames(resources::tableOf));
+                new TableNames(resources::tableOf, client.isDriver()));
         names.attachTo(json);
     }
 

@@ -26,11 +26,11 @@ final class ItemMembers {
             .notNull()
             .first(Constraint.minLength(1))
             .with(Constraint.NAME_CHARACTERS)
-            .with(Constraint.minLength(3))
+            .with(Constraint.NAME_LENGTH)
             .with(Constraint.maxLength(255));
     static final Member<String> INDEX_NAME = Member.of("IndexName", Shapes.TEXT)
             .with(Constraint.NAME_CHARACTERS)
-            .with(Constraint.minLength(3))
+            .with(Constraint.NAME_LENGTH)
             .with(Constraint.maxLength(255));
 
     static final Member<String> RETURN_CONSUMED_CAPACITY =
@@ -118,7 +118,7 @@ final class ItemMembers {
         return Member.of("RequestItems", shape.byTable())
                 .required("The requestItems parameter is required for " + operation)
                 .with(Constraint.keys(
-                        List.of(Constraint.maxLength(255), Constraint.minLength(3), Constraint.NAME_CHARACTERS)));
+                        List.of(Constraint.maxLength(255), Constraint.NAME_LENGTH, Constraint.NAME_CHARACTERS)));
     }
 
     private static Member<Map<String, Parameters>> map(String name, Structure entry, String type) {

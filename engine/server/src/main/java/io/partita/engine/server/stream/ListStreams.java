@@ -43,7 +43,7 @@ final class ListStreams implements Operation {
     public Answer answer(Call call) throws IOException {
         Parameters request = StreamMembers.read(call, REQUEST);
         String table = request.get(TABLE_NAME);
-        if (table != null && (table.length() < 3 || table.length() > 255)) {
+        if (table != null && (table.length() < (call.isOfDriver() ? 1 : 3) || table.length() > 255)) {
             throw ServiceException.validation(
                     "TableName must be at least 3 characters long and at most 255 characters long");
         }

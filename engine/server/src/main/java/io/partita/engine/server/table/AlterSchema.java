@@ -83,8 +83,8 @@ final class AlterSchema implements Operation {
 
     private static String newName(Map<String, AttributeValue> item, String table) {
         if (!(item.getOrDefault("name", AttributeValue.of(table)) instanceof StringValue name)
-                || name.value().length() < 3) {
-            throw ServiceException.validation("The new name of the table must be a string of at least 3 characters");
+                || name.value().isEmpty()) {
+            throw ServiceException.validation("The new name of the table must be a string that is not empty");
         }
         TableValidation.checkTableName(name.value());
         return name.value();

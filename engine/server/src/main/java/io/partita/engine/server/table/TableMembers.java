@@ -65,7 +65,7 @@ final class TableMembers {
     static final Member<String> INDEX_NAME = Member.of("IndexName", Shapes.TEXT)
             .notNull()
             .with(Constraint.NAME_CHARACTERS)
-            .with(Constraint.minLength(3))
+            .with(Constraint.NAME_LENGTH)
             .with(Constraint.maxLength(255));
     static final Member<String> PROJECTION_TYPE =
             Member.of("ProjectionType", Shapes.TEXT).with(Constraint.oneOf("ALL", "INCLUDE", "KEYS_ONLY"));
@@ -136,7 +136,7 @@ final class TableMembers {
     static Member<String> tableName(String member) {
         return Member.of(member, TableNames.SHAPE)
                 .required()
-                .with(Constraint.minLength(3))
+                .with(Constraint.NAME_LENGTH)
                 .with(Constraint.maxLength(255))
                 .with(Constraint.NAME_CHARACTERS);
     }

@@ -12,9 +12,18 @@ import java.util.regex.Pattern;
  *
  * @param text in the words of the service: {@code Member must have length less than or equal to 255}
  */
-public record Constraint<T>(Predicate<? super T> holds, String text) {
+public record Constraint<T>(Predicate<? super T> holds, Predicate<? super T> holdsForDriver, String text) {
+    /** The names of tables and indexes have three characters. Partita's driver may use shorter ones, as it does embedded. */
+    public static final Constraint<String> NAME_LENGTH = new Constraint<>(
+            name -> name.length() >= 3, name -> !name.isEmpty(), minLength(3).text());
+
     /** The characters of the name of a table or index. */
     public static final Constraint<String> NAME_CHARACTERS = pattern("[a-zA-Z0-9_.-]+");
+
+    /** One that is the same for every client. */
+    public Constraint(Predicate<? super T> holds, String text) {
+        this(holds, holds, text);
+    }
 
     /** One of these words, in the order in which the service names them. */
     public static Constraint<String> oneOf(String... words) {
@@ -54,6 +63,8 @@ public record Constraint<T>(Predicate<? super T> holds, String text) {
         return new Constraint<>(
                 map -> map.keySet().stream()
                         .allMatch(key -> constraints.stream().allMatch(each -> each.holds.test(key))),
+                map -> map.keySet().stream()
+                        .allMatch(key -> constraints.stream().allMatch(each -> each.holdsForDriver.test(key))),
                 "Map keys must satisfy constraint: " + texts(constraints));
     }
 
@@ -63,6 +74,10 @@ public record Constraint<T>(Predicate<? super T> holds, String text) {
                 map -> map.values().stream()
                         .allMatch(value -> constraints.stream().allMatch(each -> each.holds.test(value))),
                 "Map value must satisfy constraint: " + texts(constraints));
+    }
+
+    boolean holds(T value, boolean isOfDriver) {
+        return isOfDriver ? holdsForDriver.test(value) : holds.test(value);
     }
 
     private static <V> List<String> texts(List<Constraint<V>> constraints) {

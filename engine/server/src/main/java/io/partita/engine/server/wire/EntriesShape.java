@@ -61,7 +61,7 @@ public final class EntriesShape implements Shape<List<EntriesShape.Entry>> {
         } else if (json.nextToken() != JsonToken.END_ARRAY) {
             throw ServiceException.serialization(null);
         }
-        return new Entry(element.empty());
+        return new Entry(element.empty(false));
     }
 
     @Override

@@ -131,7 +131,7 @@ public final class Member<T> {
             return;
         }
         for (Constraint<? super T> constraint : constraints) {
-            if (!violations.isFull() && !constraint.holds().test(value)) {
+            if (!violations.isFull() && !constraint.holds(value, violations.isOfDriver())) {
                 violations.add(value, at(within), constraint.text());
             }
         }

@@ -7,8 +7,10 @@ import org.jspecify.annotations.Nullable;
 public final class Parameters {
     private final Structure structure;
     private final @Nullable Object[] values;
+    private final boolean isOfDriver;
 
-    Parameters(Structure structure, @Nullable Object[] values) {
+    Parameters(Structure structure, @Nullable Object[] values, boolean isOfDriver) {
+        this.isOfDriver = isOfDriver;
         this.structure = structure;
         this.values = values;
     }
@@ -39,6 +41,10 @@ public final class Parameters {
         return structure.has(member);
     }
 
+    boolean isOfDriver() {
+        return isOfDriver;
+    }
+
     public boolean has(Member<?> member) {
         return get(member) != null;
     }
@@ -52,14 +58,14 @@ public final class Parameters {
 
     /** The same values as the members of these names in another structure, which must have them of the same shapes. */
     public Parameters as(Structure other) {
-        Parameters parameters = other.empty();
+        Parameters parameters = other.empty(isOfDriver);
         structure.forEach((member, index) -> parameters.values[other.indexOf(member.name())] = values[index]);
         return parameters;
     }
 
     /** The values of the members that another structure has too. */
     public Parameters within(Structure other) {
-        Parameters parameters = other.empty();
+        Parameters parameters = other.empty(isOfDriver);
         other.forEach((member, index) -> parameters.values[index] = structure.has(member) ? get(member) : null);
         return parameters;
     }

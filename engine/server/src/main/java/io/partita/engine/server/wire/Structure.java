@@ -66,8 +66,8 @@ public final class Structure implements Shape<Parameters> {
     }
 
     /** One without members. */
-    Parameters empty() {
-        return new Parameters(this, new Object[members.size()]);
+    Parameters empty(boolean isOfDriver) {
+        return new Parameters(this, new Object[members.size()], isOfDriver);
     }
 
     void forEach(ObjIntConsumer<Member<?>> consumer) {
@@ -132,7 +132,7 @@ public final class Structure implements Shape<Parameters> {
                 values[index] = members.get(index).shape().read(json);
             }
         }
-        return new Parameters(this, values);
+        return new Parameters(this, values, TableNames.isOfDriver(json));
     }
 
     @Override
@@ -145,6 +145,7 @@ public final class Structure implements Shape<Parameters> {
     }
 
     private void checkMembers(Parameters parameters, @Nullable Location within, Violations violations) {
+        violations.of(parameters);
         for (Member<?> member : members) {
             check(member, parameters, within, violations);
         }

@@ -14,10 +14,12 @@ public final class TableNames {
     public static final Shape<String> SHAPE = json -> nameOf(json, Shapes.TEXT.read(json));
 
     private final Function<String, @Nullable String> tableOfArn;
+    private final boolean isOfDriver;
     private Map<String, String> arns = Map.of();
 
     /** @param tableOfArn answers null for an ARN of another region or account */
-    public TableNames(Function<String, @Nullable String> tableOfArn) {
+    public TableNames(Function<String, @Nullable String> tableOfArn, boolean isOfDriver) {
+        this.isOfDriver = isOfDriver;
         this.tableOfArn = tableOfArn;
     }
 
@@ -30,11 +32,20 @@ public final class TableNames {
         if (!text.startsWith("arn:")) {
             return text;
         }
+        return attachedTo(json) instanceof TableNames names ? names.resolve(text) : text;
+    }
+
+    /** Whether the request comes from Partita's driver, whose names may be short. */
+    static boolean isOfDriver(JsonParser json) {
+        return attachedTo(json) instanceof TableNames names && names.isOfDriver;
+    }
+
+    private static @Nullable Object attachedTo(JsonParser json) {
         JsonStreamContext root = json.getParsingContext();
         while (root.getParent() != null) {
             root = root.getParent();
         }
-        return root.getCurrentValue() instanceof TableNames names ? names.resolve(text) : text;
+        return root.getCurrentValue();
     }
 
     private String resolve(String arn) {

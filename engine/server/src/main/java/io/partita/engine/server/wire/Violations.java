@@ -13,6 +13,7 @@ public final class Violations {
 
     private final boolean showsValues;
     private @Nullable List<String> texts;
+    private boolean isOfDriver;
 
     public Violations() {
         this(true);
@@ -21,6 +22,15 @@ public final class Violations {
     /** @param showsValues false for the service of streams, which never repeats a value */
     Violations(boolean showsValues) {
         this.showsValues = showsValues;
+    }
+
+    /** Takes note of the client whose parameters are checked. */
+    void of(Parameters parameters) {
+        isOfDriver |= parameters.isOfDriver();
+    }
+
+    boolean isOfDriver() {
+        return isOfDriver;
     }
 
     boolean isFull() {

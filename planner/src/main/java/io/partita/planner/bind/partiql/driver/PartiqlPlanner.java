@@ -123,8 +123,15 @@ public final class PartiqlPlanner {
         hints(table, Optional.empty(), insert.hints());
         Scalar item = binder.insert(insert);
         types(table).item(item);
-        return BoundStatement.of(
-                new WritePlan.Put(table, List.of(item), null, RowDefaults.NONE, WritePlan.Conflict.FAIL, null, null));
+        return BoundStatement.of(new WritePlan.Put(
+                table,
+                List.of(item),
+                null,
+                RowDefaults.NONE,
+                WritePlan.Conflict.FAIL,
+                WritePlan.ConflictTarget.KEY,
+                null,
+                null));
     }
 
     private BoundStatement write(SqlTable table, BoundHints hints, KeyedWrite write, Identifier name) {

@@ -3,14 +3,18 @@ package io.partita.planner.optimize.algebra.conversion;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.planner.model.constraint.KeyPart;
+import io.partita.planner.model.constraint.KeyParts;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.path.AccessChoice;
 import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.path.Estimate;
+import io.partita.planner.model.path.PackedTerms;
 import io.partita.planner.model.plan.JoinKind;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.predicate.ComputedKey;
+import io.partita.planner.model.predicate.KnownValues;
 import io.partita.planner.optimize.algebra.conversion.JoinCondition.Equality;
 import io.partita.planner.optimize.algebra.node.ItemSource;
 import java.util.ArrayList;
@@ -126,8 +130,11 @@ final class JoinConversion {
             ConvertedRelation.Rows there, ConvertedRelation.Leaf leaf, JoinCondition condition) {
         Lookup best = null;
         for (KeySchema key : keys(leaf.items().source())) {
-            List<Equality> compared = new ArrayList<>();
-            for (KeyAttribute attribute : key.attributes()) {
+            KeyParts packed = PackedTerms.of(leaf.items().source().table(), key)
+                    .get(key.partition().name());
+            List<Equality> compared = new ArrayList<>(
+                    packed == null ? List.of() : comparedWith(packed.parts().get(0), leaf, condition));
+            for (KeyAttribute attribute : packed == null ? key.attributes() : List.<KeyAttribute>of()) {
                 Equality equality = comparedWith(attribute.name(), leaf, condition);
                 if (equality != null && compared.size() == key.attributes().indexOf(attribute)) {
                     compared.add(equality);
@@ -150,6 +157,16 @@ final class JoinConversion {
             }
         }
         return keys;
+    }
+
+    /** The comparison with the one part of a packed partition key, if there is one. */
+    private static List<Equality> comparedWith(KeyPart part, ConvertedRelation.Leaf leaf, JoinCondition condition) {
+        PackedTerms terms = new PackedTerms(List.of(), KnownValues.CONSTANTS);
+        return condition.equalities().stream()
+                .filter(equality -> !equality.nullsMatch()
+                        && terms.isSame(part.value(), leaf.fields().get(equality.right())))
+                .limit(1)
+                .toList();
     }
 
     /** The comparison with this attribute, or with what is computed of it; or null. */

@@ -91,7 +91,7 @@ final class GoldenFile {
     }
 
     /** The block with its sections in one order, and rows without an order in the order of their texts. */
-    private static Block comparable(Block block) {
+    private Block comparable(Block block) {
         Map<String, List<String>> sections = new LinkedHashMap<>();
         block.sections().keySet().stream().sorted().forEach(name -> {
             List<String> lines = block.section(name);
@@ -105,6 +105,9 @@ final class GoldenFile {
             }
             sections.put(name, lines);
         });
+        if (!home.hasSameCosts()) {
+            sections.keySet().removeAll(List.of("plan", "consumed"));
+        }
         return block.with(sections);
     }
 

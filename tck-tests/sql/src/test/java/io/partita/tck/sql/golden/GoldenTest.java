@@ -34,7 +34,7 @@ class GoldenTest {
 
     private static final boolean RECORD = Boolean.getBoolean("golden.record");
 
-    /** Whether a file runs either on disk or over HTTP, which saves a third of the time. CI runs each on both. */
+    /** Whether a file runs either on disk or over HTTP, which saves a third of the time. The profile cluster runs each on both. */
     private static final boolean TAKES_TURNS = Boolean.getBoolean("golden.turns");
 
     @TempDir
@@ -124,6 +124,13 @@ class GoldenTest {
     List<DynamicContainer> overAnotherImplementation() throws IOException {
         Differences differences = Differences.in(Path.of("src/test/resources/differences-dynalite.txt"));
         return compared(chosen(), file -> new GoldenFile(file, new DynaliteHome(), differences));
+    }
+
+    @TestFactory
+    @Tag("dynalite")
+    List<DynamicContainer> atAnImitationOfAmazon() throws IOException {
+        Differences differences = Differences.in(Path.of("src/test/resources/differences-amazon.txt"));
+        return compared(chosen(), file -> new GoldenFile(file, new AmazonHome(), differences));
     }
 
     /** A golden file with a database to run it on. */

@@ -15,6 +15,11 @@ public interface Home {
         return Map.of();
     }
 
+    /** Whether its plans and units are those of Partita's engine. */
+    default boolean hasSameCosts() {
+        return true;
+    }
+
     /** A database that is there when somebody connects to it. */
     static Home at(String url) {
         return at(url, Map.of());

@@ -106,6 +106,10 @@ public final class Database implements AutoCloseable {
     public Map<String, List<String>> dump() throws SQLException {
         Map<String, List<String>> dump = new TreeMap<>();
         for (String table : tables(new String[] {"TABLE", "SYSTEM TABLE"})) {
+            if (table.equals("partita_schemas")) {
+                // A refused change has still held its lease there.
+                continue;
+            }
             List<String> items = new ArrayList<>();
             for (Map<String, Object> item : items(table)) {
                 items.add(io.partita.tck.sql.value.Literals.of(item));

@@ -35,7 +35,9 @@ final class RoutedMutations {
         }
         IndexEntry put = difference.put();
         // An item that is older than the index may have a value that no key can have.
-        if (put != null && KeyValidation.isWithinLimits(index.definition().key(), table.key(), put.item())) {
+        if (put != null
+                && (table.definition().takesAnyIndexKeys()
+                        || KeyValidation.isWithinLimits(index.definition().key(), table.key(), put.item()))) {
             add(
                     index,
                     new Mutation(change.sequence(), put.storageKey(), ItemEncoding.encode(put.item()), change.time()));

@@ -1,4 +1,4 @@
-package io.partita.planner.execute;
+package io.partita.planner.execute.change;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
@@ -11,31 +11,65 @@ import io.partita.engine.api.request.BatchWriteRequest;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.execute.read.BatchBackoff;
+import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.error.QueryException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
 /**
- * Empties a table where the store cannot do it at once: reads its keys, and deletes what they name. Items that are
+ * Empties a table. Where the store cannot do it at once, it reads its keys, and deletes what they name. Items that are
  * written meanwhile may stay.
  */
 final class Truncation {
     private final ItemStore store;
+    private final SqlCatalog catalog;
     private final BatchBackoff backoff;
+    private final Runnable beforePage;
     private long deleted;
 
-    Truncation(ItemStore store, BatchBackoff backoff) {
-        this.store = store;
-        this.backoff = backoff;
+    /** @param beforePage is called between requests */
+    Truncation(ChangeContext context, Runnable beforePage) {
+        this.store = context.store();
+        this.catalog = context.catalog();
+        this.backoff = new BatchBackoff(context.reads().workers().pause(), context.execution());
+        this.beforePage = beforePage;
     }
 
     /** @throws QueryException if it cannot go on; the message says how many items are gone */
     void truncate(String table) {
+        try {
+            // A stream and a history have to show each deletion.
+            if (!store.capabilities().tableChanges()
+                    || store.describeTable(table).definition().settings().stream()
+                            .isOn()
+                    || !truncateUnlessRecovered(table)) {
+                deleteEach(table);
+            }
+        } finally {
+            catalog.invalidate(table);
+        }
+    }
+
+    /** The store is asked for a history only after it has refused, because that needs a further permission. */
+    private boolean truncateUnlessRecovered(String table) {
+        try {
+            store.updateTable(new TableUpdate.Truncate(table));
+            return true;
+        } catch (StoreException refusal) {
+            if (refusal.code() != ErrorCode.VALIDATION || store.backups().window(table) == null) {
+                throw refusal;
+            }
+            return false;
+        }
+    }
+
+    private void deleteEach(String table) {
         try {
             deleteAll(table);
         } catch (StoreException failure) {
@@ -80,6 +114,7 @@ final class Truncation {
         }
 
         while (!left.isEmpty()) {
+            beforePage.run();
             List<WriteRequest> batch = left.subList(0, Math.min(most, left.size()));
             List<WriteRequest> unprocessed = send(batch);
             deleted += batch.size() - unprocessed.size();

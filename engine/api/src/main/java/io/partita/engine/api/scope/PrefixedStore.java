@@ -1,0 +1,233 @@
+package io.partita.engine.api.scope;
+
+import io.partita.engine.api.Capabilities;
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.Pending;
+import io.partita.engine.api.backup.Backups;
+import io.partita.engine.api.capacity.Capacity;
+import io.partita.engine.api.capacity.CapacityReport;
+import io.partita.engine.api.capacity.HotKey;
+import io.partita.engine.api.request.BatchGetRequest;
+import io.partita.engine.api.request.BatchGetResponse;
+import io.partita.engine.api.request.BatchWriteRequest;
+import io.partita.engine.api.request.BatchWriteResponse;
+import io.partita.engine.api.request.Consumed;
+import io.partita.engine.api.request.GetRequest;
+import io.partita.engine.api.request.GetResponse;
+import io.partita.engine.api.request.Page;
+import io.partita.engine.api.request.QueryRequest;
+import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.Snapshot;
+import io.partita.engine.api.request.SnapshotRequest;
+import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.request.TransactGetRequest;
+import io.partita.engine.api.request.TransactWriteRequest;
+import io.partita.engine.api.request.TransactWriteResponse;
+import io.partita.engine.api.request.WriteOutcome;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.request.WriteResponse;
+import io.partita.engine.api.stream.Streams;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.TimeToLive;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The tables of a store whose names begin with a prefix, under the rest of their names. No call reaches another table, which is why it does
+ * not extend a forwarding store. Messages of failures have the whole names. Closing it leaves the store open.
+ */
+public final class PrefixedStore implements ItemStore {
+    private final ItemStore store;
+    private final TablePrefix prefix;
+
+    public PrefixedStore(ItemStore store, TablePrefix prefix) {
+        this.store = store;
+        this.prefix = prefix;
+    }
+
+    @Override
+    public GetResponse get(GetRequest request) {
+        return store.get(prefix.stored(request));
+    }
+
+    @Override
+    public Pending<GetResponse> begin(GetRequest request) {
+        return store.begin(prefix.stored(request));
+    }
+
+    @Override
+    public Pending<WriteResponse> begin(WriteRequest request) {
+        return store.begin(prefix.stored(request));
+    }
+
+    @Override
+    public BatchGetResponse batchGet(BatchGetRequest request) {
+        return store.batchGet(new BatchGetRequest(
+                prefix.stored(request.table()),
+                request.keys(),
+                request.projection(),
+                request.consistent(),
+                request.snapshot()));
+    }
+
+    @Override
+    public Page query(QueryRequest request) {
+        return store.query(prefix.stored(request));
+    }
+
+    @Override
+    public Page scan(ScanRequest request) {
+        return store.scan(prefix.stored(request));
+    }
+
+    @Override
+    public OptionalLong count(String table, @Nullable String index, boolean consistent) {
+        return store.count(prefix.stored(table), index, consistent);
+    }
+
+    @Override
+    public OptionalLong count(String table, @Nullable String index, Snapshot snapshot) {
+        return store.count(prefix.stored(table), index, snapshot);
+    }
+
+    @Override
+    public Snapshot openSnapshot(SnapshotRequest request) {
+        Map<String, Set<String>> indexes = new HashMap<>();
+        request.indexes().forEach((table, names) -> indexes.put(prefix.stored(table), names));
+        return store.openSnapshot(new SnapshotRequest(indexes, request.maxAge(), request.lease()));
+    }
+
+    @Override
+    public void renew(Snapshot snapshot) {
+        store.renew(snapshot);
+    }
+
+    @Override
+    public void release(Snapshot snapshot) {
+        store.release(snapshot);
+    }
+
+    @Override
+    public WriteResponse write(WriteRequest request) {
+        return store.write(prefix.stored(request));
+    }
+
+    @Override
+    public BatchWriteResponse batchWrite(BatchWriteRequest request) {
+        BatchWriteResponse response = store.batchWrite(new BatchWriteRequest(
+                request.writes().stream().map(prefix::stored).toList()));
+        return new BatchWriteResponse(
+                response.unprocessed().stream().map(prefix::shown).toList(), response.consumed());
+    }
+
+    @Override
+    public List<WriteOutcome> writeEach(List<WriteRequest> writes) {
+        return store.writeEach(writes.stream().map(prefix::stored).toList());
+    }
+
+    @Override
+    public TransactWriteResponse transactWrite(TransactWriteRequest request) {
+        return store.transactWrite(prefix.stored(request));
+    }
+
+    @Override
+    public Consumed commit(TransactWriteRequest request) {
+        return store.commit(prefix.stored(request));
+    }
+
+    @Override
+    public List<GetResponse> transactGet(TransactGetRequest request) {
+        return store.transactGet(new TransactGetRequest(
+                request.reads().stream().map(prefix::stored).toList()));
+    }
+
+    @Override
+    public TableDescription createTable(TableDefinition definition) {
+        return prefix.shown(store.createTable(prefix.stored(definition)));
+    }
+
+    @Override
+    public TableDescription describeTable(String table) {
+        return prefix.shown(store.describeTable(prefix.stored(table)));
+    }
+
+    @Override
+    public TableDescription describeKeys(String table) {
+        return prefix.shown(store.describeKeys(prefix.stored(table)));
+    }
+
+    @Override
+    public TableDefinition definition(String table) {
+        return prefix.shown(store.definition(prefix.stored(table)));
+    }
+
+    @Override
+    public @Nullable TableDefinition knownDefinition(String table) {
+        TableDefinition known = store.knownDefinition(prefix.stored(table));
+        return known == null ? null : prefix.shown(known);
+    }
+
+    @Override
+    public TableDescription updateTable(TableUpdate update) {
+        return prefix.shown(store.updateTable(prefix.stored(update)));
+    }
+
+    @Override
+    public TimeToLive timeToLive(String table) {
+        return store.timeToLive(prefix.stored(table));
+    }
+
+    @Override
+    public Streams streams() {
+        return new PrefixedStreams(store.streams(), prefix);
+    }
+
+    @Override
+    public Backups backups() {
+        return new PrefixedBackups(store.backups(), prefix);
+    }
+
+    @Override
+    public Capacity capacity() {
+        Capacity capacity = store.capacity();
+        return new Capacity() {
+            @Override
+            public CapacityReport describe(String table) {
+                return capacity.describe(prefix.stored(table));
+            }
+
+            @Override
+            public List<HotKey> hotKeys(String table) {
+                return capacity.hotKeys(prefix.stored(table));
+            }
+        };
+    }
+
+    @Override
+    public void deleteTable(String table) {
+        store.deleteTable(prefix.stored(table));
+    }
+
+    @Override
+    public List<String> listTables() {
+        return store.listTables().stream()
+                .filter(prefix::covers)
+                .map(prefix::shown)
+                .toList();
+    }
+
+    @Override
+    public Capabilities capabilities() {
+        return store.capabilities();
+    }
+
+    @Override
+    public void close() {
+        // The store belongs to the caller that opened it.
+    }
+}

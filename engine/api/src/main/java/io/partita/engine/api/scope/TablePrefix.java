@@ -1,0 +1,142 @@
+package io.partita.engine.api.scope;
+
+import io.partita.engine.api.request.GetRequest;
+import io.partita.engine.api.request.QueryRequest;
+import io.partita.engine.api.request.RangeReads;
+import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.request.TransactWriteRequest;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.table.ColumnDefault;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.TableSchema;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Translates between the names that a client uses and the names in the store. */
+public record TablePrefix(String text) {
+    /** The option of a table whose schema names other tables and sequences without this prefix. */
+    public static final String OPTION = "partita.prefix";
+
+    String stored(String name) {
+        return text + name;
+    }
+
+    boolean covers(String stored) {
+        return stored.startsWith(text) && stored.length() > text.length();
+    }
+
+    String shown(String stored) {
+        return stored.substring(text.length());
+    }
+
+    TableDefinition stored(TableDefinition table) {
+        return table.withName(stored(table.name())).withSchema(stored(table.schema()));
+    }
+
+    TableSchema stored(TableSchema schema) {
+        boolean namesOthers = !schema.rules().isEmpty()
+                || schema.columns().stream().anyMatch(column -> column.byDefault() instanceof ColumnDefault.Identity);
+        Map<String, String> options = new HashMap<>(schema.options());
+        if (namesOthers) {
+            options.putIfAbsent(OPTION, text);
+        }
+        return schema.withOptions(options);
+    }
+
+    TableDefinition shown(TableDefinition table) {
+        Map<String, String> options = new HashMap<>(table.schema().options());
+        TableDefinition named = table.withName(shown(table.name()));
+        return options.remove(OPTION, text) ? named.withSchema(table.schema().withOptions(options)) : named;
+    }
+
+    TableDescription shown(TableDescription table) {
+        return new TableDescription(
+                shown(table.definition()),
+                table.status(),
+                table.version(),
+                table.created(),
+                table.size(),
+                table.indexes(),
+                table.schemaStatus());
+    }
+
+    GetRequest stored(GetRequest read) {
+        return new GetRequest(stored(read.table()), read.key(), read.projection(), read.consistent(), read.snapshot());
+    }
+
+    QueryRequest stored(QueryRequest read) {
+        return new QueryRequest(stored(read.table()), read.index(), read.key(), read.ascending(), read.options());
+    }
+
+    ScanRequest stored(ScanRequest read) {
+        return new ScanRequest(
+                stored(read.table()), read.index(), read.segment(), read.totalSegments(), read.options());
+    }
+
+    WriteRequest stored(WriteRequest write) {
+        return on(stored(write.table()), write);
+    }
+
+    WriteRequest shown(WriteRequest write) {
+        return on(shown(write.table()), write);
+    }
+
+    private static WriteRequest on(String table, WriteRequest write) {
+        if (write instanceof WriteRequest.Put put) {
+            return new WriteRequest.Put(table, put.item(), put.options());
+        } else if (write instanceof WriteRequest.UpdateItem update) {
+            return new WriteRequest.UpdateItem(table, update.key(), update.update(), update.options());
+        } else if (write instanceof WriteRequest.Delete delete) {
+            return new WriteRequest.Delete(table, delete.key(), delete.options());
+        }
+        return new WriteRequest.Check(table, ((WriteRequest.Check) write).key(), write.options());
+    }
+
+    TransactWriteRequest stored(TransactWriteRequest request) {
+        RangeReads reads = request.reads();
+        return new TransactWriteRequest(
+                request.writes().stream().map(this::stored).toList(),
+                request.token(),
+                reads == null
+                        ? null
+                        : new RangeReads(
+                                reads.snapshot(),
+                                reads.queries().stream().map(this::stored).toList(),
+                                reads.scans().stream().map(this::stored).toList()));
+    }
+
+    TableUpdate stored(TableUpdate update) {
+        String table = stored(update.table());
+        if (update instanceof TableUpdate.AddIndex add) {
+            return new TableUpdate.AddIndex(table, add.index(), add.capacity());
+        } else if (update instanceof TableUpdate.DropIndex drop) {
+            return new TableUpdate.DropIndex(table, drop.index());
+        } else if (update instanceof TableUpdate.Truncate) {
+            return new TableUpdate.Truncate(table);
+        } else if (update instanceof TableUpdate.Redefine redefine) {
+            return new TableUpdate.Redefine(table, stored(redefine.name()), redefine.columns(), redefine.tags());
+        } else if (update instanceof TableUpdate.Alter alter) {
+            return new TableUpdate.Alter(
+                    table, stored(alter.name()), stored(alter.schema()), alter.otherTags(), alter.version());
+        }
+        return switched(table, update);
+    }
+
+    private static TableUpdate switched(String table, TableUpdate update) {
+        if (update instanceof TableUpdate.Configure configure) {
+            return new TableUpdate.Configure(table, configure.settings());
+        } else if (update instanceof TableUpdate.SwitchStream stream) {
+            return new TableUpdate.SwitchStream(table, stream.view());
+        } else if (update instanceof TableUpdate.SwitchTimeToLive expiry) {
+            return new TableUpdate.SwitchTimeToLive(table, expiry.attribute(), expiry.isEnabled());
+        } else if (update instanceof TableUpdate.ChangeCapacity capacity) {
+            return new TableUpdate.ChangeCapacity(table, capacity.change());
+        } else if (update instanceof TableUpdate.Scale scale) {
+            return new TableUpdate.Scale(table, scale.dimension(), scale.target());
+        }
+        TableUpdate.SetPolicy policy = (TableUpdate.SetPolicy) update;
+        return new TableUpdate.SetPolicy(table, policy.stream(), policy.text(), policy.expected());
+    }
+}

@@ -1,0 +1,249 @@
+/*
+ * The statements that define tables, indexes, views and sequences, with the spellings of PostgreSQL, H2 and MySQL. The
+ * tree builders reduce all spellings of one thing to one node.
+ */
+parser grammar Definitions;
+
+create
+    : CREATE (createTable | createIndex | createView | createSequence)
+    ;
+
+drop
+    : DROP TABLE ifExists? identifier (COMMA identifier)* ifExists? dependents?
+    | DROP INDEX CONCURRENTLY? ifExists? identifier (ON identifier)? dependents?
+    | DROP (VIEW | SEQUENCE) ifExists? identifier ifExists? dependents?
+    | DROP BACKUP ifExists? STRING
+    ;
+
+dependents
+    : CASCADE CONSTRAINTS?
+    | RESTRICT
+    ;
+
+alter
+    : ALTER TABLE ifExists? ONLY? identifier alteration (COMMA alteration)*
+    | ALTER SEQUENCE ifExists? identifier numbering
+    | ALTER INDEX ifExists? identifier RENAME TO identifier
+    | RENAME TABLE identifier TO identifier
+    ;
+
+comment
+    : COMMENT_WORD ON (TABLE identifier | COLUMN identifier DOT identifier) IS (STRING | NULL)
+    ;
+
+checkTable
+    : CHECK TABLE identifier
+    ;
+
+ifNotExists
+    : IF NOT EXISTS
+    ;
+
+ifExists
+    : IF EXISTS
+    ;
+
+// ---- tables ----
+
+createTable
+    : (CACHED | MEMORY | UNLOGGED)? TABLE ifNotExists? identifier (
+        LPAREN tableElement (COMMA tableElement)* RPAREN (COMMA? foreignOption)* withOptions?
+        | columnNames? withOptions? AS query (WITH NO? DATA)?
+    )
+    ;
+
+tableElement
+    : tableConstraint
+    | indexDeclaration
+    | columnDeclaration
+    ;
+
+withOptions
+    : WITH LPAREN option (COMMA option)* RPAREN
+    ;
+
+option
+    : identifier EQUAL operand
+    ;
+
+foreignOption
+    : AUTO_INCREMENT EQUAL? INTEGER
+    | COMMENT_WORD EQUAL? STRING
+    | DEFAULT? (collation | (ENGINE | ROW_FORMAT | TABLESPACE) EQUAL? identifier)
+    ;
+
+collation
+    : (COLLATE | CHARSET | CHARACTER SET) EQUAL? (identifier (DOT identifier)? | STRING)
+    ;
+
+// ---- columns ----
+
+columnDeclaration
+    : identifier columnType columnConstraint*
+    ;
+
+columnType
+    : ENUM LPAREN STRING (COMMA STRING)* RPAREN
+    | ANY
+    | typeName (LARGE OBJECT)? UNSIGNED?
+    ;
+
+columnConstraint
+    : (CONSTRAINT identifier)? (
+        keyRole
+        | UNIQUE KEY? constraintState*
+        | references
+        | check
+        | NOT? NULL
+        | DEFAULT arithmetic
+        | identity
+    )
+    | (GENERATED ALWAYS)? AS computed=parenthesized identifier?
+    | COMMENT_WORD STRING
+    | ON UPDATE operand
+    | collation
+    ;
+
+keyRole
+    : PARTITION KEY
+    | SORT KEY
+    | PRIMARY KEY
+    ;
+
+identity
+    : GENERATED (ALWAYS | BY DEFAULT) AS IDENTITY (LPAREN numbering RPAREN)?
+    | IDENTITY
+    | AUTO_INCREMENT
+    | AUTOINCREMENT
+    ;
+
+// ---- constraints ----
+
+tableConstraint
+    : (CONSTRAINT ifNotExists? name=identifier?)? (
+        PRIMARY KEY indexMethod? indexColumns indexMethod? constraintState*
+        | UNIQUE (KEY | INDEX)? index=identifier? indexMethod? indexColumns indexMethod? constraintState*
+        | FOREIGN KEY index=identifier? columnNames references
+        | check
+    )
+    ;
+
+check
+    : CHECK parenthesized constraintState*
+    ;
+
+references
+    : REFERENCES identifier columnNames? (MATCH (FULL | identifier))? (ON (DELETE | UPDATE) referentialAction)* constraintState*
+    ;
+
+referentialAction
+    : CASCADE
+    | RESTRICT
+    | NO ACTION
+    | SET (NULL | DEFAULT)
+    ;
+
+constraintState
+    : NOT? (DEFERRABLE | ENFORCED)
+    | INITIALLY identifier
+    | NOT VALID
+    ;
+
+// ---- indexes ----
+
+createIndex
+    : UNIQUE? (GLOBAL | LOCAL)? INDEX CONCURRENTLY? ifNotExists? name=identifier? indexMethod? ON ONLY? table=identifier indexBody where?
+    ;
+
+indexDeclaration
+    : ((GLOBAL | LOCAL)? INDEX | KEY) identifier? indexBody
+    ;
+
+indexBody
+    : indexMethod? indexColumns indexMethod? projection? withOptions?
+    ;
+
+indexMethod
+    : USING identifier
+    ;
+
+indexColumns
+    : LPAREN indexColumn (COMMA indexColumn)* RPAREN
+    ;
+
+// A direction and a class of operators are read as a type, and the length of a prefix as the argument of a call.
+indexColumn
+    : (valueName arguments | identifier | primary) (keyRole | typeName keyRole?)? (ASC | DESC)? (NULLS (FIRST | LAST))?
+    ;
+
+projection
+    : PROJECTION (ALL | KEYS | KEYS_ONLY | INCLUDE columnNames)
+    | INCLUDE columnNames
+    ;
+
+// ---- changes of a table ----
+
+alteration
+    : ADD tableConstraint
+    | ADD indexDeclaration
+    | ADD COLUMN? ifNotExists? (columnDeclaration place? | LPAREN columnDeclaration (COMMA columnDeclaration)* RPAREN)
+    | ALTER INDEX identifier SET LPAREN option (COMMA option)* RPAREN
+    | ALTER COLUMN? identifier columnChange
+    | (MODIFY COLUMN? | CHANGE COLUMN? identifier) columnDeclaration place?
+    | DROP (INDEX | KEY) ifExists? identifier
+    | DROP (PRIMARY KEY | (CONSTRAINT | FOREIGN KEY | CHECK) ifExists? identifier) dependents?
+    | DROP COLUMN? ifExists? identifier dependents?
+    | VALIDATE CONSTRAINT identifier
+    | SET (LPAREN option (COMMA option)* RPAREN | option (COMMA option)*)
+    | RENAME TO identifier
+    | RENAME (CONSTRAINT | INDEX | KEY | COLUMN)? identifier TO identifier
+    | foreignOption+
+    ;
+
+columnChange
+    : SET DEFAULT arithmetic
+    | DROP DEFAULT
+    | (SET | DROP) NOT NULL
+    | SET NULL
+    | ADD identity
+    | DROP IDENTITY ifExists?
+    | RESTART WITH? signedInteger
+    | RENAME TO identifier
+    | (SET DATA)? TYPE columnType collation? (USING expression)?
+    | columnType (NOT? NULL)?
+    ;
+
+place
+    : FIRST
+    | AFTER identifier
+    ;
+
+// ---- views and sequences ----
+
+createView
+    : (OR REPLACE)? VIEW ifNotExists? identifier columnNames? AS query
+    ;
+
+createSequence
+    : SEQUENCE ifNotExists? identifier numbering?
+    ;
+
+numbering
+    : (numberingOption COMMA?)+
+    ;
+
+numberingOption
+    : (START WITH? | INCREMENT BY? | MINVALUE | MAXVALUE | CACHE) signedInteger
+    | RESTART (WITH? signedInteger)?
+    | NO (MINVALUE | MAXVALUE | CACHE | CYCLE)
+    | CYCLE
+    | NOCYCLE
+    | NOCACHE
+    | AS typeWord
+    | OWNED BY identifier (DOT identifier)?
+    | SEQUENCE NAME identifier
+    ;
+
+signedInteger
+    : MINUS? INTEGER
+    ;

@@ -1,0 +1,117 @@
+package io.partita.parser.internal;
+
+import java.util.BitSet;
+import java.util.Set;
+import org.antlr.v4.runtime.Token;
+
+/**
+ * Reduces the tokens that PostgreSQL, H2 and MySQL spell otherwise to those of the grammar: other quotes, the brackets of
+ * arrays, and the one schema that a database has.
+ */
+final class ForeignSpellings {
+    private static final Set<Integer> DEFINING = Set.of(
+            PartitaLexer.CREATE,
+            PartitaLexer.ALTER,
+            PartitaLexer.DROP,
+            PartitaLexer.COMMENT_WORD,
+            PartitaLexer.TRUNCATE,
+            PartitaLexer.RENAME,
+            PartitaLexer.CHECK,
+            PartitaLexer.DESCRIBE,
+            PartitaLexer.SHOW);
+    private static final Set<Integer> BEFORE_TABLE = Set.of(
+            PartitaLexer.FROM,
+            PartitaLexer.JOIN,
+            PartitaLexer.INTO,
+            PartitaLexer.UPDATE,
+            PartitaLexer.USING,
+            PartitaLexer.FOR);
+
+    private final TokenList tokens;
+    private final BitSet dropped = new BitSet();
+
+    private ForeignSpellings(TokenList tokens) {
+        this.tokens = tokens;
+    }
+
+    static TokenList reduce(TokenList tokens) {
+        return new ForeignSpellings(tokens).reduce();
+    }
+
+    private TokenList reduce() {
+        boolean namesSchema = false;
+        for (int at = 0; at < tokens.size(); at++) {
+            switch (tokens.type(at)) {
+                case PartitaLexer.NATIONAL_STRING, PartitaLexer.ESCAPED_STRING ->
+                    tokens.setType(at, PartitaLexer.STRING);
+                case PartitaLexer.BACKQUOTED_NAME -> tokens.setType(at, PartitaLexer.QUOTED_NAME);
+                case PartitaLexer.DOT ->
+                    namesSchema |= BEFORE_TABLE.contains(tokens.type(at - 2)) && isName(at - 1, "public");
+                default -> {}
+            }
+        }
+        boolean isDefinition = DEFINING.contains(tokens.type(0));
+        for (int at = 0; at < tokens.size(); at++) {
+            int type = tokens.type(at);
+            isDefinition &= type != PartitaLexer.SELECT;
+            if (type == PartitaLexer.DOT) {
+                dropSchema(at, isDefinition || namesSchema);
+            } else if (type == PartitaLexer.LBRACKET) {
+                reduceArray(at, isDefinition);
+            }
+        }
+        return dropped.isEmpty() ? tokens : tokens.without(dropped);
+    }
+
+    /** Elsewhere {@code public.a} is a path into an attribute. No path ends in a call. */
+    private void dropSchema(int dot, boolean isCertain) {
+        boolean isCall = tokens.type(dot + 2) == PartitaLexer.LPAREN;
+        if ((isCertain || isCall)
+                && tokens.type(dot - 2) != PartitaLexer.DOT
+                && (isName(dot - 1, "public") || isName(dot - 1, "pg_catalog"))) {
+            dropped.set(dot - 1, dot + 1);
+        }
+    }
+
+    /** In a query, {@code array[0]} and {@code array['a']} are paths. */
+    private void reduceArray(int bracket, boolean isDefinition) {
+        int before = tokens.type(bracket - 1);
+        if (before == PartitaLexer.IDENTIFIER
+                && isName(bracket - 1, "array")
+                && tokens.type(bracket - 2) != PartitaLexer.DOT) {
+            if (isDefinition || tokens.type(bracket + 2) != PartitaLexer.RBRACKET) {
+                dropped.set(bracket - 1);
+            }
+        } else if (tokens.type(bracket + 1) == PartitaLexer.RBRACKET && endsType(before)) {
+            tokens.setType(bracket, PartitaLexer.ARRAY_BRACKETS);
+            dropped.set(bracket + 1);
+        }
+    }
+
+    /** After any other word, {@code []} is an empty list. */
+    private static boolean endsType(int type) {
+        return switch (type) {
+            case PartitaLexer.IDENTIFIER,
+                    PartitaLexer.RPAREN,
+                    PartitaLexer.TEXT,
+                    PartitaLexer.VARYING,
+                    PartitaLexer.PRECISION,
+                    PartitaLexer.JSON,
+                    PartitaLexer.DATE,
+                    PartitaLexer.TIMESTAMP,
+                    PartitaLexer.ZONE -> true;
+            default -> false;
+        };
+    }
+
+    private boolean isName(int at, String name) {
+        int type = tokens.type(at);
+        if (type != PartitaLexer.IDENTIFIER && type != PartitaLexer.QUOTED_NAME) {
+            return false;
+        }
+        Token token = tokens.get(at);
+        int quotes = type == PartitaLexer.QUOTED_NAME ? 1 : 0;
+        return token.getStopIndex() - token.getStartIndex() + 1 == name.length() + 2 * quotes
+                && token.getText().regionMatches(true, quotes, name, 0, name.length());
+    }
+}

@@ -1,0 +1,121 @@
+package io.partita.parser.internal;
+
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Position;
+import io.partita.parser.syntax.Statement.CreateIndex;
+import io.partita.parser.syntax.Statement.IndexColumn;
+import io.partita.parser.syntax.Statement.IndexDeclaration;
+import io.partita.parser.syntax.Statement.IndexKind;
+import io.partita.parser.syntax.Statement.ProjectionClause;
+import io.partita.parser.syntax.Statement.ProjectionKind;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.antlr.v4.runtime.ParserRuleContext;
+import org.antlr.v4.runtime.Token;
+import org.antlr.v4.runtime.tree.TerminalNode;
+import org.jspecify.annotations.Nullable;
+
+/** Indexes. What only chooses among structures that find the same rows leaves no trace: directions, methods, prefixes. */
+final class IndexBuilder {
+    private static final Set<String> DIRECTIONS = Set.of("ASC", "DESC");
+    private static final Set<String> METHODS = Set.of("BTREE", "HASH", "BRIN");
+
+    private final Source source;
+    private final Builders builders;
+
+    IndexBuilder(Source source, Builders builders) {
+        this.source = source;
+        this.builders = builders;
+    }
+
+    IndexDeclaration declaration(PartitaParser.IndexDeclarationContext context) {
+        return index(context.start, context.identifier(), context.indexBody(), null, context);
+    }
+
+    CreateIndex create(PartitaParser.CreateIndexContext context, Position position) {
+        boolean unique = context.UNIQUE() != null;
+        Optional.ofNullable(context.indexMethod()).ifPresent(this::checkMethod);
+        Token kind = ((TerminalNode) context.getChild(unique ? 1 : 0)).getSymbol();
+        return new CreateIndex(
+                unique,
+                context.ifNotExists() != null,
+                builders.names().name(context.table),
+                index(kind, context.name, context.indexBody(), context.where(), context),
+                position);
+    }
+
+    private IndexDeclaration index(
+            Token first,
+            PartitaParser.@Nullable IdentifierContext name,
+            PartitaParser.IndexBodyContext body,
+            PartitaParser.@Nullable WhereContext where,
+            ParserRuleContext whole) {
+        body.indexMethod().forEach(this::checkMethod);
+        IndexKind kind = switch (first.getType()) {
+            case PartitaParser.GLOBAL -> IndexKind.GLOBAL;
+            case PartitaParser.LOCAL -> IndexKind.LOCAL;
+            default -> IndexKind.DEFAULT;
+        };
+        return new IndexDeclaration(
+                kind,
+                Optional.ofNullable(name).map(builders.names()::name),
+                body.indexColumns().indexColumn().stream().map(this::column).toList(),
+                Optional.ofNullable(body.projection()).flatMap(this::projection),
+                builders.definitions().options(body.withOptions()),
+                builders.queries().where(where),
+                source.position(whole));
+    }
+
+    void checkMethod(PartitaParser.IndexMethodContext context) {
+        String method =
+                Words.upperCase(builders.names().name(context.identifier()).text());
+        if (!METHODS.contains(method)) {
+            throw source.failure(
+                    context.stop,
+                    "the index method " + method
+                            + " is not supported; there are BTREE, HASH and BRIN, which find values and ranges. Leave the index out");
+        }
+    }
+
+    IndexColumn column(PartitaParser.IndexColumnContext context) {
+        return new IndexColumn(
+                value(context),
+                Optional.ofNullable(context.typeName())
+                        .map(builders.names()::type)
+                        .filter(type -> !DIRECTIONS.contains(type.name())
+                                && !type.name().endsWith("_OPS")),
+                Optional.ofNullable(context.keyRole()).map(ColumnBuilder::keyRole),
+                source.position(context));
+    }
+
+    private Expression value(PartitaParser.IndexColumnContext context) {
+        if (context.primary() != null) {
+            return builders.expressions().primary(context.primary());
+        } else if (context.arguments() != null) {
+            Expression.FunctionCall call = builders.calls().call(context.valueName(), context.arguments());
+            boolean isPrefix =
+                    call.arguments().size() == 1 && call.arguments().get(0) instanceof Expression.NumberLiteral;
+            if (!isPrefix) {
+                return call;
+            }
+        }
+        Identifier name = builders.names().name(context.start);
+        return new Expression.PathExpression(name, List.of(), name.position());
+    }
+
+    /** PostgreSQL's INCLUDE is met by an index that holds all attributes. */
+    private Optional<ProjectionClause> projection(PartitaParser.ProjectionContext context) {
+        if (context.PROJECTION() == null) {
+            return Optional.empty();
+        }
+        Token kind = ((TerminalNode) context.getChild(1)).getSymbol();
+        return Optional.of(new ProjectionClause(
+                kind.getType() == PartitaParser.KEYS_ONLY
+                        ? ProjectionKind.KEYS
+                        : ProjectionKind.valueOf(ExpectationNames.word(kind.getType())),
+                builders.names().optionalColumns(context.columnNames()),
+                source.position(context)));
+    }
+}

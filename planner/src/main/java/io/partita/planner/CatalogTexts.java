@@ -1,0 +1,24 @@
+package io.partita.planner;
+
+import io.partita.planner.bind.ViewDefinitionBinder;
+import io.partita.planner.bind.write.DefaultBinder;
+import io.partita.planner.execute.StoredTexts;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.column.RowDefaults;
+import io.partita.planner.model.session.SessionOptions;
+import java.util.List;
+
+/** Binds the SQL text that a catalog keeps, when an execution asks for it. */
+public record CatalogTexts(SqlCatalog catalog) implements StoredTexts {
+    @Override
+    public List<String> tablesOf(View view) {
+        return ViewDefinitionBinder.tables(view, catalog);
+    }
+
+    @Override
+    public RowDefaults defaultsOf(SqlTable table) {
+        return DefaultBinder.of(table, catalog, SessionOptions.DEFAULT);
+    }
+}

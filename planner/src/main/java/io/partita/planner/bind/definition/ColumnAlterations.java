@@ -1,0 +1,359 @@
+package io.partita.planner.bind.definition;
+
+import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.table.ColumnDefault;
+import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.engine.api.table.ColumnDefinition.Nullability;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.KeySchema;
+import io.partita.parser.syntax.Alteration;
+import io.partita.parser.syntax.ConstraintClause;
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Position;
+import io.partita.parser.syntax.Statement;
+import io.partita.parser.syntax.Statement.ColumnDeclaration;
+import io.partita.parser.syntax.TypeName;
+import io.partita.planner.bind.definition.TableDraft.Slot;
+import io.partita.planner.bind.expression.ExpressionBinder;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.TableTraits;
+import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.expression.Hidden;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.Execution;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Adds, drops, renames and redeclares the columns of a draft. */
+final class ColumnAlterations {
+    private final TableDraft draft;
+    private final ColumnBinder binder;
+    private final ConstraintAlterations constraints;
+    private final IndexAlterations indexes;
+
+    /** The columns that the statement has dropped, by name. */
+    private final Map<String, Slot> dropped = new HashMap<>();
+
+    ColumnAlterations(TableDraft draft, ConstraintAlterations constraints, IndexAlterations indexes) {
+        this.draft = draft;
+        this.binder = new ColumnBinder(draft.binding);
+        this.constraints = constraints;
+        this.indexes = indexes;
+    }
+
+    /** Declares a column without its key and its constraints. One that the statement has dropped keeps its values. */
+    Slot declare(ColumnDeclaration column) {
+        checkFree(column.name());
+        Slot former = dropped.remove(column.name().text());
+        Slot slot = new Slot(binder.bind(column), former == null ? null : former.origin);
+        draft.columns.add(slot);
+        column.defaultValue().ifPresent(value -> slot.filled = binder.value(value));
+        slot.becomesRequired = column.notNull() && draft.isSqlTable();
+        takeClauses(slot, column);
+        return slot;
+    }
+
+    private void checkFree(Identifier name) {
+        if (draft.slot(name.text()).isPresent()
+                || (draft.before != null
+                        && draft.isSqlTable()
+                        && draft.find(name).isPresent())) {
+            throw Refusal.twice("column", name);
+        } else if (Hidden.isName(name.text())) {
+            throw Refusal.invalid(
+                    "names that begin with " + Hidden.PREFIX + " belong to the driver; choose another name",
+                    name.position());
+        }
+    }
+
+    private void takeClauses(Slot slot, ColumnDeclaration column) {
+        column.identity().ifPresent(identity -> addIdentity(slot, identity));
+        column.collations().forEach(collation -> draft.binding.warnWithoutEffect(collation.text()));
+        draft.stamped.remove(slot.name());
+        if (column.stampsUpdates()) {
+            draft.stamped.add(slot.name());
+        }
+    }
+
+    void add(Alteration.AddColumn add) {
+        ColumnDeclaration column = add.column();
+        if (add.ifNotExists() && draft.find(column.name()).isPresent()) {
+            return;
+        }
+        Slot slot = declare(column);
+        keyAttribute(slot.name())
+                .filter(key -> key.type() != slot.definition.type())
+                .ifPresent(key -> {
+                    throw Refusal.invalid(
+                            slot.name() + " is a " + key.type().words() + " in a key of the table",
+                            column.type().position());
+                });
+        finish(slot, column, add.place());
+    }
+
+    private void finish(Slot slot, ColumnDeclaration column, Optional<Alteration.Place> place) {
+        place.ifPresent(given -> {
+            draft.columns.remove(slot);
+            draft.columns.add(
+                    given.after()
+                            .map(other -> draft.columns.indexOf(draft.existing(other)) + 1)
+                            .orElse(0),
+                    slot);
+        });
+        if (column.key().filter(role -> role != Statement.KeyRole.PRIMARY_KEY).isPresent()) {
+            throw ConstraintAlterations.fixedKey(draft, column.position());
+        } else if (column.key().isPresent()) {
+            constraints.add(new ConstraintClause(
+                    Optional.empty(),
+                    new ConstraintClause.Primary(List.of(column.name())),
+                    true,
+                    true,
+                    column.position()));
+        }
+        column.constraints().forEach(constraints::add);
+    }
+
+    /** A key attribute that is no declared column of a SQL table stays as it is. */
+    private Optional<KeySchema.KeyAttribute> keyAttribute(String column) {
+        Stream<KeySchema> keys = Stream.concat(
+                draft.isSqlTable()
+                        ? Stream.empty()
+                        : Stream.of(draft.before.definition().key()),
+                draft.indexes.stream().map(IndexDefinition::key));
+        return keys.flatMap(key -> key.attributes().stream())
+                .filter(attribute -> attribute.name().equals(column))
+                .findFirst();
+    }
+
+    void drop(Alteration.DropColumn drop, boolean isDeclaredAgain) {
+        if (drop.ifExists() && draft.find(drop.column()).isEmpty()) {
+            return;
+        }
+        Slot slot = draft.existing(drop.column(), "; an attribute of the items goes with UPDATE .. REMOVE");
+        if ((!draft.isSqlTable() || isDeclaredAgain)
+                && (keyAttribute(slot.name()).isPresent() || draft.key.contains(slot.name()))) {
+            throw Refusal.invalid(
+                    "column " + slot.name() + " is in a key of the table or of one of its indexes",
+                    drop.column().position());
+        } else if (draft.isSqlTable() && draft.columns.size() == 1) {
+            throw Refusal.invalid(
+                    "a table needs a column; DROP TABLE drops this one",
+                    drop.column().position());
+        }
+        if (!isDeclaredAgain) {
+            checkUnused(slot, drop.column());
+            constraints.dropThoseOf(slot.name(), drop.cascades(), drop.position());
+            indexes.dropThoseOf(slot.name());
+            if (!draft.isSqlTable()) {
+                draft.binding
+                        .warnings()
+                        .add(new Execution.Warning(
+                                Execution.Warning.HIDDEN_ATTRIBUTE,
+                                "the items keep their values of " + slot.name() + "; UPDATE " + draft.name + " REMOVE "
+                                        + RuleText.ofName(slot.name()) + " removes them"));
+            }
+        }
+        dropIdentity(slot);
+        draft.stamped.remove(slot.name());
+        draft.columns.remove(slot);
+        dropped.put(slot.name(), slot);
+    }
+
+    /** Expiry and views name a column by its text, and do not follow it. */
+    private void checkUnused(Slot slot, Identifier name) {
+        SqlCatalog catalog = draft.binding.catalog();
+        if (slot.origin == null) {
+            return;
+        } else if (DefinedNames.ifPermitted(
+                        () -> catalog.timeToLive(draft.before.name()).attribute())
+                .anyMatch(slot.origin::equals)) {
+            throw Refusal.invalid(
+                    "rows expire by " + slot.origin + "; first run ALTER TABLE .. SET (ttl = NULL)", name.position());
+        }
+        Pattern word = Pattern.compile("(?i)(?<!\\w)" + Pattern.quote(slot.origin) + "(?!\\w)");
+        DefinedNames.ifPermitted(catalog::views)
+                .flatMap(views -> views.values().stream())
+                .filter(view -> view.tables().contains(draft.before.name())
+                        && word.matcher(view.query()).find())
+                .forEach(view -> draft.binding
+                        .warnings()
+                        .add(new Execution.Warning(
+                                Execution.Warning.VIEW_AFFECTED,
+                                "the view \"" + view.name() + "\" names " + slot.origin
+                                        + "; replace it with CREATE OR REPLACE VIEW")));
+    }
+
+    void rename(Identifier column, Identifier name) {
+        Slot slot = draft.existing(column);
+        String former = slot.name();
+        if (former.equals(name.text())) {
+            return;
+        } else if (!former.equalsIgnoreCase(name.text())
+                || draft.slot(name.text()).isPresent()) {
+            checkFree(name);
+        }
+        if (!draft.isSqlTable() && draft.key.contains(former)) {
+            throw ConstraintAlterations.fixedKey(draft, column.position());
+        }
+        checkUnused(slot, column);
+        ColumnDefinition old = slot.definition;
+        slot.definition = new ColumnDefinition(
+                name.text(), old.type(), old.typeName(), old.nullability(), old.byDefault(), old.comment());
+        UnaryOperator<String> names = each -> each.equals(former) ? name.text() : each;
+        draft.key = draft.key.stream().map(names).toList();
+        draft.stamped.replaceAll(names);
+        constraints.follow(names);
+        indexes.follow(names);
+    }
+
+    void changeType(Identifier column, TypeName type, Optional<Expression> using) {
+        Slot slot = draft.existing(column);
+        ColumnDefinition old = slot.definition;
+        ColumnDefinition changed = binder.retyped(old, type);
+        if (using.isEmpty() && ColumnBinder.widens(old, changed)) {
+            slot.definition = changed;
+            return;
+        } else if (!draft.isSqlTable() && draft.key.contains(slot.name())) {
+            throw ConstraintAlterations.fixedKey(draft, column.position());
+        } else if (old.byDefault() instanceof ColumnDefault.Identity && changed.type() != AttributeType.N) {
+            throw Refusal.invalid(
+                    "an identity column has a type of numbers; first run ALTER COLUMN .. DROP IDENTITY",
+                    type.position());
+        } else if (old.byDefault() instanceof ColumnDefault.Value value) {
+            binder.checkDefault(changed, value, type.position());
+        }
+        slot.definition = changed;
+        ExpressionBinder values =
+                new ExpressionBinder(draft.binding.fixed(), new ColumnScope(draft.name, draft.before.columns()));
+        slot.computed = using.map(values::bind)
+                .orElse(
+                        slot.computed != null || slot.origin == null
+                                ? slot.computed
+                                : new Scalar.Attribute(Path.of(slot.origin)));
+        constraints.rebuildThoseOf(slot.name());
+        indexes.layOutAgain(slot.name());
+    }
+
+    /** The column keeps its identity if it is declared with one again. */
+    void redeclare(Alteration.RedeclareColumn change) {
+        ColumnDeclaration column = change.declaration();
+        Slot slot = draft.existing(change.column());
+        if (!column.name().equals(change.column())) {
+            rename(change.column(), column.name());
+        }
+        Identifier name = new Identifier(slot.name(), true, column.name().position());
+        ColumnDefinition declared = binder.bind(column);
+        boolean keepsIdentity =
+                column.identity().isPresent() && slot.definition.byDefault() instanceof ColumnDefault.Identity;
+        if (!keepsIdentity) {
+            dropIdentity(slot);
+            slot.definition = slot.definition.withDefault(null);
+        }
+        changeType(name, column.type(), Optional.empty());
+        setNotNull(name, column.notNull() || column.identity().isPresent() || draft.key.contains(slot.name()));
+        slot.definition = slot.definition.withComment(declared.comment());
+        if (!keepsIdentity) {
+            slot.definition = slot.definition.withDefault(declared.byDefault());
+            takeClauses(slot, column);
+        }
+        finish(slot, column, change.place());
+    }
+
+    void setDefault(Identifier column, Optional<Expression> value) {
+        Slot slot = draft.existing(column);
+        if (slot.definition.byDefault() instanceof ColumnDefault.Identity identity) {
+            // The sequence of a SERIAL column stays, and a new default may name it.
+            draft.sequences.add(identity.sequence());
+            draft.options.remove(TableTraits.AUTO_INCREMENT_TAG);
+        }
+        slot.definition = value.map(given -> binder.withDefault(slot.definition, given))
+                .orElseGet(() -> slot.definition.withDefault(null));
+    }
+
+    void setNotNull(Identifier column, boolean notNull) {
+        Slot slot = draft.existing(column);
+        if (notNull) {
+            slot.becomesRequired |= !draft.key.contains(slot.name()) && (!slot.isRequired() || !draft.isSqlTable());
+            slot.definition = slot.definition.withNullability(Nullability.NOT_NULL);
+        } else if (draft.key.contains(slot.name()) || slot.definition.byDefault() instanceof ColumnDefault.Identity) {
+            throw Refusal.invalid(
+                    "column " + slot.name()
+                            + (draft.key.contains(slot.name()) ? " is in the key" : " is an identity column")
+                            + ", and so never NULL",
+                    column.position());
+        } else if (slot.isRequired()) {
+            slot.becomesRequired = false;
+            slot.definition = slot.definition.withNullability(Nullability.NULLABLE);
+            indexes.layOutAgain(slot.name());
+        }
+    }
+
+    void setIdentity(Identifier column, Optional<Statement.Identity> identity) {
+        Slot slot = draft.existing(column);
+        identity.ifPresentOrElse(given -> addIdentity(slot, given), () -> dropIdentity(slot));
+    }
+
+    private void addIdentity(Slot slot, Statement.Identity identity) {
+        if (slot.definition.type() != AttributeType.N || slot.definition.byDefault() instanceof ColumnDefault.Value) {
+            throw Refusal.invalid(
+                    "an identity column has a type of numbers, such as BIGINT, and no DEFAULT", identity.position());
+        } else if (identity().isPresent()) {
+            throw Refusal.invalid("a table has at most one identity column", identity.position());
+        }
+        String name = identity.numbering().name().map(Identifier::text).orElse(draft.name + "_" + slot.name() + "_seq");
+        draft.newSequence = SequenceBinder.sequence(name, identity.numbering());
+        slot.becomesRequired |= slot.origin != null && !slot.isRequired() && !draft.key.contains(slot.name());
+        slot.definition = slot.definition
+                .withNullability(Nullability.NOT_NULL)
+                .withDefault(new ColumnDefault.Identity(identity.generation() == Statement.Generation.ALWAYS, name));
+        if (identity.generation() == Statement.Generation.AUTO_INCREMENT) {
+            draft.options.put(TableTraits.AUTO_INCREMENT_TAG, "true");
+        }
+    }
+
+    private void dropIdentity(Slot slot) {
+        if (slot.definition.byDefault() instanceof ColumnDefault.Identity identity) {
+            slot.definition = slot.definition.withDefault(null);
+            draft.options.remove(TableTraits.AUTO_INCREMENT_TAG);
+            if (draft.newSequence == null) {
+                draft.following.add(new Plan.DroppingSequence(identity.sequence(), true));
+            }
+            draft.newSequence = null;
+        }
+    }
+
+    private Optional<Slot> identity() {
+        return draft.columns.stream()
+                .filter(slot -> slot.definition.byDefault() instanceof ColumnDefault.Identity)
+                .findFirst();
+    }
+
+    /** Sets the next number of a column, or without one that of the identity column. */
+    void restart(Optional<Identifier> column, long next, Position position) {
+        Slot slot = column.map(draft::existing).or(this::identity).orElse(null);
+        if (slot == null || !(slot.definition.byDefault() instanceof ColumnDefault.Identity identity)) {
+            throw Refusal.invalid(
+                    "only an identity column has a next number; for a sequence, write ALTER SEQUENCE .. RESTART WITH",
+                    position);
+        } else if (draft.newSequence != null) {
+            draft.newSequence = draft.newSequence.at(next, false);
+        } else {
+            draft.following.add(new Plan.ChangingSequence(
+                    identity.sequence(), false, Statement.Numbering.restarting(Optional.of(next), position)));
+        }
+    }
+
+    void comment(Identifier column, @Nullable String text) {
+        Slot slot = draft.existing(column);
+        slot.definition = slot.definition.withComment(text);
+    }
+}

@@ -1,0 +1,426 @@
+package io.partita.planner.bind.definition;
+
+import io.partita.engine.api.Capabilities;
+import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.parser.syntax.Alteration;
+import io.partita.parser.syntax.ConstraintClause;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Position;
+import io.partita.parser.syntax.Statement;
+import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.NameMatch;
+import io.partita.planner.model.catalog.TableKeys;
+import io.partita.planner.model.catalog.TableTraits;
+import io.partita.planner.model.constraint.PendingChange.Follower;
+import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Adds, drops and renames the constraints of a draft, its primary key among them. */
+final class ConstraintAlterations {
+    private final TableDraft draft;
+    private final IndexAlterations indexes;
+
+    ConstraintAlterations(TableDraft draft, IndexAlterations indexes) {
+        this.draft = draft;
+        this.indexes = indexes;
+    }
+
+    static QueryException fixedKey(TableDraft draft, Position position) {
+        return Refusal.invalid(
+                "the key of a document table does not change; make another table and INSERT INTO it SELECT * FROM "
+                        + draft.name,
+                position);
+    }
+
+    /** The name that a constraint or a unique index has, or null. */
+    @Nullable
+    String find(Identifier name) {
+        return NameMatch.of(
+                        name,
+                        Stream.concat(
+                                        draft.constraints.stream().map(TableConstraint::name),
+                                        hasDeclaredKey() ? Stream.of(draft.keyName()) : Stream.empty())
+                                .toList())
+                .found();
+    }
+
+    private boolean hasDeclaredKey() {
+        return !draft.key.isEmpty() && !draft.options.containsKey(TableTraits.IMPLIED_KEY_TAG);
+    }
+
+    void add(ConstraintClause clause) {
+        ConstraintClause.Rule rule = clause.rule();
+        if (rule instanceof ConstraintClause.Primary primary) {
+            addKey(clause, primary.columns());
+            return;
+        }
+        clause.name().filter(name -> find(name) != null).ifPresent(name -> {
+            throw Refusal.twice("constraint", name);
+        });
+        if (rule instanceof ConstraintClause.Unique unique) {
+            List<String> columns = names(unique.columns());
+            add(
+                    new TableConstraint.Unique(
+                            name(clause, columns, "key"),
+                            clause.isEnforced(),
+                            0,
+                            columns.stream().map(RuleText::ofName).toList(),
+                            null,
+                            false),
+                    true,
+                    clause.position());
+        } else if (rule instanceof ConstraintClause.Check check) {
+            String text = draft.text(check.condition(), true, false);
+            Set<String> columns = RuleText.columns(text);
+            add(
+                    new TableConstraint.Check(
+                            name(clause, columns.size() == 1 ? columns : Set.of(), "check"), clause.isEnforced(), text),
+                    clause.checksRows(),
+                    clause.position());
+        } else {
+            add(foreignKey(clause, (ConstraintClause.References) rule), clause.checksRows(), clause.position());
+        }
+    }
+
+    private String name(ConstraintClause clause, Collection<String> columns, String suffix) {
+        return clause.name().map(Identifier::text).orElseGet(() -> draft.freeName(columns, suffix));
+    }
+
+    /** The constraint of a unique index. */
+    void addUnique(String name, Statement.IndexDeclaration index) {
+        add(
+                new TableConstraint.Unique(
+                        name,
+                        true,
+                        0,
+                        indexes.parts(index),
+                        index.where()
+                                .map(where -> draft.text(where, true, true))
+                                .orElse(null),
+                        true),
+                true,
+                index.position());
+    }
+
+    private void add(TableConstraint constraint, boolean checksRows, Position position) {
+        if (!draft.keepsRules()
+                && constraint instanceof TableConstraint.Unique unique
+                && !DraftResult.needsGuards(draft, unique)) {
+            return;
+        }
+        Capabilities store = draft.binding.catalog().capabilities();
+        if (!store.transactions() && DraftResult.needsGuards(draft, constraint)) {
+            throw new QueryException(
+                    QueryErrorCode.TRANSACTION_REFUSED,
+                    store.endpoint() + " has no transactions, so it cannot enforce the constraint " + constraint.name()
+                            + "; add NOT ENFORCED, or leave it out",
+                    position);
+        }
+        draft.constraints.add(constraint);
+        if (checksRows && constraint.isEnforced()) {
+            draft.checked.add(constraint.name());
+        }
+    }
+
+    private List<String> names(List<Identifier> columns) {
+        List<String> names = new ArrayList<>();
+        for (Identifier column : columns) {
+            String name = draft.isSqlTable()
+                    ? draft.existing(column).name()
+                    : draft.scope().name(column);
+            if (names.contains(name)) {
+                throw Refusal.twice("key column", column);
+            }
+            draft.slot(name)
+                    .filter(slot -> !slot.isPackable())
+                    .ifPresent(slot -> KeyAttributes.of(name, slot.definition.type(), column.position()));
+            names.add(name);
+        }
+        return names;
+    }
+
+    /** Naming the key that the table has changes nothing but its name. */
+    private void addKey(ConstraintClause clause, List<Identifier> written) {
+        List<String> columns = names(written);
+        if (!clause.isEnforced() || columns.size() > KeyLayout.MOST_COLUMNS) {
+            throw Refusal.invalid(
+                    clause.isEnforced()
+                            ? "a primary key has at most " + KeyLayout.MOST_COLUMNS + " columns, not " + columns.size()
+                            : "a primary key is always enforced",
+                    clause.position());
+        } else if (!Set.copyOf(columns).equals(Set.copyOf(draft.key))) {
+            if (!draft.isSqlTable()) {
+                throw fixedKey(draft, clause.position());
+            } else if (hasDeclaredKey()) {
+                throw Refusal.invalid(
+                        "the table has the primary key (" + String.join(", ", draft.key) + ") already"
+                                + (draft.before == null ? "" : "; put DROP PRIMARY KEY before this clause"),
+                        clause.position());
+            }
+            setKey(columns, false, clause.position());
+        }
+        draft.options.remove(TableTraits.IMPLIED_KEY_TAG);
+        clause.name().ifPresent(name -> nameKey(name.text()));
+    }
+
+    void nameKey(String name) {
+        draft.options.remove(TableTraits.KEY_NAME_TAG);
+        if (!name.equals(draft.keyName())) {
+            draft.options.put(TableTraits.KEY_NAME_TAG, TableKeys.tagOfKeyName(name));
+        }
+    }
+
+    /** The columns of a declared key stay NOT NULL without it. */
+    private void setKey(List<String> columns, boolean cascades, Position position) {
+        List<String> former = draft.key;
+        boolean wasDeclared = hasDeclaredKey();
+        draft.key = columns;
+        dropUnsupported(cascades, position);
+        if (draft.before != null) {
+            former.stream()
+                    .filter(column -> wasDeclared)
+                    .forEach(column -> draft.slot(column)
+                            .ifPresent(slot -> slot.definition =
+                                    slot.definition.withNullability(ColumnDefinition.Nullability.NOT_NULL)));
+            columns.forEach(column -> draft.slot(column).orElseThrow().becomesRequired = true);
+            former.forEach(indexes::layOutAgain);
+        }
+        draft.options.remove(TableTraits.IMPLIED_KEY_TAG);
+        draft.options.remove(TableTraits.KEY_NAME_TAG);
+    }
+
+    private ForeignKey foreignKey(ConstraintClause clause, ConstraintClause.References rule) {
+        List<String> columns = names(rule.columns());
+        TableDraft parent = isOwn(rule.table())
+                ? draft
+                : new TableDraft(
+                        draft.binding,
+                        DefinitionBinder.current(
+                                draft.binding, draft.binding.catalog().table(rule.table())));
+        List<String> referenced = rule.referenced().isEmpty()
+                ? parent.key
+                : rule.referenced().stream().map(parent.scope()::name).toList();
+        if (referenced.size() != columns.size() || !isUnique(parent, referenced)) {
+            throw Refusal.invalid(
+                    referenced.isEmpty()
+                            ? "the table " + parent.name + " has no primary key; name its unique columns"
+                            : referenced.size() != columns.size()
+                                    ? "the foreign key has " + columns.size() + " columns, and refers to "
+                                            + referenced.size()
+                                    : "(" + String.join(", ", referenced) + ") is neither the primary key of "
+                                            + parent.name + " nor unique there; add a UNIQUE constraint first",
+                    rule.table().position());
+        }
+        ForeignKey key = new ForeignKey(
+                name(clause, columns, "fkey"),
+                clause.isEnforced(),
+                0,
+                columns,
+                parent.name,
+                referenced,
+                rule.onDelete(),
+                rule.onUpdate(),
+                true);
+        checkTypes(key, draft.scope(), parent.scope(), clause.position());
+        return key;
+    }
+
+    private boolean isOwn(Identifier table) {
+        String own = draft.before == null ? draft.name : draft.before.name();
+        return table.text().equals(own)
+                || (!table.quoted()
+                        && table.text().equalsIgnoreCase(own)
+                        && !draft.binding.catalog().hasTable(table.text()));
+    }
+
+    private static boolean isUnique(TableDraft table, List<String> columns) {
+        Set<String> parts = columns.stream().map(RuleText::ofName).collect(Collectors.toSet());
+        return (!table.key.isEmpty() && Set.copyOf(columns).equals(Set.copyOf(table.key)))
+                || table.constraints.stream()
+                        .anyMatch(each -> each instanceof TableConstraint.Unique unique
+                                && unique.isEnforced()
+                                && unique.condition() == null
+                                && Set.copyOf(unique.parts()).equals(parts));
+    }
+
+    /** @throws QueryException TYPE_MISMATCH if no value of a column could equal one of the column that it refers to */
+    static void checkTypes(ForeignKey key, ColumnScope child, ColumnScope parent, Position position) {
+        for (int i = 0; i < key.columns().size(); i++) {
+            Column own = child.column(key.columns().get(i)).orElseThrow();
+            Column other = parent.column(key.referenced().get(i)).orElseThrow();
+            if (own.type().stored() != other.type().stored()) {
+                throw new QueryException(
+                        QueryErrorCode.TYPE_MISMATCH,
+                        "the foreign key " + key.name() + " compares " + own.name() + ", which is " + own.declaredType()
+                                + ", with " + other.name() + ", which is " + other.declaredType()
+                                + "; give them one type",
+                        position);
+            }
+        }
+    }
+
+    void drop(Alteration.DropConstraint drop) {
+        String name = drop.name().map(this::find).orElse(null);
+        boolean isKey =
+                drop.name().isEmpty() ? !draft.key.isEmpty() : draft.keyName().equals(name) && hasDeclaredKey();
+        if (isKey && !draft.isSqlTable()) {
+            throw fixedKey(draft, drop.position());
+        } else if (isKey) {
+            setKey(List.of(), drop.cascades(), drop.position());
+        } else if (name != null) {
+            remove(name, drop.cascades(), drop.position());
+        } else if (!drop.ifExists()) {
+            throw unknown(drop.name().map(Identifier::text).orElse("PRIMARY KEY"), drop.position());
+        }
+    }
+
+    private QueryException unknown(String name, Position position) {
+        return new QueryException(
+                QueryErrorCode.UNKNOWN_INDEX,
+                "the table " + draft.name + " has no constraint " + name + "; SHOW CREATE TABLE lists them",
+                position);
+    }
+
+    /** A key that a unique constraint has implied goes with it. */
+    void remove(String name, boolean cascades, Position position) {
+        TableConstraint removed = draft.constraints.stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+        draft.constraints.remove(removed);
+        draft.checked.remove(name);
+        if (removed instanceof TableConstraint.Unique unique) {
+            indexes.remove(TableKeys.indexName(name));
+            if (!hasDeclaredKey()
+                    && !unique.isIndex()
+                    && unique.parts()
+                            .equals(draft.key.stream().map(RuleText::ofName).toList())) {
+                setKey(List.of(), cascades, position);
+            }
+            dropUnsupported(cascades, position);
+        }
+    }
+
+    /** Drops or refuses the foreign keys whose columns are no longer unique. */
+    private void dropUnsupported(boolean cascades, Position position) {
+        if (draft.before == null) {
+            return;
+        }
+        for (Referrers.Found found : Referrers.of(draft)) {
+            ForeignKey key = found.key();
+            if (!found.referenced().contains(null) && isUnique(draft, found.referenced())) {
+                continue;
+            }
+            if (!cascades) {
+                throw found.dependency("this key of \"" + draft.before.name() + "\"", position);
+            } else if (found.child() == null) {
+                draft.constraints.remove(key);
+            } else {
+                draft.dropped.add(new Follower(found.child().name(), key.name(), null, List.of()));
+            }
+        }
+    }
+
+    private static Set<String> columns(TableConstraint constraint) {
+        if (constraint instanceof ForeignKey key) {
+            return Set.copyOf(key.columns());
+        }
+        Stream<String> texts = constraint instanceof TableConstraint.Unique unique
+                ? Stream.concat(unique.parts().stream(), Stream.ofNullable(unique.condition()))
+                : Stream.of(((TableConstraint.Check) constraint).condition());
+        return texts.flatMap(text -> RuleText.columns(text).stream()).collect(Collectors.toSet());
+    }
+
+    private List<String> thoseOf(String column) {
+        return draft.constraints.stream()
+                .filter(constraint -> columns(constraint).contains(column))
+                .sorted(Comparator.comparing(constraint -> !(constraint instanceof ForeignKey)))
+                .map(TableConstraint::name)
+                .toList();
+    }
+
+    void dropThoseOf(String column, boolean cascades, Position position) {
+        for (List<String> names = thoseOf(column); !names.isEmpty(); names = thoseOf(column)) {
+            remove(names.get(0), cascades, position);
+        }
+        if (draft.key.contains(column)) {
+            setKey(List.of(), cascades, position);
+        }
+    }
+
+    /** Follows a column whose values may change. */
+    void rebuildThoseOf(String column) {
+        draft.rebuilt.addAll(thoseOf(column));
+        draft.checked.addAll(thoseOf(column));
+    }
+
+    void validate(Identifier constraint) {
+        String name = Optional.ofNullable(find(constraint))
+                .orElseThrow(() -> unknown(constraint.text(), constraint.position()));
+        draft.checked.add(name);
+    }
+
+    /** Renames a constraint, an index, or both. */
+    void rename(Identifier part, Identifier name) {
+        String constraint = find(part);
+        String index = indexes.find(part).map(IndexDefinition::name).orElse(null);
+        if (find(name) != null || indexes.find(name).isPresent()) {
+            throw Refusal.twice("constraint or index", name);
+        } else if (constraint == null && index == null) {
+            throw unknown(part.text(), part.position());
+        } else if (draft.keyName().equals(constraint) && hasDeclaredKey()) {
+            nameKey(name.text());
+        }
+        draft.constraints.replaceAll(each -> each.name().equals(constraint) ? each.with(name.text(), each.id()) : each);
+        for (Set<String> names : List.of(draft.checked, draft.rebuilt)) {
+            if (names.remove(constraint)) {
+                names.add(name.text());
+            }
+        }
+        if (index != null) {
+            indexes.rename(index, TableKeys.indexName(name.text()));
+        }
+    }
+
+    /** Follows renamed columns. */
+    void follow(UnaryOperator<String> names) {
+        draft.constraints.replaceAll(constraint -> {
+            if (constraint instanceof TableConstraint.Unique unique) {
+                return new TableConstraint.Unique(
+                        unique.name(),
+                        unique.isEnforced(),
+                        unique.id(),
+                        unique.parts().stream()
+                                .map(part -> RuleText.following(part, names))
+                                .toList(),
+                        RuleText.following(unique.condition(), names),
+                        unique.isIndex());
+            } else if (constraint instanceof ForeignKey key) {
+                return key.from(key.columns().stream().map(names).toList(), key.hasLinks())
+                        .to(
+                                key.parent(),
+                                key.parent().equals(draft.name)
+                                        ? key.referenced().stream().map(names).toList()
+                                        : key.referenced());
+            }
+            return new TableConstraint.Check(
+                    constraint.name(),
+                    constraint.isEnforced(),
+                    RuleText.following(((TableConstraint.Check) constraint).condition(), names));
+        });
+    }
+}

@@ -1,0 +1,140 @@
+package io.partita.planner.bind.definition;
+
+import io.partita.parser.syntax.ConstraintClause;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Position;
+import io.partita.parser.syntax.Query;
+import io.partita.parser.syntax.Relation;
+import io.partita.parser.syntax.Statement;
+import io.partita.parser.syntax.Statement.ColumnDeclaration;
+import io.partita.parser.syntax.Statement.KeyRole;
+import io.partita.parser.syntax.TypeName;
+import io.partita.planner.bind.bound.BoundStatement;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.query.RelationBinder;
+import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.DeclaredType;
+import io.partita.planner.model.type.SqlType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * CREATE TABLE … AS to the declaration that it stands for. The rows of one table keep its key and its kind if they have that
+ * key. Any other query gives a table without a primary key.
+ */
+final class CopyDeclaration {
+    private final Statement.CreateTableAs statement;
+    private final Binding binding;
+    private final Position position;
+
+    CopyDeclaration(Statement.CreateTableAs statement, Binding binding) {
+        this.statement = statement;
+        this.binding = binding;
+        this.position = statement.position();
+    }
+
+    BoundStatement bind() {
+        BoundStatement.Related query = new RelationBinder(binding).statement(statement.query());
+        List<ColumnDescription> columns = query.query().columns();
+        if (statement.columns().size() > columns.size()) {
+            throw Refusal.invalid(
+                    "the query has only " + columns.size() + " columns",
+                    statement.columns().get(columns.size()).position());
+        }
+        List<Identifier> names = IntStream.range(0, columns.size())
+                .mapToObj(place -> place < statement.columns().size()
+                        ? statement.columns().get(place)
+                        : new Identifier(columns.get(place).label(), true, position))
+                .toList();
+        SqlTable source = source();
+        List<Integer> key = source == null ? List.of() : key(source, columns);
+        boolean isDocument = !key.isEmpty() && !source.isSqlTable();
+        List<ColumnDeclaration> declared = new ArrayList<>();
+        for (int place = 0; place < columns.size(); place++) {
+            if (!columns.get(place).isSampled()
+                    || place < statement.columns().size()
+                    || query.query().star() == null) {
+                Optional<KeyRole> role = isDocument && key.contains(place)
+                        ? Optional.of(key.get(0) == place ? KeyRole.PARTITION_KEY : KeyRole.SORT_KEY)
+                        : Optional.empty();
+                declared.add(new ColumnDeclaration(
+                        names.get(place),
+                        type(columns.get(place)),
+                        role,
+                        false,
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        Optional.empty(),
+                        false,
+                        List.of(),
+                        position));
+            }
+        }
+        List<ConstraintClause> primary = key.isEmpty() || isDocument
+                ? List.of()
+                : List.of(new ConstraintClause(
+                        Optional.empty(),
+                        new ConstraintClause.Primary(
+                                key.stream().map(names::get).toList()),
+                        true,
+                        true,
+                        position));
+        Statement.CreateTable create = new Statement.CreateTable(
+                statement.ifNotExists(),
+                statement.table(),
+                declared,
+                primary,
+                List.of(),
+                List.of(),
+                statement.options(),
+                position);
+        return new BoundStatement.Inserting(
+                query,
+                rows -> new TableDeclaration(create, binding)
+                        .bind(
+                                false,
+                                statement.withData()
+                                        ? new Plan.Filling(
+                                                ((Plan.Reading) rows).revealed(),
+                                                names.stream()
+                                                        .map(Identifier::text)
+                                                        .toList())
+                                        : null));
+    }
+
+    /** The one table of which each row of the query is a row, or null. */
+    private @Nullable SqlTable source() {
+        return statement.query().with().isEmpty()
+                        && statement.query().body() instanceof Query.Select select
+                        && select.groupBy().isEmpty()
+                        && select.from().orElse(null) instanceof Relation.TableReference from
+                        && binding.named(from.table()) instanceof SqlTable table
+                ? table
+                : null;
+    }
+
+    /** The places of the key columns among those of the query; none if one is missing. */
+    private static List<Integer> key(SqlTable source, List<ColumnDescription> columns) {
+        List<@Nullable String> attributes =
+                columns.stream().map(ColumnDescription::attribute).toList();
+        return attributes.containsAll(source.primaryKey())
+                ? source.primaryKey().stream().map(attributes::indexOf).toList()
+                : List.of();
+    }
+
+    private TypeName type(ColumnDescription column) {
+        Optional<Column> copied = column.table() == null || column.attribute() == null
+                ? Optional.empty()
+                : binding.catalog().table(column.table()).column(column.attribute());
+        SqlType computed = column.certainType() == SqlType.INTERVAL ? SqlType.STRING : column.certainType();
+        DeclaredType type = DeclaredType.of(copied.map(Column::declaredType).orElse(computed.sqlName()));
+        return new TypeName(type.name(), type.arguments(), position);
+    }
+}

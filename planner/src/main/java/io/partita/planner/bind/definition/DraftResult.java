@@ -1,0 +1,226 @@
+package io.partita.planner.bind.definition;
+
+import io.partita.engine.api.table.ColumnDefault;
+import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableSchema;
+import io.partita.parser.syntax.Position;
+import io.partita.planner.bind.definition.TableDraft.Slot;
+import io.partita.planner.model.catalog.TableTraits;
+import io.partita.planner.model.constraint.PackedKey;
+import io.partita.planner.model.constraint.PendingChange.Follower;
+import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
+import io.partita.planner.model.constraint.TableRules;
+import io.partita.planner.model.expression.FoldedCase;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.Truth;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.plan.RowRewrite;
+import io.partita.planner.model.plan.TableSwitches;
+import io.partita.planner.model.type.SqlType;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Makes a definition of a finished draft, and the plan that takes a table there. */
+final class DraftResult {
+    private final TableDraft draft;
+    private final Position position;
+    private final KeySchema key;
+    private final List<Referrers.Found> referrers;
+
+    DraftResult(TableDraft draft, IndexAlterations indexes, Position position) {
+        this.draft = draft;
+        this.position = position;
+        this.key = KeyLayout.schema(draft);
+        this.referrers = Referrers.of(draft);
+        draft.constraints.stream()
+                .filter(TableConstraint.Unique.class::isInstance)
+                .forEach(unique -> indexes.serve((TableConstraint.Unique) unique, position));
+        draft.packed
+                .keySet()
+                .removeIf(attribute -> !key.contains(attribute)
+                        && draft.indexes.stream().noneMatch(index -> index.key().contains(attribute)));
+        draft.constraints.replaceAll(this::numbered);
+        for (Referrers.Found found : referrers) {
+            ColumnScope child = found.child() == null
+                    ? draft.scope()
+                    : new ColumnScope(found.child().name(), found.child().columns());
+            ConstraintAlterations.checkTypes(
+                    found.key().to(draft.name, found.referenced()), child, draft.scope(), position);
+        }
+    }
+
+    static boolean needsGuards(TableDraft draft, TableConstraint constraint) {
+        if (constraint instanceof TableConstraint.Unique unique) {
+            return unique.isEnforced()
+                    && (unique.condition() != null
+                            || draft.key.isEmpty()
+                            || !unique.parts()
+                                    .containsAll(draft.key.stream()
+                                            .map(RuleText::ofName)
+                                            .toList()));
+        }
+        return constraint instanceof ForeignKey && constraint.isEnforced();
+    }
+
+    /** Whether the rows get other keys, and so go into another table. */
+    private boolean movesRows() {
+        return draft.before != null
+                && RowRewrite.movesRows(
+                        draft.before,
+                        key,
+                        draft.indexes,
+                        draft.packed,
+                        renamed(),
+                        computed().keySet());
+    }
+
+    /** Guards name rows by their keys, and are made of their values. So they get a new id if either changes. */
+    private TableConstraint numbered(TableConstraint constraint) {
+        if (!needsGuards(draft, constraint)) {
+            return constraint.with(constraint.name(), TableConstraint.NO_GUARDS);
+        } else if (constraint.id() != TableConstraint.NO_GUARDS
+                && !draft.rebuilt.contains(constraint.name())
+                && !movesRows()) {
+            return constraint;
+        } else if (constraint instanceof ForeignKey foreign) {
+            return foreign.from(foreign.columns(), !isKeyPrefix(foreign)).with(foreign.name(), draft.nextId());
+        }
+        draft.checked.add(constraint.name());
+        return constraint.with(constraint.name(), draft.nextId());
+    }
+
+    /** Whether the children of a parent are a range of the table's key. Values with several spellings are not. */
+    private boolean isKeyPrefix(ForeignKey foreign) {
+        ColumnScope parent = foreign.parent().equals(draft.name)
+                ? draft.scope()
+                : new ColumnScope(
+                        foreign.parent(),
+                        draft.binding.catalog().table(foreign.parent()).columns());
+        ConstraintAlterations.checkTypes(foreign, draft.scope(), parent, position);
+        boolean isExact = foreign.referenced().stream()
+                .map(column -> parent.column(column).orElseThrow())
+                .noneMatch(column ->
+                        column.declaredType().startsWith(FoldedCase.TYPE) || column.type() == SqlType.TIMESTAMP);
+        return isExact
+                && Set.copyOf(foreign.columns())
+                        .equals(draft.key.stream()
+                                .limit(foreign.columns().size())
+                                .collect(Collectors.toSet()));
+    }
+
+    /** The schema record. */
+    TableSchema schema() {
+        TableRules former = draft.before == null ? TableRules.NONE : draft.before.rules();
+        TableRules rules = new TableRules(
+                draft.constraints,
+                draft.packed,
+                draft.stamped,
+                draft.sequences.stream().distinct().toList(),
+                former.referrers(),
+                draft.lastId(),
+                former.guards(),
+                null);
+        return rules.in(new TableSchema(
+                draft.columns.stream().map(slot -> slot.definition).toList(), draft.options, draft.comment));
+    }
+
+    TableDefinition definition() {
+        TableDefinition base = draft.before == null ? TableDefinition.of(draft.name, key) : draft.before.definition();
+        return new TableDefinition(draft.name, key, List.of(), draft.indexes, base.tags(), base.settings())
+                .withSchema(schema());
+    }
+
+    Plan.Defining change(TableSwitches switches) {
+        List<Follower> followers = new ArrayList<>(draft.dropped);
+        referrers.stream()
+                .filter(found -> found.child() != null
+                        && (!found.key().parent().equals(draft.name)
+                                || !found.key().referenced().equals(found.referenced())))
+                .forEach(found -> followers.add(
+                        new Follower(found.child().name(), found.key().name(), draft.name, found.referenced())));
+        Plan.Defining change = new Plan.ChangingTable(
+                draft.before, definition(), rewrite(), followers, draft.newSequence, draft.indexCapacity, switches);
+        return draft.following.isEmpty()
+                ? change
+                : new Plan.InOrder(Stream.concat(Stream.of(change), draft.following.stream())
+                        .toList());
+    }
+
+    private Map<String, String> renamed() {
+        return draft.columns.stream()
+                .filter(slot -> slot.computed == null && slot.origin != null && !slot.origin.equals(slot.name()))
+                .collect(Collectors.toMap(Slot::name, slot -> slot.origin));
+    }
+
+    /** A new column with the former name of another one starts empty. */
+    private Map<String, Scalar> computed() {
+        Map<String, Scalar> computed = new HashMap<>();
+        for (Slot slot : draft.columns) {
+            if (slot.computed != null) {
+                computed.put(slot.name(), slot.computed);
+            } else if (slot.origin == null
+                    && draft.columns.stream().anyMatch(other -> slot.name().equals(other.origin))) {
+                computed.put(slot.name(), Objects.requireNonNullElse(slot.filled, new Scalar.Missing()));
+            }
+        }
+        return computed;
+    }
+
+    private RowRewrite rewrite() {
+        Map<String, Scalar> computed = computed();
+        Map<String, Scalar> filled = draft.columns.stream()
+                .filter(slot -> slot.filled != null && !computed.containsKey(slot.name()))
+                .collect(Collectors.toMap(Slot::name, slot -> slot.filled));
+        Set<String> removed = new HashSet<>(draft.before.rules().packed().keySet());
+        removed.add(PackedKey.ROW_ID);
+        removed.removeIf(attribute -> draft.packed.containsKey(attribute)
+                || key.contains(attribute)
+                || (attribute.equals(PackedKey.ROW_ID)
+                        && !draft.before.primaryKey().isEmpty()));
+        draft.before.definition().columns().stream()
+                .map(ColumnDefinition::name)
+                .filter(column -> draft.slot(column).isEmpty()
+                        && (draft.isSqlTable() || draft.columns.stream().anyMatch(slot -> column.equals(slot.origin))))
+                .forEach(removed::add);
+        String numbered = draft.columns.stream()
+                .filter(slot -> draft.newSequence != null
+                        && slot.definition.byDefault() instanceof ColumnDefault.Identity
+                        && (slot.origin == null || draft.options.containsKey(TableTraits.AUTO_INCREMENT_TAG)))
+                .findFirst()
+                .map(Slot::name)
+                .orElse(null);
+        return new RowRewrite(
+                renamed(),
+                computed,
+                filled,
+                numbered,
+                removed,
+                draft.columns.stream()
+                        .filter(slot -> slot.becomesRequired
+                                && !(slot.filled instanceof Scalar.Constant constant
+                                        && Truth.isKnown(constant.value())))
+                        .map(Slot::name)
+                        .collect(Collectors.toSet()),
+                draft.constraints.stream()
+                        .filter(each -> each.isEnforced()
+                                && draft.checked.contains(each.name())
+                                && !(each instanceof TableConstraint.Unique && each.id() == TableConstraint.NO_GUARDS))
+                        .map(TableConstraint::name)
+                        .collect(Collectors.toSet()),
+                referrers.stream()
+                        .flatMap(found -> found.referenced().stream())
+                        .filter(computed::containsKey)
+                        .collect(Collectors.toSet()));
+    }
+}

@@ -1,0 +1,78 @@
+package io.partita.planner.bind.definition;
+
+import io.partita.parser.syntax.Position;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The foreign keys to a table, as their tables have them now. */
+final class Referrers {
+    private Referrers() {}
+
+    /**
+     * A foreign key.
+     *
+     * @param child null for one of the table itself
+     * @param referenced its columns of the parent, with their names in a draft; null for one that is dropped
+     */
+    record Found(@Nullable SqlTable child, ForeignKey key, List<@Nullable String> referenced) {
+        QueryException dependency(String what, Position position) {
+            return new QueryException(
+                    QueryErrorCode.DEPENDENT_OBJECTS,
+                    "the foreign key \"" + key.name() + "\""
+                            + (child == null ? "" : " of table \"" + child.name() + "\"") + " refers to " + what
+                            + "; drop that constraint first, or add CASCADE",
+                    position);
+        }
+    }
+
+    /** Those of other tables. */
+    static List<Found> of(SqlTable parent, Binding binding) {
+        List<Found> found = new ArrayList<>();
+        for (String name : parent.rules().referrers()) {
+            if (binding.catalog().exactly(name) instanceof SqlTable described && !name.equals(parent.name())) {
+                SqlTable child =
+                        described.rules().change() == null ? described : DefinitionBinder.current(binding, described);
+                child.rules().all(ForeignKey.class).stream()
+                        .filter(key -> key.parent().equals(parent.name()))
+                        .forEach(key -> found.add(new Found(child, key, key.referenced())));
+            }
+        }
+        return found;
+    }
+
+    /** Those to a draft, its own included, without the ones that the statement has dropped. */
+    static List<Found> of(TableDraft draft) {
+        List<Found> found = new ArrayList<>();
+        for (Found other : draft.before == null ? List.<Found>of() : of(draft.before, draft.binding)) {
+            if (draft.dropped.stream()
+                    .noneMatch(gone -> gone.table().equals(other.child().name())
+                            && gone.constraint().equals(other.key().name()))) {
+                found.add(new Found(
+                        other.child(),
+                        other.key(),
+                        other.referenced().stream()
+                                .map(column -> now(draft, column))
+                                .toList()));
+            }
+        }
+        draft.constraints.stream()
+                .filter(each -> each instanceof ForeignKey key && key.parent().equals(draft.name))
+                .forEach(key ->
+                        found.add(new Found(null, (ForeignKey) key, new ArrayList<>(((ForeignKey) key).referenced()))));
+        return found;
+    }
+
+    private static @Nullable String now(TableDraft draft, String column) {
+        return draft.columns.stream()
+                .filter(slot -> column.equals(slot.origin))
+                .findFirst()
+                .map(TableDraft.Slot::name)
+                .orElse(draft.isSqlTable() ? null : column);
+    }
+}

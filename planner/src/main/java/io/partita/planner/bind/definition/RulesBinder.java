@@ -1,0 +1,136 @@
+package io.partita.planner.bind.definition;
+
+import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.context.Literals;
+import io.partita.planner.bind.context.ParameterSlots;
+import io.partita.planner.bind.expression.ExpressionBinder;
+import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.KeyPart;
+import io.partita.planner.model.constraint.KeyParts;
+import io.partita.planner.model.constraint.RowRules;
+import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.constraint.TableRules;
+import io.partita.planner.model.expression.Coercion;
+import io.partita.planner.model.expression.FoldedCase;
+import io.partita.planner.model.expression.PackedBytes;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.type.DeclaredType;
+import io.partita.planner.model.type.SqlType;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Binds the rules that the schema record of a table holds as text. */
+public final class RulesBinder {
+    /** The most bytes that a number or a time takes in a packed key. */
+    private static final int FIXED_BYTES = 48;
+
+    private final SqlCatalog catalog;
+    private final ColumnScope scope;
+    private final Set<String> key;
+
+    private RulesBinder(SqlTable table, SqlCatalog catalog) {
+        this.catalog = catalog;
+        this.scope = new ColumnScope(table.name(), table.columns());
+        this.key = Set.copyOf(table.primaryKey());
+    }
+
+    /**
+     * Binds the rules of a table.
+     *
+     * @param rowIds draws the ids of rows without a primary key
+     */
+    public static RowRules bind(SqlTable table, SqlCatalog catalog, Supplier<AttributeValue> rowIds) {
+        RulesBinder binder = new RulesBinder(table, catalog);
+        TableRules rules = table.rules();
+        Map<String, KeyPart> columns = new HashMap<>();
+        table.columns().forEach(column -> columns.put(column.name(), binder.part(column)));
+        Map<String, KeyParts> packed = new TreeMap<>();
+        rules.packed().forEach((attribute, key) -> packed.put(attribute, binder.key(key.parts(), key.condition())));
+        Map<String, KeyParts> uniques = new LinkedHashMap<>();
+        Map<String, Scalar> checks = new TreeMap<>();
+        for (TableConstraint constraint : rules.constraints()) {
+            if (constraint instanceof TableConstraint.Unique unique && unique.isEnforced()) {
+                uniques.put(unique.name(), binder.key(unique.parts(), unique.condition()));
+            } else if (constraint instanceof TableConstraint.Check check && check.isEnforced()) {
+                checks.put(check.name(), binder.condition(check.condition()));
+            }
+        }
+        return new RowRules(
+                table.name(),
+                new KeyParts(table.primaryKey().stream().map(columns::get).toList(), null),
+                packed,
+                uniques,
+                checks,
+                columns,
+                table.primaryKey().isEmpty() ? rowIds : null);
+    }
+
+    private ExpressionBinder binder(String text) {
+        return new ExpressionBinder(
+                new Binding(
+                        RuleText.SELECT + text, catalog, SessionOptions.DEFAULT, new ParameterSlots(), Literals.FIXED),
+                scope);
+    }
+
+    private Scalar condition(String text) {
+        return binder(text).condition(RuleText.parse(text));
+    }
+
+    private KeyParts key(List<String> parts, @Nullable String condition) {
+        return new KeyParts(
+                parts.stream()
+                        .map(text -> scope.column(RuleText.column(text))
+                                .map(this::part)
+                                .orElseGet(() -> part(text)))
+                        .toList(),
+                condition == null ? null : condition(condition));
+    }
+
+    private KeyPart part(String text) {
+        ExpressionBinder binder = binder(text);
+        Scalar value = binder.bind(RuleText.parse(text));
+        SqlType type = binder.types().of(value);
+        return new KeyPart(text, value, null, type, false, PackedBytes.LIMIT + 1);
+    }
+
+    private KeyPart part(Column column) {
+        Scalar attribute = new Scalar.Attribute(Path.of(column.name()));
+        DeclaredType declared = DeclaredType.of(column.declaredType());
+        Scalar value = switch (column.type()) {
+            case DATE, TIME, TIMESTAMP ->
+                ScalarFunctions.TIME_ORDER.of(
+                        attribute,
+                        new Scalar.Constant(AttributeValue.of(column.type().name())));
+            case BOOLEAN -> Coercion.FLAG.of(attribute);
+            default -> declared.name().equals(FoldedCase.TYPE) ? FoldedCase.of(attribute) : attribute;
+        };
+        boolean isFixed = (column.type() != SqlType.STRING && column.type() != SqlType.BINARY)
+                || declared.name().equals("UUID");
+        int bytes = isFixed
+                ? FIXED_BYTES
+                : declared.arguments().stream()
+                        .findFirst()
+                        .map(length -> 4 * Math.min(length, PackedBytes.LIMIT) + 3)
+                        .orElse(PackedBytes.LIMIT + 1);
+        return new KeyPart(
+                RuleText.ofName(column.name()),
+                value,
+                column.name(),
+                column.type(),
+                column.isRequired() || key.contains(column.name()),
+                bytes);
+    }
+}

@@ -1,0 +1,265 @@
+package io.partita.planner.bind.definition;
+
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.parser.StatementFormatter;
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Identifier;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.expression.ExpressionBinder;
+import io.partita.planner.model.catalog.NameMatch;
+import io.partita.planner.model.catalog.Sequence;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.TableColumns;
+import io.partita.planner.model.catalog.TableKeys;
+import io.partita.planner.model.catalog.TableTraits;
+import io.partita.planner.model.constraint.PackedKey;
+import io.partita.planner.model.constraint.PendingChange;
+import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.constraint.TableRules;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.FoldedCase;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.plan.CapacityPlan;
+import io.partita.planner.model.plan.Plan;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A table while a statement declares or changes it, with what that means for the rows that it has. For one thread. */
+final class TableDraft {
+    final Binding binding;
+
+    /** Null for a new table. */
+    final @Nullable SqlTable before;
+
+    final List<Slot> columns = new ArrayList<>();
+    final List<IndexDefinition> indexes = new ArrayList<>();
+    final List<TableConstraint> constraints = new ArrayList<>();
+    final Map<String, PackedKey> packed = new HashMap<>();
+    final Map<String, String> options = new HashMap<>();
+    final List<String> stamped = new ArrayList<>();
+    final List<String> sequences = new ArrayList<>();
+    final Map<String, CapacityPlan> indexCapacity = new HashMap<>();
+
+    /** The constraints that existing rows must keep, and those whose guards are built again. */
+    final Set<String> checked = new HashSet<>();
+
+    final Set<String> rebuilt = new HashSet<>();
+
+    /** The foreign keys of other tables that go. */
+    final List<PendingChange.Follower> dropped = new ArrayList<>();
+
+    /** What follows the change of the table. */
+    final List<Plan.Defining> following = new ArrayList<>();
+
+    String name;
+
+    @Nullable
+    String comment;
+
+    /** The columns of the primary key; none for a table without one. */
+    List<String> key = List.of();
+
+    @Nullable
+    Sequence newSequence;
+
+    private int lastId;
+    private @Nullable Boolean keepsRules;
+
+    /** A column, and where its values come from. */
+    static final class Slot {
+        ColumnDefinition definition;
+
+        /** The attribute that has them now, or null for a new column. */
+        @Nullable
+        String origin;
+
+        /** Over the row as it is now, or null if they stay as they are. */
+        @Nullable
+        Scalar computed;
+
+        /** For the rows that lack a new column. */
+        @Nullable
+        Scalar filled;
+
+        boolean becomesRequired;
+
+        Slot(ColumnDefinition definition, @Nullable String origin) {
+            this.definition = definition;
+            this.origin = origin;
+        }
+
+        String name() {
+            return definition.name();
+        }
+
+        boolean isRequired() {
+            return definition.nullability() == ColumnDefinition.Nullability.NOT_NULL;
+        }
+
+        boolean ignoresCase() {
+            return definition.typeName().startsWith(FoldedCase.TYPE);
+        }
+
+        /** Whether its values can be those of a key attribute. */
+        boolean isPlain() {
+            return definition.type().mayBeKey() && !ignoresCase();
+        }
+
+        boolean isPackable() {
+            return definition.type().mayBeKey() || definition.type() == AttributeType.BOOL;
+        }
+
+        KeyAttribute attribute() {
+            return new KeyAttribute(name(), definition.type());
+        }
+    }
+
+    /** A new table. */
+    TableDraft(Binding binding, String name) {
+        this.binding = binding;
+        this.before = null;
+        this.name = name;
+    }
+
+    TableDraft(Binding binding, SqlTable table) {
+        this.binding = binding;
+        this.before = table;
+        this.name = table.name();
+        TableDefinition definition = table.definition();
+        TableRules rules = TableRules.of(definition.schema());
+        definition.columns().forEach(column -> columns.add(new Slot(column, column.name())));
+        indexes.addAll(definition.indexes());
+        constraints.addAll(rules.constraints());
+        packed.putAll(rules.packed());
+        options.putAll(definition.schema().options());
+        stamped.addAll(rules.stamped());
+        sequences.addAll(rules.sequences());
+        comment = definition.comment();
+        key = table.primaryKey();
+        lastId = rules.lastId();
+    }
+
+    boolean isSqlTable() {
+        return before == null ? options.containsKey(TableTraits.KIND_TAG) : before.isSqlTable();
+    }
+
+    /** Whether this client can store more than tags hold. */
+    boolean keepsRules() {
+        if (keepsRules == null) {
+            keepsRules = (before != null && !before.definition().rules().isEmpty())
+                    || binding.catalog().keepsRules();
+        }
+        return keepsRules;
+    }
+
+    int nextId() {
+        return ++lastId;
+    }
+
+    int lastId() {
+        return lastId;
+    }
+
+    Optional<Slot> find(Identifier column) {
+        return slot(
+                NameMatch.of(column, columns.stream().map(Slot::name).toList()).found());
+    }
+
+    Optional<Slot> slot(@Nullable String column) {
+        return columns.stream().filter(slot -> slot.name().equals(column)).findFirst();
+    }
+
+    /** @throws QueryException UNKNOWN_COLUMN */
+    Slot existing(Identifier column, String cure) {
+        return find(column)
+                .orElseThrow(() -> new QueryException(
+                        QueryErrorCode.UNKNOWN_COLUMN,
+                        "table " + name + " declares no column " + column.text() + cure,
+                        column.position()));
+    }
+
+    Slot existing(Identifier column) {
+        return existing(
+                column, before == null ? "; add it to the columns with its type" : "; declare it with ADD COLUMN");
+    }
+
+    /** The declared columns, and the key attributes of a table that declares none. */
+    ColumnScope scope() {
+        KeySchema any = before == null || before.isSqlTable()
+                ? new KeySchema(new KeyAttribute(PackedKey.ROW_ID, AttributeType.B), null)
+                : before.definition().key();
+        return new ColumnScope(
+                name,
+                TableColumns.of(new TableDefinition(
+                        name, any, columns.stream().map(slot -> slot.definition).toList(), indexes, Map.of())));
+    }
+
+    /**
+     * An expression of a rule as the text that is stored.
+     *
+     * @param isStored whether keys are made of it, so that it must always give the same value
+     */
+    String text(Expression expression, boolean isCondition, boolean isStored) {
+        ColumnScope scope = scope();
+        ExpressionBinder binder = new ExpressionBinder(binding.fixed(), scope);
+        Scalar bound = isCondition ? binder.condition(expression) : binder.bind(expression);
+        if (varies(bound, isStored)) {
+            throw Refusal.invalid(
+                    "this expression must always give the same value for a row, so it cannot draw numbers"
+                            + (isStored ? " or read the clock" : ""),
+                    expression.position());
+        }
+        return RuleText.renamed(StatementFormatter.format(expression), scope::name);
+    }
+
+    private static boolean varies(Scalar scalar, boolean withTime) {
+        return (withTime && scalar instanceof Scalar.Now)
+                || (scalar instanceof Scalar.Call call
+                        && (!call.function().isDeterministic()
+                                || call.operands().stream().anyMatch(operand -> varies(operand, withTime))));
+    }
+
+    String keyName() {
+        return TableKeys.keyName(name, options);
+    }
+
+    /** The names of its constraints and indexes. */
+    List<String> partNames() {
+        return Stream.of(
+                        constraints.stream().map(TableConstraint::name),
+                        indexes.stream().map(IndexDefinition::name))
+                .flatMap(Function.identity())
+                .distinct()
+                .toList();
+    }
+
+    /** A name as PostgreSQL makes them: {@code orders_customer_fkey}, and then {@code orders_customer_fkey1}. */
+    String freeName(Collection<String> mentioned, String suffix) {
+        String stem = Stream.concat(Stream.of(name), mentioned.stream()).collect(Collectors.joining("_"));
+        String wanted = stem.substring(0, Math.min(stem.length(), 200)) + "_" + suffix;
+        List<String> taken = partNames().stream().map(TableKeys::indexName).toList();
+        return IntStream.iterate(0, number -> number + 1)
+                .mapToObj(number -> number == 0 ? wanted : wanted + number)
+                .filter(free -> !taken.contains(TableKeys.indexName(free)))
+                .findFirst()
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,242 @@
+package io.partita.planner.bind.write;
+
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Operands;
+import io.partita.parser.syntax.Position;
+import io.partita.parser.syntax.Query;
+import io.partita.parser.syntax.Relation;
+import io.partita.parser.syntax.Statement;
+import io.partita.parser.syntax.Statement.Insert;
+import io.partita.parser.syntax.Statement.InsertQuery;
+import io.partita.parser.syntax.Statement.InsertRows;
+import io.partita.parser.syntax.Statement.MergeClause;
+import io.partita.planner.bind.bound.BoundStatement;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.context.BindingRefusals;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Binds any write. MERGE, and rows of VALUES with subqueries, become several simpler writes. */
+public final class WriteBinding {
+    private final Binding binding;
+    private final List<Query.CommonTable> with;
+
+    private WriteBinding(Binding binding, List<Query.CommonTable> with) {
+        this.binding = binding;
+        this.with = with;
+    }
+
+    /** The bound write; null for any other statement. */
+    public static @Nullable BoundStatement bind(Binding binding, Statement statement) {
+        return statement instanceof Statement.WriteWith write
+                ? new WriteBinding(binding, write.with()).bind(write.write())
+                : new WriteBinding(binding, List.of()).bind(statement);
+    }
+
+    private @Nullable BoundStatement bind(Statement statement) {
+        if (statement instanceof Insert insert) {
+            return insert(insert);
+        } else if (statement instanceof Statement.Update update) {
+            return new UpdateBinder(binding, update, with).bind();
+        } else if (statement instanceof Statement.Delete delete) {
+            return new DeleteBinder(binding).bind(delete, with);
+        }
+        return statement instanceof Statement.Merge merge ? merge(merge) : null;
+    }
+
+    private BoundStatement insert(Insert insert) {
+        if (insert.source() instanceof InsertQuery source && !with.isEmpty()) {
+            Query own = source.query();
+            Query query = new Query(
+                    Stream.concat(with.stream(), own.with().stream()).toList(),
+                    own.recursive(),
+                    own.body(),
+                    own.orderBy(),
+                    own.limit(),
+                    own.offset(),
+                    own.position());
+            return insert(insert, new InsertQuery(source.columns(), query, source.position()));
+        }
+        if (!(insert.source() instanceof InsertRows rows)
+                || rows.rows().stream().noneMatch(WriteBinding::hasSubquery)) {
+            return new InsertBinder(binding, insert).bind();
+        }
+        return new BoundStatement.InSteps(rows.rows().stream()
+                .map(row -> insert(
+                        insert,
+                        hasSubquery(row)
+                                ? selected(insert.table(), rows.columns(), row, Optional.empty(), Optional.empty())
+                                : new InsertRows(rows.columns(), List.of(row), rows.position())))
+                .toList());
+    }
+
+    private BoundStatement insert(Insert insert, Statement.InsertSource source) {
+        return new InsertBinder(
+                        binding,
+                        new Insert(
+                                insert.kind(),
+                                insert.hints(),
+                                insert.table(),
+                                source,
+                                insert.overridesIdentity(),
+                                insert.onConflict(),
+                                insert.returning(),
+                                insert.position()))
+                .bind();
+    }
+
+    private static boolean hasSubquery(Expression expression) {
+        return Operands.anyMatch(
+                expression,
+                each -> each instanceof Expression.ScalarSubquery
+                        || each instanceof Expression.Exists
+                        || each instanceof Expression.InQuery
+                        || each instanceof Expression.Quantified);
+    }
+
+    /** A row of VALUES as a query. A column whose value is DEFAULT is left out. */
+    private InsertQuery selected(
+            Identifier table,
+            List<Identifier> listed,
+            Expression.RowValue row,
+            Optional<Relation> from,
+            Optional<Expression> where) {
+        Position position = row.position();
+        List<Identifier> columns = !listed.isEmpty()
+                ? listed
+                : binding.table(table).definition().columns().stream()
+                        .map(column -> new Identifier(column.name(), true, position))
+                        .toList();
+        if (columns.size() != row.elements().size()) {
+            throw BindingRefusals.invalid(
+                    "this row has " + row.elements().size() + " values for " + columns.size() + " columns", position);
+        }
+        List<Integer> given = IntStream.range(0, columns.size())
+                .filter(place -> !DefaultBinder.isKeyword(row.elements().get(place)))
+                .boxed()
+                .toList();
+        List<Query.SelectItem> items = given.stream()
+                .map(row.elements()::get)
+                .<Query.SelectItem>map(value -> new Query.Output(value, Optional.empty(), value.position()))
+                .toList();
+        return new InsertQuery(
+                given.stream().map(columns::get).toList(), select(with, items, from, where, position), position);
+    }
+
+    private static Query select(
+            List<Query.CommonTable> with,
+            List<Query.SelectItem> items,
+            Optional<Relation> from,
+            Optional<Expression> where,
+            Position position) {
+        return new Query(
+                with,
+                false,
+                new Query.Select(
+                        List.of(),
+                        false,
+                        items,
+                        Optional.empty(),
+                        from,
+                        where,
+                        List.of(),
+                        Optional.empty(),
+                        List.of(),
+                        position),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                position);
+    }
+
+    /** Each clause writes the rows for which it is the first one of its kind whose condition is true. */
+    private BoundStatement merge(Statement.Merge merge) {
+        List<BoundStatement> steps = new ArrayList<>();
+        for (boolean matched : List.of(true, false)) {
+            List<Expression> conditions = new ArrayList<>(List.of(matched ? merge.on() : withoutMatch(merge)));
+            MergeClause unconditional = null;
+            for (MergeClause clause : merge.clauses().stream()
+                    .filter(each -> each.matched() == matched)
+                    .toList()) {
+                if (unconditional != null) {
+                    throw BindingRefusals.invalid(
+                            "no row reaches this clause, because the one at " + unconditional.position()
+                                    + " has no condition",
+                            clause.position());
+                }
+                List<Expression> own = Stream.concat(conditions.stream(), clause.condition().stream())
+                        .toList();
+                if (clause.action() != Statement.MergeAction.NOTHING) {
+                    steps.add(step(
+                            merge,
+                            clause,
+                            own.size() == 1
+                                    ? own.get(0)
+                                    : new Expression.And(own, merge.on().position())));
+                }
+                clause.condition()
+                        .ifPresent(condition -> conditions.add(
+                                new Expression.Is(condition, Expression.IsState.TRUE, true, condition.position())));
+                unconditional = clause.condition().isEmpty() ? clause : null;
+            }
+        }
+        if (steps.isEmpty()) {
+            throw BindingRefusals.invalid(
+                    "this MERGE does nothing; give one clause an UPDATE, a DELETE or an INSERT", merge.position());
+        }
+        return new BoundStatement.InSteps(steps);
+    }
+
+    private static Expression withoutMatch(Statement.Merge merge) {
+        Position position = merge.on().position();
+        Query matches = select(
+                List.of(),
+                List.of(new Query.Output(new Expression.BooleanLiteral(true, position), Optional.empty(), position)),
+                Optional.of(new Relation.TableReference(
+                        merge.table(),
+                        Optional.empty(),
+                        merge.alias(),
+                        merge.table().position())),
+                Optional.of(merge.on()),
+                position);
+        return new Expression.Not(new Expression.Exists(matches, position), position);
+    }
+
+    private BoundStatement step(Statement.Merge merge, MergeClause clause, Expression condition) {
+        Optional<Relation> source = Optional.of(merge.source());
+        Optional<Expression> where = Optional.of(condition);
+        if (clause.action() == Statement.MergeAction.UPDATE) {
+            return bind(new Statement.Update(
+                    merge.hints(),
+                    merge.table(),
+                    merge.alias(),
+                    List.copyOf(clause.assignments()),
+                    source,
+                    where,
+                    Optional.empty(),
+                    clause.position()));
+        } else if (clause.action() == Statement.MergeAction.DELETE) {
+            return bind(new Statement.Delete(
+                    merge.hints(), merge.table(), merge.alias(), source, where, Optional.empty(), clause.position()));
+        }
+        InsertRows row = clause.row().orElseThrow();
+        return new InsertBinder(
+                        binding,
+                        new Insert(
+                                Statement.InsertKind.INSERT,
+                                merge.hints(),
+                                merge.table(),
+                                selected(
+                                        merge.table(), row.columns(), row.rows().get(0), source, where),
+                                false,
+                                Optional.empty(),
+                                Optional.empty(),
+                                clause.position()))
+                .bind();
+    }
+}

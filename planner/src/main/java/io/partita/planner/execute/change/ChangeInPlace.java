@@ -1,0 +1,233 @@
+package io.partita.planner.execute.change;
+
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.expression.Update;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.planner.execute.constraint.Guards;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.PendingChange;
+import io.partita.planner.model.constraint.PendingChange.Steps;
+import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.constraint.TableRules;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Truth;
+import io.partita.planner.model.plan.RowRewrite;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A change after which the rows have the same keys. For one execution. */
+final class ChangeInPlace {
+    private final ChangeContext context;
+    private final Completion completion;
+    private final SqlTable before;
+    private final SqlTable target;
+    private final RowRewrite rewrite;
+    private final RowConversion conversion;
+    private final List<TableConstraint> built;
+    private final List<String> staged;
+    private final List<String> added;
+    private final boolean keepsGuards;
+    private boolean hasWritten;
+
+    /** @param repairs whether hidden attributes are computed again although their columns stay */
+    ChangeInPlace(
+            ChangeContext context,
+            Completion completion,
+            SqlTable before,
+            TableDefinition after,
+            RowRewrite rewrite,
+            boolean repairs) {
+        this.context = context;
+        this.completion = completion;
+        this.before = before;
+        this.rewrite = rewrite;
+        Instant created = before.description().created();
+        this.keepsGuards =
+                before.rules().guards() != null && before.rules().guards().owner() == created.toEpochMilli();
+        this.target = context.imagine(
+                after.withSchema(context.withGuardTable(
+                                TableRules.of(after.schema()), after.name(), created.toEpochMilli(), keepsGuards)
+                        .in(after.schema())),
+                created);
+        this.conversion = new RowConversion(rewrite, target, context);
+        this.built = withOtherIds(target, before);
+        Map<Boolean, List<String>> hidden = target.rules().packed().keySet().stream()
+                .filter(attribute -> !after.key().contains(attribute))
+                .sorted()
+                .collect(Collectors.partitioningBy(before.rules().packed()::containsKey));
+        this.added = hidden.get(false);
+        this.staged = Stream.concat(
+                        conversion.individual(),
+                        repairs || !rewrite.computed().isEmpty() ? hidden.get(true).stream() : Stream.empty())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** The constraints of one table whose guards another one does not have. */
+    private static List<TableConstraint> withOtherIds(SqlTable table, SqlTable other) {
+        Set<Integer> ids =
+                other.rules().constraints().stream().map(TableConstraint::id).collect(Collectors.toSet());
+        return table.rules().constraints().stream()
+                .filter(constraint -> constraint.id() != TableConstraint.NO_GUARDS && !ids.contains(constraint.id()))
+                .toList();
+    }
+
+    private boolean readsRows() {
+        return rewrite.dependsOnRows() || !built.isEmpty() || !added.isEmpty() || !staged.isEmpty();
+    }
+
+    /**
+     * Makes the change.
+     *
+     * @param violations receives each broken constraint; it throws to take the change back
+     * @return the indexes that are yet to be added
+     */
+    List<IndexDefinition> run(List<PendingChange.Follower> followers, BiConsumer<String, QueryException> violations) {
+        Steps steps = committed(followers);
+        boolean isRecordAlone = !readsRows()
+                && !steps.changeRows()
+                && steps.addedIndexes().isEmpty()
+                && !steps.announces()
+                && followers.isEmpty()
+                && !steps.sweeps()
+                && steps.discarded().isEmpty()
+                && RelatedTables.parents(before.rules(), before.name())
+                        .equals(RelatedTables.parents(target.rules(), target.name()));
+        if (isRecordAlone) {
+            alterRecord(steps);
+        } else {
+            // Other clients of a document table go on writing while it only gets defaults.
+            boolean isExclusive = (before.isSqlTable()
+                            || readsRows()
+                            || !before.definition().rules().isEmpty())
+                    && (!target.definition().rules().isEmpty()
+                            || context.catalog().keepsRules());
+            try (ChangeLease lease = new ChangeLease(context, before, isExclusive)) {
+                prepare(lease, steps, violations);
+                lease.hold(
+                        hasWritten || staged.isEmpty() ? steps : steps.withoutStaged(),
+                        target.name(),
+                        before.definition().schema());
+                completion.complete(lease);
+            }
+        }
+        return steps.addedIndexes().isEmpty() ? IndexWork.missing(target.definition(), before.definition()) : List.of();
+    }
+
+    /** Switches and plain indexes need no permission for the schema. */
+    private void alterRecord(Steps steps) {
+        for (String index : steps.droppedIndexes()) {
+            new IndexWork(context).drop(before.name(), index);
+        }
+        if (!target.name().equals(before.name())
+                || !steps.schema().equals(before.definition().schema())) {
+            context.alter(before, target.name(), steps.schema());
+        }
+    }
+
+    /** An index that replaces another one is a step, so that an interruption does not lose it. */
+    private Steps committed(List<PendingChange.Follower> followers) {
+        List<String> dropped = IndexWork.missing(before.definition(), target.definition()).stream()
+                .map(IndexDefinition::name)
+                .toList();
+        boolean dropsGuards = keepsGuards && target.rules().guards() == null;
+        boolean isRenamedChild = !target.name().equals(before.name())
+                && !RelatedTables.parents(target.rules(), target.name()).isEmpty();
+        return new Steps(
+                true,
+                false,
+                dropped,
+                staged,
+                conversion.constants(),
+                rewrite.removed().stream().sorted().toList(),
+                dropped.isEmpty() ? List.of() : IndexWork.missing(target.definition(), before.definition()),
+                isRenamedChild,
+                followers,
+                keepsGuards && !dropsGuards && !withOtherIds(before, target).isEmpty(),
+                dropsGuards ? List.of(before.rules().guards().name()) : List.of(),
+                target.definition().schema());
+    }
+
+    private Steps undoing(boolean hasRows) {
+        List<String> written = Stream.concat(staged.stream().map(StagedRows::attribute), added.stream())
+                .filter(attribute -> hasRows)
+                .toList();
+        return Steps.undoing(
+                written,
+                keepsGuards && !built.isEmpty(),
+                keepsGuards || target.rules().guards() == null
+                        ? List.of()
+                        : List.of(target.rules().guards().name()),
+                before.definition().schema());
+    }
+
+    private void prepare(ChangeLease lease, Steps steps, BiConsumer<String, QueryException> violations) {
+        lease.hold(undoing(true));
+        try {
+            if (!keepsGuards && target.rules().guards() != null) {
+                context.createIfAbsent(
+                        TableDefinition.of(target.rules().guards().name(), Guards.KEY));
+            }
+            Set<String> parents = RelatedTables.parents(target.rules(), target.name());
+            parents.removeIf(parent -> !steps.announces()
+                    && before.rules().all(TableConstraint.ForeignKey.class).stream()
+                            .anyMatch(key -> key.parent().equals(parent))
+                    && built.stream()
+                            .noneMatch(each -> each instanceof TableConstraint.ForeignKey key
+                                    && key.parent().equals(parent)));
+            completion.related().announce(target.name(), parents);
+            if (readsRows()) {
+                RowAudit audit = new RowAudit(context, target, built, rewrite, violations);
+                context.forEachPage(
+                        before, "checking " + before.name(), lease, rows -> stage(lease.table(), rows, audit));
+                audit.checkParents(
+                        before, row -> StagedRows.finishing(row, steps).applyTo(row), lease);
+                conversion.finish();
+            }
+        } catch (QueryException | StoreException failure) {
+            completion.undo(lease, () -> undoing(hasWritten), failure);
+            throw failure;
+        }
+    }
+
+    private void stage(SqlTable table, List<Item> rows, RowAudit audit) {
+        IdentityHashMap<Item, Item> converted = new IdentityHashMap<>();
+        rows.forEach(row -> converted.put(row, conversion.convert(row)));
+        audit.accept(rows.stream().map(converted::get).toList());
+        List<WriteRequest> writes = StagedRows.writes(table, rows, row -> staging(row, converted.get(row)));
+        hasWritten |= !writes.isEmpty();
+        context.send(writes);
+    }
+
+    /** No statement reads a new hidden attribute yet, so that is written in its place. */
+    private Update staging(Item row, Item converted) {
+        List<Update.Action> actions = new ArrayList<>();
+        for (String attribute : staged) {
+            AttributeValue value = converted.get(attribute);
+            if (!Objects.equals(value, row.get(attribute)) && (Truth.isKnown(value) || row.get(attribute) != null)) {
+                actions.add(new Update.SetTo(
+                        Path.of(StagedRows.attribute(attribute)),
+                        new Update.Constant(value == null ? AttributeValue.nullValue() : value)));
+            }
+        }
+        added.stream()
+                .filter(attribute -> converted.get(attribute) != null)
+                .forEach(attribute -> actions.add(
+                        new Update.SetTo(Path.of(attribute), new Update.Constant(converted.get(attribute)))));
+        return new Update(actions);
+    }
+}

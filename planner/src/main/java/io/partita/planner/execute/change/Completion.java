@@ -1,0 +1,106 @@
+package io.partita.planner.execute.change;
+
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.WriteOptions;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableSchema;
+import io.partita.planner.execute.constraint.Guards;
+import io.partita.planner.execute.read.KeyValues;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.PendingChange.Steps;
+import io.partita.planner.model.constraint.TableRules;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.plan.CapacityPlan;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Takes the steps of a pending change, which finish it or take it back. */
+record Completion(ChangeContext context, RelatedTables related) {
+
+    void complete(ChangeLease lease) {
+        Steps steps = lease.steps();
+        String name = lease.table().name();
+        TableRules rules = TableRules.of(steps.schema());
+        boolean isDropped = steps.discarded().contains(name);
+        if (steps.truncates()) {
+            Stream.concat(
+                            Stream.of(name),
+                            Stream.ofNullable(rules.guards())
+                                    .map(TableRules.GuardTable::name)
+                                    .filter(guards -> context.describe(guards) != null))
+                    .forEach(table -> new Truncation(context, lease::renewIfDue).truncate(table));
+        }
+        steps.droppedIndexes().forEach(index -> new IndexWork(context).drop(name, index));
+        if (steps.changeRows()) {
+            context.forEachPage(
+                    lease.table(),
+                    "rewriting " + name,
+                    lease,
+                    rows -> context.send(
+                            StagedRows.writes(lease.table(), rows, row -> StagedRows.finishing(row, steps))));
+        }
+        relate(lease, isDropped ? Set.of() : RelatedTables.parents(rules, name));
+        TableSchema schema = rules.guards() == null || isDropped
+                ? steps.schema()
+                : withGuards(lease, rules).in(steps.schema());
+        if (!steps.addedIndexes().isEmpty()) {
+            lease.hold(steps, name, schema);
+            steps.addedIndexes().forEach(index -> new IndexWork(context).add(name, index, CapacityPlan.NONE));
+        }
+        lease.renewIfDue();
+        steps.discarded().forEach(context::dropIfExists);
+        if (isDropped) {
+            lease.forget();
+        } else {
+            lease.end(schema);
+        }
+    }
+
+    private void relate(ChangeLease lease, Set<String> parents) {
+        String name = lease.table().name();
+        Set<String> former = RelatedTables.parents(lease.table().rules(), name);
+        former.removeAll(parents);
+        lease.renewIfDue();
+        related.withdraw(name, former);
+        related.announce(name, lease.steps().announces() ? parents : Set.of());
+        related.follow(lease.steps().followers());
+    }
+
+    /** A new or moved table makes its guards its own. */
+    private TableRules withGuards(ChangeLease lease, TableRules rules) {
+        String name = rules.guards().name();
+        SqlTable guards = lease.steps().sweeps() ? context.describe(name) : null;
+        if (guards != null) {
+            Predicate<Item> isLive = Guards.belongingTo(rules.constraints());
+            context.forEachPage(
+                    guards,
+                    "removing guards of " + lease.table().name(),
+                    lease,
+                    items -> context.send(items.stream()
+                            .filter(isLive.negate())
+                            .<WriteRequest>map(item ->
+                                    new WriteRequest.Delete(name, KeyValues.of(Guards.KEY, item), WriteOptions.DEFAULT))
+                            .toList()));
+        }
+        if (rules.guards().owner() != TableRules.GuardTable.NO_OWNER) {
+            return rules;
+        }
+        context.createIfAbsent(TableDefinition.of(name, Guards.KEY));
+        return rules.withGuards(new TableRules.GuardTable(
+                name, lease.table().description().created().toEpochMilli()));
+    }
+
+    /** Takes a change back after it has failed. If that fails too, the next writer of the table does it. */
+    void undo(ChangeLease lease, Supplier<Steps> steps, RuntimeException cause) {
+        try {
+            lease.hold(steps.get());
+            complete(lease);
+        } catch (QueryException | StoreException failure) {
+            cause.addSuppressed(failure);
+        }
+    }
+}

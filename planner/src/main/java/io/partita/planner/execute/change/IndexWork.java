@@ -1,0 +1,75 @@
+package io.partita.planner.execute.change;
+
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.planner.model.plan.CapacityPlan;
+import java.time.Duration;
+import java.util.List;
+
+/** Adds and drops global indexes. A table builds one at a time, so each request waits for the one before it. */
+record IndexWork(ChangeContext context) {
+    private static final Duration POLL = Duration.ofMillis(250);
+
+    /** The indexes of one definition that another one lacks. */
+    static List<IndexDefinition> missing(TableDefinition having, TableDefinition lacking) {
+        return having.indexes().stream()
+                .filter(index -> !lacking.indexes().contains(index))
+                .toList();
+    }
+
+    /** The table once none of its indexes is being built or dropped. */
+    TableDescription awaitIdle(String table) {
+        while (true) {
+            TableDescription now = context.store().describeKeys(table);
+            if (now.indexes().values().stream()
+                    .noneMatch(index -> index.status() == TableDescription.Status.CREATING
+                            || index.status() == TableDescription.Status.DELETING)) {
+                return now;
+            }
+            context.reads().workers().pause().inSteps(POLL, context.execution());
+        }
+    }
+
+    /** Returns false if the table has an index of that name already. */
+    boolean add(String table, IndexDefinition index, CapacityPlan capacity) {
+        if (!update(new TableUpdate.AddIndex(table, index, capacity.change()), index.name(), true)) {
+            return false;
+        }
+        capacity.scalings(table).forEach(context.store()::updateTable);
+        return true;
+    }
+
+    /** Returns false if the table has no such index. */
+    boolean drop(String table, String index) {
+        return update(new TableUpdate.DropIndex(table, index), index, false);
+    }
+
+    /** Another client may begin a change between the look and the request, which is then refused. */
+    private boolean update(TableUpdate update, String index, boolean isWanted) {
+        while (true) {
+            TableDescription before = awaitIdle(update.table());
+            if (before.definition().index(index).isPresent() == isWanted) {
+                return false;
+            }
+            try {
+                context.store().updateTable(update);
+                return true;
+            } catch (StoreException failure) {
+                if (failure.code().outcome() == ErrorCode.Outcome.UNKNOWN
+                        || context.store()
+                                .describeKeys(update.table())
+                                .definition()
+                                .indexes()
+                                .equals(before.definition().indexes())) {
+                    throw failure;
+                }
+            } finally {
+                context.catalog().invalidate(update.table());
+            }
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package io.partita.planner.execute.change;
+
+import io.partita.engine.api.backup.DriverTables;
+import io.partita.engine.api.table.SchemaAttempts;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.PendingChange.Follower;
+import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
+import io.partita.planner.model.constraint.TableRules;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Changes the records of the tables at the other ends of foreign keys. Each change can be made a second time. */
+record RelatedTables(ChangeContext context, Settling settling) {
+
+    /** The other tables that some rules refer to. */
+    static Set<String> parents(TableRules rules, String own) {
+        return rules.all(ForeignKey.class).stream()
+                .map(ForeignKey::parent)
+                .filter(parent -> !parent.equals(own))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Tells parents of a child. That outdates the plans of all their writers, which then wait for the child's change. */
+    void announce(String child, Set<String> parents) {
+        for (String parent : parents) {
+            change(parent, rules -> {
+                TableRules living = rules;
+                for (String other : rules.referrers()) {
+                    living = other.equals(child) || exists(other) ? living : living.notReferredToBy(other);
+                }
+                return living.referredToBy(child);
+            });
+        }
+    }
+
+    private boolean exists(String table) {
+        return context.describe(table) != null || context.describe(DriverTables.NEXT + table) != null;
+    }
+
+    void withdraw(String child, Set<String> parents) {
+        parents.forEach(parent -> change(parent, rules -> rules.notReferredToBy(child)));
+    }
+
+    void follow(List<Follower> followers) {
+        for (Follower follower : followers) {
+            change(
+                    follower.table(),
+                    rules -> rules.withConstraints(
+                            rules.constraints().stream()
+                                    .flatMap(constraint -> !(constraint instanceof ForeignKey key)
+                                                    || !key.name().equals(follower.constraint())
+                                            ? Stream.of(constraint)
+                                            : follower.parent() == null
+                                                    ? Stream.empty()
+                                                    : Stream.<TableConstraint>of(
+                                                            key.to(follower.parent(), follower.referenced())))
+                                    .toList(),
+                            rules.lastId()));
+        }
+    }
+
+    private void change(String name, UnaryOperator<TableRules> change) {
+        SchemaAttempts.repeat(() -> {
+            SqlTable table = settling.idle(name, true);
+            TableRules rules = table == null
+                    ? TableRules.NONE
+                    : TableRules.of(table.definition().schema());
+            TableRules changed = table == null ? rules : change.apply(rules);
+            return changed.equals(rules)
+                    ? name
+                    : context.alter(table, name, changed.in(table.definition().schema()))
+                            .name();
+        });
+    }
+}

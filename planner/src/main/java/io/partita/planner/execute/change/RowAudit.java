@@ -1,0 +1,181 @@
+package io.partita.planner.execute.change;
+
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.request.WriteOptions;
+import io.partita.planner.execute.constraint.ConstraintErrors;
+import io.partita.planner.execute.constraint.Guards;
+import io.partita.planner.execute.constraint.Reference;
+import io.partita.planner.execute.read.KeyValues;
+import io.partita.planner.execute.transaction.ItemId;
+import io.partita.planner.execute.transaction.StoredItems;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.KeyParts;
+import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.ScalarText;
+import io.partita.planner.model.expression.Truth;
+import io.partita.planner.model.plan.RowRewrite;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the existing rows of a table against constraints, and writes the guards and links that these lack. For one thread. */
+final class RowAudit {
+    private final ChangeContext context;
+    private final SqlTable target;
+    private final List<TableConstraint> built;
+    private final RowRewrite rewrite;
+    private final BiConsumer<String, QueryException> violations;
+
+    /**
+     * @param target the table as it is going to be
+     * @param built the constraints that have no items in its guard table yet
+     * @param violations receives each broken constraint of those that the rewrite checks, by name
+     */
+    RowAudit(
+            ChangeContext context,
+            SqlTable target,
+            List<TableConstraint> built,
+            RowRewrite rewrite,
+            BiConsumer<String, QueryException> violations) {
+        this.context = context;
+        this.target = target;
+        this.built = built;
+        this.rewrite = rewrite;
+        this.violations = (name, violation) -> {
+            if (rewrite.checked().contains(name) || rewrite.required().contains(name)) {
+                violations.accept(name, violation);
+            }
+        };
+    }
+
+    /** Takes rows as they are going to be. */
+    void accept(List<Item> rows) {
+        rows.forEach(this::check);
+        for (TableConstraint constraint : built) {
+            if (constraint instanceof TableConstraint.Unique) {
+                guard(constraint, rows);
+            } else if (constraint instanceof ForeignKey key && key.hasLinks()) {
+                link(reference(key), rows);
+            }
+        }
+    }
+
+    private void check(Item row) {
+        for (String column : rewrite.required()) {
+            if (!Truth.isKnown(row.get(column))) {
+                String where =
+                        target.primaryKey().isEmpty() || target.primaryKey().contains(column)
+                                ? "a row"
+                                : "the row with "
+                                        + target.primaryKey().stream()
+                                                .map(name -> name + " = " + ScalarText.of(row.get(name)))
+                                                .collect(Collectors.joining(", "));
+                violations.accept(
+                        column,
+                        new QueryException(
+                                QueryErrorCode.NULL_KEY,
+                                "column \"" + column + "\" of table \"" + target.name() + "\" is NULL in " + where
+                                        + "; fill it first, or give a new column a DEFAULT"));
+            }
+        }
+        for (String name : target.rowRules().checks().keySet()) {
+            QueryException violation = rewrite.checked().contains(name)
+                    ? target.rowRules().violation(name, row, context.reads().arguments())
+                    : null;
+            if (violation != null) {
+                violations.accept(name, violation);
+            }
+        }
+    }
+
+    private PrimaryKey key(Item row) {
+        return KeyValues.of(target.definition().key(), row);
+    }
+
+    private void guard(TableConstraint constraint, List<Item> rows) {
+        KeyParts parts = target.rowRules().uniques().get(constraint.name());
+        List<Item> valued =
+                rows.stream().filter(row -> parts.known(row) != null).toList();
+        List<@Nullable StoreException> refusals = context.send(valued.stream()
+                .map(row -> Guards.put(
+                        Guards.of(target).guard(constraint, parts.known(row)), key(row), 0, Guards.ifAbsent()))
+                .toList());
+        for (int i = 0; i < valued.size(); i++) {
+            StoreException taken = refusals.get(i);
+            if (taken != null
+                    && (taken.item() == null || !Guards.row(taken.item()).equals(key(valued.get(i))))) {
+                violations.accept(
+                        constraint.name(), ConstraintErrors.duplicate(target, constraint.name(), parts, valued.get(i)));
+            }
+        }
+    }
+
+    private void link(Reference reference, List<Item> rows) {
+        context.send(rows.stream()
+                .filter(row -> reference.valuesOfChild(row) != null)
+                .map(row -> Guards.put(
+                        Guards.of(target).link(reference.key(), reference.valuesOfChild(row), key(row)),
+                        key(row),
+                        0,
+                        WriteOptions.DEFAULT))
+                .toList());
+    }
+
+    private Reference reference(ForeignKey key) {
+        return Reference.of(
+                target,
+                key,
+                key.parent().equals(target.name()) ? target : context.catalog().table(key.parent()));
+    }
+
+    /**
+     * Looks for the parents of all rows, which may be rows of the same table.
+     *
+     * @param stored the table that has the rows now
+     * @param finished makes one of its items what it is going to be
+     */
+    void checkParents(SqlTable stored, UnaryOperator<Item> finished, ChangeLease lease) {
+        List<Reference> references = target.rules().all(ForeignKey.class).stream()
+                .filter(key -> rewrite.checked().contains(key.name()))
+                .map(this::reference)
+                .toList();
+        if (references.isEmpty()) {
+            return;
+        }
+        UnaryOperator<ItemId> place = id -> id.table().equals(target.name()) ? new ItemId(stored.name(), id.key()) : id;
+        context.forEachPage(stored, "checking the foreign keys of " + target.name(), lease, page -> {
+            StoredItems parents = new StoredItems(context.store());
+            Function<ItemId, @Nullable Item> reader = id -> {
+                Item item = parents.peek(place.apply(id));
+                return item != null && id.table().equals(target.name()) ? finished.apply(item) : item;
+            };
+            for (Reference reference : references) {
+                List<Item> children = page.stream()
+                        .map(finished)
+                        .filter(row -> reference.valuesOfChild(row) != null)
+                        .toList();
+                children.stream()
+                        .map(reference::firstRead)
+                        .filter(Objects::nonNull)
+                        .map(place)
+                        .distinct()
+                        .collect(Collectors.groupingBy(
+                                ItemId::table, Collectors.mapping(ItemId::key, Collectors.toList())))
+                        .forEach((table, keys) -> parents.fetch(table, reference.firstKey(), keys));
+                children.stream()
+                        .filter(row -> reference.findParent(row, reader) == null)
+                        .forEach(row ->
+                                violations.accept(reference.key().name(), ConstraintErrors.orphan(reference, row)));
+            }
+        });
+    }
+}

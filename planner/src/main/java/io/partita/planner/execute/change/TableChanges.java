@@ -1,0 +1,272 @@
+package io.partita.planner.execute.change;
+
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.TransactWriteRequest;
+import io.partita.engine.api.request.WriteOptions;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.SchemaAttempts;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.planner.execute.read.ReadContext;
+import io.partita.planner.execute.write.RowSource;
+import io.partita.planner.execute.write.WriteKeys;
+import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.column.ColumnRules;
+import io.partita.planner.model.constraint.PendingChange;
+import io.partita.planner.model.constraint.PendingChange.Steps;
+import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.constraint.TableRules;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Hidden;
+import io.partita.planner.model.plan.CapacityPlan;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.plan.RowRewrite;
+import io.partita.planner.model.plan.TableSwitches;
+import io.partita.planner.model.session.Execution;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The definitions that concern the rows or the relatives of a table. For one execution; failures of the store are the caller's to translate. */
+public final class TableChanges {
+    /** The most violations that CHECK TABLE lists. */
+    public static final int MOST_VIOLATIONS = 1_000;
+
+    private static final int CHUNK_ROWS = 500;
+
+    private final ChangeContext context;
+    private final Settling settling;
+    private final Completion completion;
+
+    /** A constraint or a NOT NULL column, and what is wrong with a row. */
+    public record Violation(String rule, String message) {}
+
+    public TableChanges(SqlCatalog catalog, InstantSource clock, ReadContext reads) {
+        this.context = new ChangeContext(catalog, clock, reads);
+        this.settling = new Settling(context);
+        this.completion = settling.completion();
+    }
+
+    /** Does what {@link TableUpkeep#settle} says. */
+    public void settle(String name, boolean writes) {
+        SchemaAttempts.repeat(() -> {
+            SqlTable table = settling.idle(name, writes);
+            return table != null
+                            && writes
+                            && table.rules().lackGuards(table.description().created())
+                    ? rebuild(table, false)
+                    : List.<Violation>of();
+        });
+    }
+
+    /** Builds the guards and hidden attributes of a table again, and lists the rows that break its constraints. */
+    public List<Violation> check(String name) {
+        return SchemaAttempts.repeat(() -> rebuild(existing(name), true));
+    }
+
+    private SqlTable existing(String name) {
+        SqlTable table = settling.idle(name, true);
+        if (table == null) {
+            throw new QueryException(QueryErrorCode.UNKNOWN_TABLE, "there is no table \"" + name + "\"");
+        }
+        return table;
+    }
+
+    private List<Violation> rebuild(SqlTable table, boolean checks) {
+        TableRules rules = TableRules.of(table.definition().schema());
+        SqlTable before = rules.guards() == null
+                        || context.describe(rules.guards().name()) != null
+                ? table
+                : context.catalog()
+                        .of(context.alter(
+                                table,
+                                table.name(),
+                                rules.withGuards(null).in(table.definition().schema())));
+        AtomicInteger ids = new AtomicInteger(rules.lastId());
+        List<TableConstraint> renumbered = rules.constraints().stream()
+                .map(each ->
+                        each.id() == TableConstraint.NO_GUARDS ? each : each.with(each.name(), ids.incrementAndGet()))
+                .toList();
+        RowRewrite rewrite = !checks
+                ? RowRewrite.NONE
+                : new RowRewrite(
+                        Map.of(),
+                        Map.of(),
+                        Map.of(),
+                        null,
+                        Set.of(),
+                        table.columns().stream()
+                                .filter(Column::isRequired)
+                                .map(Column::name)
+                                .collect(Collectors.toSet()),
+                        renumbered.stream()
+                                .filter(TableConstraint::isEnforced)
+                                .map(TableConstraint::name)
+                                .collect(Collectors.toSet()),
+                        Set.of());
+        List<Violation> violations = new ArrayList<>();
+        TableDefinition after = before.definition()
+                .withSchema(before.rules()
+                        .withConstraints(renumbered, ids.get())
+                        .in(before.definition().schema()));
+        new ChangeInPlace(context, completion, before, after, rewrite, checks).run(List.of(), (rule, violation) -> {
+            if (violations.size() < MOST_VIOLATIONS) {
+                violations.add(new Violation(rule, String.valueOf(violation.getMessage())));
+            }
+        });
+        return violations;
+    }
+
+    /** Changes a table. If another client has changed it since the plan was made, this fails, and the statement is planned again. */
+    public void change(Plan.ChangingTable plan, TableDefinition after) {
+        SqlTable before = plan.before();
+        RowRewrite rows = plan.rows();
+        if (RowRewrite.movesRows(
+                before,
+                after.key(),
+                after.indexes(),
+                TableRules.of(after.schema()).packed(),
+                rows.renamed(),
+                rows.computed().keySet())) {
+            new TableMove(context, completion).run(before, after, rows, plan.followers());
+            return;
+        }
+        IndexWork indexes = new IndexWork(context);
+        for (IndexDefinition index : new ChangeInPlace(context, completion, before, after, rows, false)
+                .run(plan.followers(), (rule, violation) -> {
+                    throw violation;
+                })) {
+            if (!indexes.add(after.name(), index, plan.indexCapacity().getOrDefault(index.name(), CapacityPlan.NONE))
+                    && after.schema().equals(before.definition().schema())) {
+                throw StoreException.schemaChanged(after.name());
+            }
+        }
+        if (after.equals(before.definition()) && plan.switches().equals(TableSwitches.NONE)) {
+            indexes.awaitIdle(after.name());
+        }
+    }
+
+    /**
+     * Creates a table, with its guard table and its rows.
+     *
+     * @param rows null for none
+     */
+    public void create(TableDefinition declared, @Nullable Supplier<RowSource> rows) {
+        String name = declared.name();
+        TableRules rules =
+                context.withGuardTable(TableRules.of(declared.schema()), name, TableRules.GuardTable.NO_OWNER, false);
+        TableDefinition definition = declared.withSchema(rules.in(declared.schema()));
+        boolean isRelated =
+                rules.needGuards() || !RelatedTables.parents(rules, name).isEmpty();
+        if (rows == null && !isRelated) {
+            context.store().createTable(definition);
+            return;
+        }
+        Steps settled = Steps.settling(List.of(), List.of(), definition.schema());
+        Steps dropping = Steps.dropping(TableMove.withGuards(rules, name), definition.schema());
+        try (ChangeLease lease = isRelated || context.catalog().keepsRules()
+                ? ChangeLease.creating(context, definition, dropping, context.store()::createTable)
+                : new ChangeLease(context, context.catalog().of(context.store().createTable(definition)), false)) {
+            try {
+                if (rows != null) {
+                    fill(lease, rows);
+                }
+                lease.proceed(settled);
+                completion.complete(lease);
+            } catch (QueryException | StoreException failure) {
+                completion.undo(lease, () -> dropping, failure);
+                throw failure;
+            }
+        }
+    }
+
+    private void fill(ChangeLease lease, Supplier<RowSource> query) {
+        SqlTable table = lease.table();
+        ColumnRules columns = ColumnRules.of(table.definition());
+        List<WriteRequest> chunk = new ArrayList<>();
+        long count = 0;
+        long bytes = 0;
+        try (RowSource rows = query.get()) {
+            for (AttributeValue row = rows.next(); row != null; row = rows.next()) {
+                Item item = columns.row(
+                        Item.of(Hidden.without(((AttributeValue.MapValue) row).entries())),
+                        context.reads().arguments());
+                WriteKeys.require(table, item);
+                chunk.add(new WriteRequest.Put(table.name(), table.rowRules().complete(item), WriteOptions.DEFAULT));
+                bytes += item.sizeBytes();
+                if (++count % CHUNK_ROWS == 0 || bytes >= TransactWriteRequest.MAX_BYTES) {
+                    lease.renewIfDue();
+                    context.send(chunk);
+                    chunk.clear();
+                    bytes = 0;
+                    context.execution().report(new Execution.Progress("filling " + table.name(), count, 0));
+                }
+            }
+        }
+        context.send(chunk);
+    }
+
+    /**
+     * Drops a table with its guards, and with the foreign keys to it.
+     *
+     * @throws StoreException RESOURCE_NOT_FOUND
+     */
+    public void drop(String name, List<PendingChange.Follower> followers) {
+        SqlTable table = settling.idle(name, true);
+        if (table != null && !table.definition().settings().deletionProtected()) {
+            completion.related().follow(followers);
+            TableRules rules = table.rules().lackGuards(table.description().created())
+                    ? table.rules().withGuards(null)
+                    : table.rules();
+            if (rules.guards() != null || !RelatedTables.parents(rules, name).isEmpty()) {
+                try (ChangeLease lease = new ChangeLease(context, table, true)) {
+                    lease.hold(Steps.dropping(
+                            TableMove.withGuards(rules, name),
+                            table.definition().schema()));
+                    completion.complete(lease);
+                }
+                return;
+            }
+        }
+        if (table == null && !context.catalog().isOnPartita()) {
+            // The endpoint may refuse the name itself.
+            throw new StoreException(ErrorCode.RESOURCE_NOT_FOUND, "there is no table \"" + name + "\"");
+        }
+        context.store().deleteTable(name);
+    }
+
+    /** Empties tables, children before their parents. No writer finds some of those with constraints empty and others not. */
+    public void truncate(List<String> names) {
+        Map<String, ChangeLease> leases = new HashMap<>();
+        try {
+            for (String name : names) {
+                SqlTable table = context.catalog()
+                        .settled(existing(name), true, context.execution().options());
+                if (table.rules().guards() != null || !table.rules().referrers().isEmpty()) {
+                    leases.put(name, new ChangeLease(context, table, true));
+                    leases.get(name).hold(Steps.truncating(table.definition().schema()));
+                }
+            }
+            for (String name : names) {
+                Optional.ofNullable(leases.get(name))
+                        .ifPresentOrElse(completion::complete, () -> new Truncation(context, () -> {}).truncate(name));
+            }
+        } finally {
+            leases.values().forEach(ChangeLease::close);
+        }
+    }
+}

@@ -1,0 +1,240 @@
+package io.partita.planner.execute.constraint;
+
+import io.partita.engine.api.ForwardingStore;
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.request.WriteOutcome;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.request.WriteResponse;
+import io.partita.planner.execute.read.CapacityWait;
+import io.partita.planner.execute.read.ReadContext;
+import io.partita.planner.execute.read.UndoingStore;
+import io.partita.planner.execute.transaction.OwnTransaction;
+import io.partita.planner.execute.transaction.Savepoint;
+import io.partita.planner.execute.transaction.Transaction;
+import io.partita.planner.execute.transaction.Transactions;
+import io.partita.planner.execute.write.WriteExecutor;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.column.RowDefaults;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.plan.WritePlan;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Execution.Warning;
+import io.partita.planner.model.session.TransactionOptions;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Executes a write that constraints or hidden attributes have to follow. It gives the write a store on which each request
+ * joins a transaction: the statement's, or one for a few rows at a time. For one execution.
+ */
+public final class ConstrainedWrites {
+    /** A row with a few constraints takes about so many items of a transaction. */
+    private static final int ITEMS_OF_A_ROW = 8;
+
+    private final WritePlan plan;
+    private final Transactions transactions;
+    private final SqlCatalog catalog;
+    private final Function<SqlTable, RowDefaults> defaults;
+    private final ReadContext context;
+    private final Execution execution;
+    private final Relatives relatives;
+
+    /** @param defaults binds those of a table, for ON DELETE SET DEFAULT */
+    public ConstrainedWrites(
+            WritePlan plan,
+            Transactions transactions,
+            SqlCatalog catalog,
+            Function<SqlTable, RowDefaults> defaults,
+            ReadContext context) {
+        this.plan = plan;
+        this.transactions = transactions;
+        this.catalog = catalog;
+        this.defaults = defaults;
+        this.context = context;
+        this.execution = context.execution();
+        this.relatives = new Relatives(plan.table(), catalog, execution.options());
+    }
+
+    /** Whether a write needs this. One that does not pays nothing for the constraints of its table. */
+    public static boolean areNeeded(WritePlan plan) {
+        return Watched.concerns(plan);
+    }
+
+    /** Executes the statement in an open transaction, which takes it back if it fails. */
+    public <T> T inTransaction(Transaction transaction, ItemStore store, Function<ItemStore, T> statement) {
+        return asStatement(transaction, store, statement, false);
+    }
+
+    /** Executes the statement with autocommit: as one transaction if it fits into one, and otherwise in parts. */
+    public <T> T alone(Function<ItemStore, T> statement) {
+        boolean isOneRow = WriteExecutor.writesOneItem(plan);
+        if (isOneRow
+                || execution.options().transactions().atomicStatements() != TransactionOptions.AtomicStatements.FALSE) {
+            try {
+                return own().execute((transaction, store) -> asStatement(transaction, store, statement, true));
+            } catch (QueryException failure) {
+                if (isOneRow || !isTooLarge(failure)) {
+                    throw failure;
+                }
+                execution.warn(
+                        new Warning(
+                                Warning.NOT_ATOMIC,
+                                "the statement is written in parts, which others may see one by one, because its rows and their guards do not fit into one transaction"));
+            }
+        }
+        return statement.apply(forEachRow(null, transactions.store()));
+    }
+
+    private OwnTransaction own() {
+        return new OwnTransaction(transactions, context.workers().pause(), execution);
+    }
+
+    private static boolean isTooLarge(QueryException failure) {
+        return failure.code() == QueryErrorCode.TRANSACTION_TOO_LARGE
+                || failure.code() == QueryErrorCode.TRANSACTION_REFUSED
+                || (failure.getCause() instanceof StoreException refusal && CapacityWait.isBeyondCapacity(refusal));
+    }
+
+    private <T> T asStatement(
+            Transaction transaction, ItemStore store, Function<ItemStore, T> statement, boolean boundsHeap) {
+        Enforcement enforcement = enforcement(transaction);
+        T result = statement.apply(new Routing(store, true, requests -> {
+            if (boundsHeap && enforcement.heapBytes() > execution.options().maxIntermediateBytes() / ITEMS_OF_A_ROW) {
+                throw new QueryException(
+                        QueryErrorCode.TRANSACTION_TOO_LARGE,
+                        "the rows take more memory than maxIntermediateBytes allows");
+            }
+            return guarded(() -> enforcement.writeEach(requests));
+        }));
+        return guarded(() -> {
+            enforcement.finish();
+            return result;
+        });
+    }
+
+    private Enforcement enforcement(Transaction transaction) {
+        return new Enforcement(
+                plan,
+                transaction.current(),
+                relatives,
+                defaults,
+                context.arguments(),
+                execution,
+                catalog.randomUuid().getLeastSignificantBits());
+    }
+
+    /** A guard table that is gone, as after a restore, is rebuilt. The statement is then planned again. */
+    private <T> T guarded(Supplier<T> work) {
+        try {
+            return work.get();
+        } catch (StoreException failure) {
+            throw orLostGuards(QueryException.of(failure));
+        } catch (QueryException failure) {
+            throw orLostGuards(failure);
+        }
+    }
+
+    private QueryException orLostGuards(QueryException failure) {
+        if (failure.code() == QueryErrorCode.UNKNOWN_TABLE
+                && relatives.guarded().filter(catalog::disownIfGuardsAreLost).count() > 0) {
+            return QueryException.of(StoreException.schemaChanged(plan.table().name()));
+        }
+        return failure;
+    }
+
+    /**
+     * A store on which each write has its own outcome, as the entries of a batch have.
+     *
+     * @param transaction that the writes join, or null for autocommit
+     */
+    public ItemStore forEachRow(@Nullable Transaction transaction, ItemStore store) {
+        boolean isSingly =
+                Watched.movesRows(plan) || !transactions.store().capabilities().transactions();
+        int most = isSingly
+                ? 1
+                : execution.options().transactions().limit(store.capabilities()).items() / ITEMS_OF_A_ROW;
+        return new Routing(store, transaction != null, requests -> {
+            List<WriteOutcome> outcomes = new ArrayList<>(requests.size());
+            for (int begin = 0; begin < requests.size(); begin += most) {
+                outcomes.addAll(attempt(transaction, requests.subList(begin, Math.min(requests.size(), begin + most))));
+            }
+            return outcomes;
+        });
+    }
+
+    /** Most groups succeed as a whole. One that fails for its rows is halved until the row is found. */
+    private List<WriteOutcome> attempt(@Nullable Transaction transaction, List<WriteRequest> group) {
+        try {
+            return transaction == null
+                    ? own().execute((own, store) -> enforce(own, group))
+                    : undoing(transaction, group);
+        } catch (QueryException failure) {
+            boolean isOfRows = isTooLarge(failure)
+                    || failure.code().sqlState().startsWith("2")
+                    || failure.code() == QueryErrorCode.TYPE_MISMATCH;
+            if (group.size() == 1 || !isOfRows) {
+                return Collections.nCopies(
+                        group.size(),
+                        new WriteOutcome.Failed(new StoreException(
+                                ErrorCode.VALIDATION, String.valueOf(failure.getMessage()), failure)));
+            }
+            List<WriteOutcome> outcomes = new ArrayList<>(attempt(transaction, group.subList(0, group.size() / 2)));
+            outcomes.addAll(attempt(transaction, group.subList(group.size() / 2, group.size())));
+            return outcomes;
+        }
+    }
+
+    private List<WriteOutcome> undoing(Transaction transaction, List<WriteRequest> group) {
+        Savepoint before = transaction.save();
+        try {
+            return enforce(transaction, group);
+        } catch (QueryException failure) {
+            transaction.restore(before);
+            throw failure;
+        }
+    }
+
+    private List<WriteOutcome> enforce(Transaction transaction, List<WriteRequest> group) {
+        return guarded(() -> {
+            Enforcement enforcement = enforcement(transaction);
+            List<WriteOutcome> outcomes = enforcement.writeEach(group);
+            enforcement.finish();
+            return outcomes;
+        });
+    }
+
+    /** Reads from a store, and hands its writes to a function. */
+    private static final class Routing extends ForwardingStore implements UndoingStore {
+        private final boolean undoesFailures;
+        private final Function<List<WriteRequest>, List<WriteOutcome>> writer;
+
+        Routing(ItemStore store, boolean undoesFailures, Function<List<WriteRequest>, List<WriteOutcome>> writer) {
+            super(store);
+            this.undoesFailures = undoesFailures;
+            this.writer = writer;
+        }
+
+        @Override
+        public WriteResponse write(WriteRequest request) {
+            return writer.apply(List.of(request)).get(0).response();
+        }
+
+        @Override
+        public List<WriteOutcome> writeEach(List<WriteRequest> requests) {
+            return writer.apply(requests);
+        }
+
+        @Override
+        public boolean undoesFailures() {
+            return undoesFailures;
+        }
+    }
+}

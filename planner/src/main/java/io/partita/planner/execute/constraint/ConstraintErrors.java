@@ -1,0 +1,46 @@
+package io.partita.planner.execute.constraint;
+
+import io.partita.engine.api.item.Item;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.KeyPart;
+import io.partita.planner.model.constraint.KeyParts;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+
+/** The errors of rows that break a constraint. Each names the constraint, the table and the values. */
+public final class ConstraintErrors {
+    private ConstraintErrors() {}
+
+    public static QueryException duplicate(SqlTable table, String constraint, KeyParts key, Item row) {
+        return new QueryException(
+                QueryErrorCode.DUPLICATE_KEY,
+                "duplicate value for the unique constraint \"" + constraint + "\" of table \"" + table.name() + "\": "
+                        + KeyPart.describe(key.parts(), row));
+    }
+
+    public static QueryException orphan(Reference reference, Item child) {
+        return new QueryException(
+                QueryErrorCode.FOREIGN_KEY_VIOLATION,
+                name(reference) + " finds no row of \"" + reference.parent().name() + "\" for "
+                        + KeyPart.describe(
+                                reference
+                                        .child()
+                                        .rowRules()
+                                        .key(reference.key().columns())
+                                        .parts(),
+                                child));
+    }
+
+    static QueryException stillReferenced(Reference reference, Item parent) {
+        return new QueryException(
+                QueryErrorCode.FOREIGN_KEY_VIOLATION,
+                name(reference) + " still refers to "
+                        + KeyPart.describe(reference.referenced().parts(), parent) + " of \""
+                        + reference.parent().name() + "\"; delete or change those rows first");
+    }
+
+    private static String name(Reference reference) {
+        return "the foreign key \"" + reference.key().name() + "\" of table \""
+                + reference.child().name() + "\"";
+    }
+}

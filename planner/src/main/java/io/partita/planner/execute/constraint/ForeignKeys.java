@@ -1,0 +1,228 @@
+package io.partita.planner.execute.constraint;
+
+import io.partita.engine.api.expression.KeyCondition;
+import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.expression.Update;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.request.WriteOptions;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.parser.syntax.ConstraintClause.Action;
+import io.partita.planner.execute.read.KeyValues;
+import io.partita.planner.execute.transaction.CurrentItems;
+import io.partita.planner.execute.transaction.ItemId;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.column.ColumnRules;
+import io.partita.planner.model.column.RowDefaults;
+import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Scalar;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps links and stamps in step with the rows, carries out the actions of foreign keys, and checks them when a statement ends. */
+final class ForeignKeys {
+    private final CurrentItems items;
+    private final Relatives relatives;
+    private final RowWrites rows;
+    private final Function<SqlTable, RowDefaults> defaults;
+    private final Arguments arguments;
+    private final long write;
+    private final List<Found> newChildren = new ArrayList<>();
+    private final List<Found> lostParents = new ArrayList<>();
+
+    /** A row of the child or of the parent of a foreign key. */
+    private record Found(Reference reference, Item row) {}
+
+    /** @param write differs from that of other transactions */
+    ForeignKeys(
+            CurrentItems items,
+            Relatives relatives,
+            RowWrites rows,
+            Function<SqlTable, RowDefaults> defaults,
+            Arguments arguments,
+            long write) {
+        this.items = items;
+        this.relatives = relatives;
+        this.rows = rows;
+        this.defaults = defaults;
+        this.arguments = arguments;
+        this.write = write;
+    }
+
+    /** Follows changes. The actions among this change further rows, which the caller passes in next. */
+    void follow(List<RowChange> changes) {
+        List<Runnable> links = new ArrayList<>();
+        for (RowChange change : changes) {
+            for (ForeignKey key : change.table().rules().all(ForeignKey.class)) {
+                if (key.isEnforced() && change.affects(key.columns())) {
+                    relink(relatives.from(change.table(), key), change, links);
+                }
+            }
+        }
+        links.forEach(Runnable::run);
+        // All children are found before the first one changes, because parents may exchange their keys.
+        List<Runnable> actions = new ArrayList<>();
+        for (RowChange change : changes) {
+            if (change.before() != null) {
+                relatives.to(change.table()).forEach(reference -> act(reference, change, actions));
+            }
+        }
+        actions.forEach(Runnable::run);
+    }
+
+    /** @param links receives the new ones, which wait until all old ones are gone */
+    private void relink(Reference reference, RowChange change, List<Runnable> links) {
+        ForeignKey key = reference.key();
+        Guards guards = Guards.of(change.table());
+        List<@Nullable AttributeValue> before = reference.valuesOfChild(change.before());
+        List<@Nullable AttributeValue> after = reference.valuesOfChild(change.after());
+        if (before != null && key.hasLinks()) {
+            items.write(Guards.delete(guards.link(key, before, change.key(change.before()))));
+        }
+        if (after != null) {
+            PrimaryKey row = change.key(change.after());
+            if (key.hasLinks()) {
+                links.add(() -> items.write(Guards.put(guards.link(key, after, row), row, 0, WriteOptions.DEFAULT)));
+            }
+            newChildren.add(new Found(reference, change.after()));
+        }
+    }
+
+    private void act(Reference reference, RowChange change, List<Runnable> actions) {
+        List<@Nullable AttributeValue> before = reference.referenced().known(change.before());
+        if (before == null || before.equals(reference.referenced().known(change.after()))) {
+            return;
+        }
+        Action action = change.after() == null
+                ? reference.key().onDelete()
+                : reference.key().onUpdate();
+        lostParents.add(new Found(reference, change.before()));
+        if (action == Action.NO_ACTION) {
+            return;
+        }
+        forEachChild(reference, change.before(), child -> {
+            if (action == Action.RESTRICT) {
+                throw ConstraintErrors.stillReferenced(reference, change.before());
+            }
+            actions.add(() -> carryOut(reference, action, child, change));
+            return true;
+        });
+    }
+
+    /** An earlier action may have deleted, moved or changed the child. */
+    private void carryOut(Reference reference, Action action, ItemId id, RowChange parent) {
+        SqlTable child = reference.child();
+        if (!reference.referenced().known(parent.before()).equals(reference.valuesOfChild(items.read(id)))) {
+            return;
+        } else if (action == Action.CASCADE && parent.after() == null) {
+            rows.write(child, new WriteRequest.Delete(id.table(), id.key(), child.guard(WriteOptions.DEFAULT)));
+            return;
+        }
+        ColumnRules columns = ColumnRules.of(child.definition());
+        List<Update.Action> assignments = new ArrayList<>();
+        for (String column : reference.key().columns()) {
+            AttributeValue value = switch (action) {
+                case CASCADE -> parent.after().get(reference.key().referenced().get(assignments.size()));
+                case SET_DEFAULT ->
+                    defaults.apply(child)
+                            .values()
+                            .getOrDefault(column, new Scalar.Missing())
+                            .evaluate(Item.EMPTY, arguments);
+                default -> null;
+            };
+            AttributeValue stored =
+                    columns.of(column).assign(value == null ? AttributeValue.nullValue() : value, arguments);
+            assignments.add(
+                    stored == null
+                            ? new Update.Remove(Path.of(column))
+                            : new Update.SetTo(Path.of(column), new Update.Constant(stored)));
+        }
+        rows.write(
+                child,
+                new WriteRequest.UpdateItem(
+                        id.table(), id.key(), new Update(assignments), child.guard(WriteOptions.DEFAULT)));
+    }
+
+    /** Passes on the children of a parent. The commit fails if another transaction adds one after the stamp was read, which is first. */
+    private void forEachChild(Reference reference, Item parent, Predicate<ItemId> visitor) {
+        SqlTable child = reference.child();
+        List<@Nullable AttributeValue> values = reference.referenced().known(parent);
+        ItemId stamp = Guards.of(child).guard(reference.key(), values);
+        items.depend(stamp, Guards.IDENTITY);
+        Predicate<PrimaryKey> verified = key -> {
+            ItemId id = new ItemId(child.name(), key);
+            return !values.equals(reference.valuesOfChild(items.read(id))) || visitor.test(id);
+        };
+        if (reference.key().hasLinks()) {
+            items.forEach(stamp.table(), Guards.KEY, Guards.links(stamp), link -> verified.test(Guards.row(link)));
+            return;
+        }
+        KeyCondition range = reference.childRange(parent);
+        if (range != null) {
+            items.forEach(
+                    child.name(),
+                    child.definition().key(),
+                    range,
+                    row -> verified.test(KeyValues.of(child.definition().key(), row)));
+        }
+    }
+
+    /**
+     * Checks that no row is left without its parent.
+     *
+     * @throws QueryException FOREIGN_KEY_VIOLATION
+     */
+    void finish() {
+        lostParents.forEach(this::checkChildless);
+        if (newChildren.size() > 1) {
+            IdentityHashMap<Reference, List<ItemId>> reads = new IdentityHashMap<>();
+            newChildren.forEach(found -> Optional.ofNullable(found.reference().firstRead(found.row()))
+                    .ifPresent(id -> reads.computeIfAbsent(found.reference(), none -> new ArrayList<>())
+                            .add(id)));
+            reads.forEach((reference, ids) -> items.fetch(
+                    ids.get(0).table(),
+                    reference.firstKey(),
+                    ids.stream().map(ItemId::key).toList()));
+        }
+        newChildren.forEach(this::checkParent);
+    }
+
+    private void checkChildless(Found lost) {
+        Reference reference = lost.reference();
+        if (reference.findParent(reference.asChild(lost.row()), items::read) == null) {
+            forEachChild(reference, lost.row(), child -> {
+                throw ConstraintErrors.stillReferenced(reference, lost.row());
+            });
+            items.write(Guards.delete(Guards.of(reference.child())
+                    .guard(reference.key(), reference.referenced().known(lost.row()))));
+        }
+    }
+
+    private void checkParent(Found found) {
+        Reference reference = found.reference();
+        SqlTable child = reference.child();
+        List<@Nullable AttributeValue> values = reference.valuesOfChild(found.row());
+        if (!values.equals(reference.valuesOfChild(items.read(
+                new ItemId(child.name(), KeyValues.of(child.definition().key(), found.row())))))) {
+            return;
+        }
+        Item parent = reference.findParent(found.row(), items::read);
+        if (parent == null) {
+            throw ConstraintErrors.orphan(reference, found.row());
+        }
+        SqlTable table = reference.parent();
+        items.require(
+                new ItemId(table.name(), KeyValues.of(table.definition().key(), parent)),
+                reference.unchanged(parent),
+                table.guard(WriteOptions.DEFAULT).schemaVersion(),
+                () -> ConstraintErrors.orphan(reference, found.row()));
+        items.write(Guards.put(Guards.of(child).guard(reference.key(), values), null, write, WriteOptions.DEFAULT));
+    }
+}

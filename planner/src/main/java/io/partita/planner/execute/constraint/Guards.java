@@ -1,0 +1,129 @@
+package io.partita.planner.execute.constraint;
+
+import io.partita.engine.api.expression.Condition;
+import io.partita.engine.api.expression.KeyCondition;
+import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.expression.Values;
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.request.ReturnValues;
+import io.partita.engine.api.request.WriteOptions;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.planner.execute.transaction.ItemId;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.expression.PackedBytes;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The items of the guard table of one table. The id of a constraint and the packed values make the partition key.
+ *
+ * <ul>
+ *   <li>A guard names the row that has a unique value.
+ *   <li>A link names a row that refers to a parent, so that a strong read finds all children.
+ *   <li>A stamp is replaced by each new child of a parent. The transaction that deletes the parent depends on it.
+ * </ul>
+ *
+ * <p>Writes through the protocol and expiry leave guards and links behind. So each counts only if its row still has the value.
+ */
+public record Guards(String table) {
+    private static final String VALUE = "value";
+    private static final String ROW = "row";
+    private static final String PARTITION = "partition";
+    private static final String SORT = "sort";
+    private static final String WRITE = "write";
+
+    /** The sort key of guards and stamps, below that of every link. */
+    private static final AttributeValue NO_ROW = AttributeValue.of(new byte[1]);
+
+    public static final KeySchema KEY =
+            new KeySchema(new KeyAttribute(VALUE, AttributeType.B), new KeyAttribute(ROW, AttributeType.B));
+
+    /** What differs between any two writes of a guard or stamp. */
+    static final Set<String> IDENTITY = Set.of(WRITE);
+
+    /** Those of a table that has some. */
+    public static Guards of(SqlTable table) {
+        return new Guards(Objects.requireNonNull(table.rules().guards(), "a table without guards")
+                .name());
+    }
+
+    private static AttributeValue value(TableConstraint constraint, List<@Nullable AttributeValue> values) {
+        return new PackedBytes()
+                .add(AttributeValue.of(constraint.id()))
+                .addAll(values)
+                .key();
+    }
+
+    /** The guard of a unique value, or the stamp of a parent. */
+    public ItemId guard(TableConstraint constraint, List<@Nullable AttributeValue> values) {
+        return new ItemId(table, new PrimaryKey(value(constraint, values), NO_ROW));
+    }
+
+    public ItemId link(TableConstraint constraint, List<@Nullable AttributeValue> values, PrimaryKey child) {
+        return new ItemId(
+                table,
+                new PrimaryKey(
+                        value(constraint, values),
+                        new PackedBytes()
+                                .add(child.partition())
+                                .add(child.sort())
+                                .key()));
+    }
+
+    /** The links that belong to a stamp. */
+    static KeyCondition links(ItemId stamp) {
+        return new KeyCondition(
+                stamp.key().partition(), new KeyCondition.Compare(Condition.Comparator.GREATER, NO_ROW));
+    }
+
+    /**
+     * The write of an item.
+     *
+     * @param row that it names; null for a stamp
+     * @param write differs from that of other transactions
+     */
+    public static WriteRequest put(ItemId id, @Nullable PrimaryKey row, long write, WriteOptions options) {
+        Map<String, AttributeValue> item = new HashMap<>();
+        item.put(VALUE, id.key().partition());
+        item.put(ROW, id.key().sort());
+        item.put(WRITE, AttributeValue.of(write));
+        if (row != null) {
+            item.put(PARTITION, row.partition());
+            item.compute(SORT, (name, none) -> row.sort());
+        }
+        return new WriteRequest.Put(id.table(), Item.of(item), options);
+    }
+
+    static WriteRequest delete(ItemId id) {
+        return new WriteRequest.Delete(id.table(), id.key(), WriteOptions.DEFAULT);
+    }
+
+    /** The options of a write that returns the guard if there is one already. */
+    public static WriteOptions ifAbsent() {
+        return new WriteOptions(new Condition.NotExists(Path.of(VALUE)), ReturnValues.NONE, true);
+    }
+
+    /** The row that a guard or link names. */
+    public static PrimaryKey row(Item item) {
+        return new PrimaryKey(item.get(PARTITION), item.get(SORT));
+    }
+
+    /** A test whether an item belongs to one of some constraints. */
+    public static Predicate<Item> belongingTo(List<TableConstraint> constraints) {
+        List<AttributeValue> beginnings = constraints.stream()
+                .map(constraint -> value(constraint, List.of()))
+                .toList();
+        return item -> beginnings.stream().anyMatch(beginning -> Values.beginsWith(item.get(VALUE), beginning));
+    }
+}

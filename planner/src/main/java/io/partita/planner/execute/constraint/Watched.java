@@ -1,0 +1,76 @@
+package io.partita.planner.execute.constraint;
+
+import io.partita.engine.api.expression.Update;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.TableKeys;
+import io.partita.planner.model.constraint.KeyParts;
+import io.partita.planner.model.constraint.RowRules;
+import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.plan.WritePlan;
+import io.partita.planner.model.predicate.AttributePaths;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The columns of a table on which its constraints and hidden attributes depend. */
+final class Watched {
+    private Watched() {}
+
+    /** The sets of columns that each count together. */
+    private static Stream<Set<String>> groups(SqlTable table) {
+        RowRules rules = table.rowRules();
+        return Stream.of(
+                        rules.packed().values().stream().map(KeyParts::attributes),
+                        rules.uniques().values().stream().map(KeyParts::attributes),
+                        rules.checks().values().stream()
+                                .map(condition ->
+                                        AttributePaths.of(List.of(condition)).attributes()),
+                        table.rules().all(TableConstraint.ForeignKey.class).stream()
+                                .filter(TableConstraint::isEnforced)
+                                .map(key -> Set.copyOf(key.columns())))
+                .flatMap(Function.identity());
+    }
+
+    static Set<String> columns(SqlTable table) {
+        return groups(table).flatMap(Set::stream).collect(Collectors.toSet());
+    }
+
+    /** The columns that count together with one of some attributes. */
+    static Set<String> beside(SqlTable table, Set<String> attributes) {
+        return groups(table)
+                .filter(group -> !Collections.disjoint(group, attributes))
+                .flatMap(Set::stream)
+                .collect(Collectors.toSet());
+    }
+
+    static Set<String> assigned(Update update) {
+        return update.actions().stream()
+                .map(action -> action.path().attribute())
+                .collect(Collectors.toSet());
+    }
+
+    /** Whether a write needs more than its own requests. A new row gets its hidden attributes and its checks without a transaction. */
+    static boolean concerns(WritePlan write) {
+        SqlTable table = write.table();
+        if (write instanceof WritePlan.Steps steps) {
+            return steps.steps().stream().anyMatch(Watched::concerns);
+        }
+        Set<String> assigned = write.assigned();
+        boolean isAssigned = movesRows(write)
+                || (!assigned.isEmpty() && !beside(table, assigned).isEmpty());
+        if (write.inserts()) {
+            return isAssigned || table.rules().needGuards();
+        }
+        return assigned.isEmpty()
+                ? table.rules().needGuards() || !table.rules().referrers().isEmpty()
+                : isAssigned;
+    }
+
+    static boolean movesRows(WritePlan write) {
+        Set<String> assigned = write.assigned();
+        return !assigned.isEmpty() && TableKeys.placing(write.table()).stream().anyMatch(assigned::contains);
+    }
+}

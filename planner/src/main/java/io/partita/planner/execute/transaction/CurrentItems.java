@@ -1,0 +1,148 @@
+package io.partita.planner.execute.transaction;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.expression.Condition;
+import io.partita.engine.api.expression.KeyCondition;
+import io.partita.engine.api.expression.NamedAttributes;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.request.BatchGetRequest;
+import io.partita.engine.api.request.Consumed;
+import io.partita.engine.api.request.Page;
+import io.partita.engine.api.request.QueryRequest;
+import io.partita.engine.api.request.ReadOptions;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.request.WriteResponse;
+import io.partita.engine.api.table.KeySchema;
+import io.partita.planner.execute.read.KeyValues;
+import io.partita.planner.model.error.QueryException;
+import java.util.Collection;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The items of a transaction with all its writes, those of the running statement included. A read makes the commit depend on
+ * nothing; the caller says what it depends on. For one statement and one thread.
+ */
+public final class CurrentItems {
+    private final ItemStore store;
+    private final Transaction transaction;
+    private final StatementWrites writes;
+    private final StoredItems stored;
+    private Consumed queried = Consumed.NOTHING;
+
+    CurrentItems(ItemStore store, Transaction transaction, StatementOrigin origin) {
+        this.store = store;
+        this.transaction = transaction;
+        this.writes = new StatementWrites(store, transaction, origin, false);
+        this.stored = new StoredItems(store, transaction.snapshotOfKeys());
+    }
+
+    /** Reads items together that are about to be asked for. */
+    public void fetch(String table, KeySchema schema, Collection<PrimaryKey> keys) {
+        if (keys.size() > 1) {
+            stored.fetch(
+                    table,
+                    schema,
+                    keys.stream()
+                            .distinct()
+                            .filter(key -> isUnknown(new ItemId(table, key)))
+                            .toList());
+        }
+    }
+
+    private boolean isUnknown(ItemId id) {
+        return !stored.has(id) && transaction.tracked(id) == null;
+    }
+
+    /** The item, or null if there is none. */
+    public @Nullable Item read(ItemId id) {
+        TrackedItem known = transaction.tracked(id);
+        return known == null ? stored.peek(id) : known.after();
+    }
+
+    /** Evaluates a write, and keeps it for the commit. */
+    public WriteResponse write(WriteRequest request) {
+        return writes.write(request, stored);
+    }
+
+    /** Makes the commit fail if another client creates or deletes the item, or changes one of these attributes. */
+    public void depend(ItemId id, Set<String> attributes) {
+        depend(id, SeenAttributes.of(attributes));
+    }
+
+    /** The same for all its attributes. */
+    public void dependOnAll(ItemId id) {
+        depend(id, SeenAttributes.ALL);
+    }
+
+    private void depend(ItemId id, SeenAttributes attributes) {
+        TrackedItem known = transaction.tracked(id);
+        TrackedItem read = known == null
+                ? TrackedItem.read(id, stored.take(id))
+                : known.isRead() ? known : known.readAs(stored.take(id));
+        transaction.track(read.showing(attributes));
+    }
+
+    /**
+     * Makes the commit fail with a violation unless the stored item meets a condition. Unlike {@link #depend}, it leaves later
+     * statements free to read the item again. For an item that the transaction has written, it only depends on the attributes.
+     */
+    public void require(ItemId id, Condition condition, long schemaVersion, Supplier<QueryException> violation) {
+        TrackedItem known = transaction.tracked(id);
+        if (known == null || !known.isWritten() || (known.before() != null && condition.test(known.before()))) {
+            transaction.require(id, new Requirement(condition, violation), schemaVersion);
+        } else {
+            transaction.show(id, SeenAttributes.of(NamedAttributes.of(condition)));
+        }
+    }
+
+    /** Says what it means if another client creates an item first that the transaction creates. */
+    public void explain(ItemId id, Supplier<QueryException> violation) {
+        transaction.require(id, new Requirement(null, violation), 0);
+    }
+
+    /** Passes on the items of a range of a table, read strongly, until the visitor returns false. */
+    public void forEach(String table, KeySchema schema, KeyCondition range, Predicate<Item> visitor) {
+        TrackedItems own = transaction.save().items();
+        for (TrackedItem item : own.written(table, null, range.partition())) {
+            if (item.after() != null && range.matches(schema, item.after()) && !visitor.test(item.after())) {
+                return;
+            }
+        }
+        Item start = null;
+        do {
+            Page page = store.query(new QueryRequest(
+                    table,
+                    null,
+                    range,
+                    true,
+                    ReadOptions.DEFAULT
+                            .withConsistent(true)
+                            .withLimit(start == null ? BatchGetRequest.MAX_KEYS : 0)
+                            .startingAfter(start)));
+            queried = queried.plus(page.consumed());
+            for (Item item : page.items()) {
+                TrackedItem known = own.get(new ItemId(table, KeyValues.of(schema, item)));
+                if ((known == null || !known.isWritten()) && !visitor.test(item)) {
+                    return;
+                }
+            }
+            start = page.lastKey();
+        } while (start != null);
+    }
+
+    /** An estimate of the heap that the items of the transaction take, also in its commit. */
+    public long heapBytes() {
+        return AtomicAttempt.heapBytes(transaction);
+    }
+
+    /** What reading has cost since this was asked last. */
+    public Consumed takeConsumed() {
+        Consumed taken = queried.plus(stored.takeConsumed());
+        queried = Consumed.NOTHING;
+        return taken;
+    }
+}

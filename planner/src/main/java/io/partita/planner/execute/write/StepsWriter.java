@@ -1,0 +1,103 @@
+package io.partita.planner.execute.write;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.planner.execute.memory.HeapSize;
+import io.partita.planner.execute.read.KeyValues;
+import io.partita.planner.execute.read.MemoryBound;
+import io.partita.planner.execute.read.ReadContext;
+import io.partita.planner.model.catalog.Sequences;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.plan.WritePlan;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The writes of one statement, one after the other. None of their queries sees what another one writes. */
+public final class StepsWriter {
+    private StepsWriter() {}
+
+    /**
+     * Executes the steps.
+     *
+     * @param queries opens the query of a step, or returns null if it has none
+     * @throws QueryException MORE_THAN_ONE_ROW if two rows of the source of a MERGE match one row of its table
+     */
+    public static Written execute(
+            WritePlan.Steps write,
+            Function<WritePlan, @Nullable RowSource> queries,
+            ReadContext context,
+            Sequences sequences) {
+        MemoryBound memory =
+                new MemoryBound(context.execution(), "of the rows that it writes", "write fewer rows at a time");
+        try {
+            Set<PrimaryKey> matched = new HashSet<>();
+            Queue<RowSource> found = new ArrayDeque<>();
+            for (WritePlan step : write.steps()) {
+                try (RowSource rows = queries.apply(step)) {
+                    found.add(held(rows, step, matched, memory));
+                }
+            }
+            long items = 0;
+            List<Item> images = new ArrayList<>();
+            for (WritePlan step : write.steps()) {
+                Written written = execute(step, found.remove(), queries, context, sequences);
+                items += written.items();
+                images.addAll(written.images());
+            }
+            return new Written(items, images);
+        } finally {
+            memory.release();
+        }
+    }
+
+    private static Written execute(
+            WritePlan step,
+            RowSource rows,
+            Function<WritePlan, @Nullable RowSource> queries,
+            ReadContext context,
+            Sequences sequences) {
+        if (step instanceof WritePlan.EachFound each) {
+            Iterator<RowSource> first = List.of(rows).iterator();
+            return WriteExecutor.execute(each, () -> first.hasNext() ? first.next() : queries.apply(step), context);
+        }
+        return step instanceof WritePlan.PutEach each
+                ? WriteExecutor.execute(each, rows, context, sequences)
+                : WriteExecutor.execute(step, context, sequences);
+    }
+
+    private static RowSource held(
+            @Nullable RowSource source, WritePlan step, Set<PrimaryKey> matched, MemoryBound memory) {
+        Queue<AttributeValue> rows = new ArrayDeque<>();
+        for (AttributeValue row = source == null ? null : source.next(); row != null; row = source.next()) {
+            PrimaryKey key = step instanceof WritePlan.EachFound
+                    ? KeyValues.of(WriteKeys.schema(step.table()), CollectedRows.item(row))
+                    : null;
+            if (key != null && !matched.add(key)) {
+                throw new QueryException(
+                        QueryErrorCode.MORE_THAN_ONE_ROW,
+                        "MERGE matches the row " + WriteKeys.text(step.table(), key) + " of \""
+                                + step.table().name() + "\" more than once; remove the duplicates from its source");
+            }
+            memory.add(HeapSize.of(row));
+            rows.add(row);
+        }
+        return new RowSource() {
+            @Override
+            public @Nullable AttributeValue next() {
+                return rows.poll();
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+}

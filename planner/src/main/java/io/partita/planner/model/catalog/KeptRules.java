@@ -1,0 +1,62 @@
+package io.partita.planner.model.catalog;
+
+import io.partita.engine.api.scope.TablePrefix;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.planner.model.constraint.PackedKey;
+import io.partita.planner.model.constraint.RowRules;
+import io.partita.planner.model.constraint.TableRules;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The rules of a table: as they are stored, and bound when they are first needed. Safe to share between threads. */
+public final class KeptRules {
+    static final KeptRules NONE = new KeptRules(TableRules.NONE, () -> RowRules.NONE);
+
+    private final TableRules stored;
+    private final Supplier<RowRules> binding;
+    private volatile @Nullable RowRules bound;
+
+    private KeptRules(TableRules stored, Supplier<RowRules> binding) {
+        this.stored = stored;
+        this.binding = binding;
+    }
+
+    /** A table whose rules cannot be read can be queried and dropped, but not written. */
+    static KeptRules of(TableDefinition table, Function<KeptRules, RowRules> binding) {
+        String prefix = table.tags().get(TablePrefix.OPTION);
+        if (prefix != null) {
+            return new KeptRules(TableRules.NONE, () -> {
+                throw new QueryException(
+                        QueryErrorCode.INVALID_DEFINITION,
+                        "the constraints and sequences of table \"" + table.name()
+                                + "\" belong to a prefix; connect with tablePrefix=" + prefix + " to write it");
+            });
+        } else if (table.rules().isEmpty() && !table.key().contains(PackedKey.ROW_ID)) {
+            return NONE;
+        }
+        try {
+            TableRules stored = TableRules.of(table.schema());
+            return new KeptRules(stored, () -> binding.apply(new KeptRules(stored, () -> RowRules.NONE)));
+        } catch (QueryException unreadable) {
+            return new KeptRules(TableRules.NONE, () -> {
+                throw unreadable;
+            });
+        }
+    }
+
+    TableRules stored() {
+        return stored;
+    }
+
+    RowRules bound() {
+        RowRules known = bound;
+        if (known == null) {
+            known = binding.get();
+            bound = known;
+        }
+        return known;
+    }
+}

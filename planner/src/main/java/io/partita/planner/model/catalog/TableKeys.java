@@ -1,0 +1,119 @@
+package io.partita.planner.model.catalog;
+
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.planner.model.constraint.PackedKey;
+import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.constraint.TableRules;
+import io.partita.planner.model.expression.Hidden;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The keys and indexes of a table as SQL declares them, whichever attributes hold them. */
+public final class TableKeys {
+    /** Ends the name of an index of only the first column of another one, which lacks the rows with NULL in a later column. */
+    public static final String SIBLING = ".partita";
+
+    private static final Pattern ESCAPED = Pattern.compile("@(\\p{XDigit}{4})");
+
+    private TableKeys() {}
+
+    /** The columns and expressions that key attributes stand for, as SQL text. */
+    public static List<String> parts(List<KeyAttribute> attributes, Map<String, PackedKey> packed) {
+        return attributes.stream()
+                .flatMap(attribute -> packed.containsKey(attribute.name())
+                        ? packed.get(attribute.name()).parts().stream()
+                        : Hidden.isName(attribute.name())
+                                ? Stream.empty()
+                                : Stream.of(RuleText.ofName(attribute.name())))
+                .toList();
+    }
+
+    /** The name of a key attribute for people: that of a packed one lists its parts. */
+    public static String shown(SqlTable table, KeyAttribute attribute) {
+        PackedKey packed = table.rules().packed().get(attribute.name());
+        return packed == null ? attribute.name() : String.join(", ", packed.parts());
+    }
+
+    /** The condition of a partial index, or null. */
+    public static @Nullable String condition(KeySchema key, Map<String, PackedKey> packed) {
+        PackedKey partition = packed.get(key.partition().name());
+        return partition == null ? null : partition.condition();
+    }
+
+    /** The columns of the primary key; none if the table has none. */
+    public static List<String> primaryKey(TableDefinition table, TableRules rules) {
+        if (table.key().contains(PackedKey.ROW_ID)) {
+            return List.of();
+        }
+        return table.key().attributes().stream()
+                .flatMap(attribute -> Hidden.isName(attribute.name())
+                        ? parts(List.of(attribute), rules.packed()).stream().map(RuleText::column)
+                        : Stream.of(attribute.name()))
+                .toList();
+    }
+
+    /** The columns that decide where a row is stored. */
+    public static List<String> placing(SqlTable table) {
+        return table.definition().key().contains(PackedKey.ROW_ID)
+                ? parts(table.definition().key().attributes(), table.rules().packed()).stream()
+                        .map(RuleText::column)
+                        .toList()
+                : table.primaryKey();
+    }
+
+    /** The name of the constraint that the primary key is. */
+    public static String keyName(TableDefinition table) {
+        return keyName(table.name(), table.tags());
+    }
+
+    /** The same of a table with these options. */
+    public static String keyName(String table, Map<String, String> options) {
+        String stored = options.get(TableTraits.KEY_NAME_TAG);
+        return stored == null
+                ? table + "_pkey"
+                : ESCAPED.matcher(stored)
+                        .replaceAll(found ->
+                                Matcher.quoteReplacement(Character.toString(Integer.parseInt(found.group(1), 16))));
+    }
+
+    /** The name of a primary key with only the characters that a tag may have. */
+    public static String tagOfKeyName(String name) {
+        return name.chars()
+                .mapToObj(each -> each == '_' || (each < 128 && Character.isLetterOrDigit(each))
+                        ? Character.toString(each)
+                        : "@" + HexFormat.of().toHexDigits((char) each))
+                .collect(Collectors.joining());
+    }
+
+    /** The name of the index that serves a unique constraint. */
+    public static String indexName(String constraint) {
+        return constraint.replaceAll("[^A-Za-z0-9_.-]", "_");
+    }
+
+    /** The indexes that statements have declared. */
+    public static List<IndexDefinition> declaredIndexes(TableDefinition table) {
+        return table.indexes().stream()
+                .filter(index -> !index.name().endsWith(SIBLING))
+                .toList();
+    }
+
+    /** The unique constraint that an index serves, if any. */
+    public static Optional<TableConstraint.Unique> uniqueOf(IndexDefinition index, List<TableConstraint> constraints) {
+        return constraints.stream()
+                .filter(each -> each instanceof TableConstraint.Unique
+                        && indexName(each.name()).equals(index.name()))
+                .map(TableConstraint.Unique.class::cast)
+                .findFirst();
+    }
+}

@@ -1,0 +1,35 @@
+package io.partita.planner.model.catalog;
+
+import io.partita.planner.model.constraint.RowRules;
+import io.partita.planner.model.session.SessionOptions;
+import java.util.UUID;
+
+/** What the catalog needs from the layers above it for tables with rules. */
+public interface TableUpkeep {
+    /** For a catalog that meets no such table. */
+    TableUpkeep NONE = new TableUpkeep() {
+        @Override
+        public RowRules bind(SqlTable table) {
+            return RowRules.NONE;
+        }
+
+        @Override
+        public void settle(String table, boolean writes, SessionOptions options) {}
+
+        @Override
+        public UUID randomUuid() {
+            throw new IllegalStateException("this catalog has no source of randomness");
+        }
+    };
+
+    RowRules bind(SqlTable table);
+
+    /**
+     * Waits for the change that a table is under, or finishes it if its owner is gone. For a writer it also rebuilds missing guards.
+     *
+     * @throws io.partita.planner.model.error.QueryException LOCK_NOT_AVAILABLE after the lock time-out
+     */
+    void settle(String table, boolean writes, SessionOptions options);
+
+    UUID randomUuid();
+}

@@ -1,0 +1,114 @@
+package io.partita.planner.model.constraint;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.TableSchema;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What remains to be done to a table before it has a schema again. Any client can do it, also a second time. While a change
+ * only checks and stages rows, this is what takes it back; one write of the record then replaces it by what finishes the change.
+ *
+ * @param owner the client that is working on it
+ * @param renewed when the owner last showed that it is alive, in milliseconds since 1970
+ */
+public record PendingChange(String owner, long renewed, Steps steps) {
+
+    /**
+     * The steps, in the order in which they are taken.
+     *
+     * @param hidesRows whether rows are in between two schemas, so that queries have to wait as writes do
+     * @param truncates whether all rows go
+     * @param staged the attributes that take the values which were staged for them
+     * @param fills the values of the attributes that rows lack
+     * @param announces whether the parents of the table have yet to learn of its foreign keys
+     * @param sweeps whether the guard table may have items of constraints that are gone
+     * @param discarded the tables that are dropped; the table itself if its creation is taken back
+     * @param schema the one that the table has afterwards
+     */
+    public record Steps(
+            boolean hidesRows,
+            boolean truncates,
+            List<String> droppedIndexes,
+            List<String> staged,
+            Map<String, AttributeValue> fills,
+            List<String> removed,
+            List<IndexDefinition> addedIndexes,
+            boolean announces,
+            List<Follower> followers,
+            boolean sweeps,
+            List<String> discarded,
+            TableSchema schema) {
+        public Steps {
+            droppedIndexes = List.copyOf(droppedIndexes);
+            staged = List.copyOf(staged);
+            fills = Map.copyOf(fills);
+            removed = List.copyOf(removed);
+            addedIndexes = List.copyOf(addedIndexes);
+            followers = List.copyOf(followers);
+            discarded = List.copyOf(discarded);
+        }
+
+        /** Steps that change no visible value and no index. */
+        public static Steps undoing(List<String> removed, boolean sweeps, List<String> discarded, TableSchema schema) {
+            return new Steps(
+                    false, false, List.of(), List.of(), Map.of(), removed, List.of(), false, List.of(), sweeps,
+                    discarded, schema);
+        }
+
+        /** Steps that settle a new or moved table among its relatives. */
+        public static Steps settling(List<Follower> followers, List<String> discarded, TableSchema schema) {
+            return new Steps(
+                    true, false, List.of(), List.of(), Map.of(), List.of(), List.of(), true, followers, false,
+                    discarded, schema);
+        }
+
+        /** Steps that empty a table and its guard table. */
+        public static Steps truncating(TableSchema schema) {
+            return new Steps(
+                    true, true, List.of(), List.of(), Map.of(), List.of(), List.of(), false, List.of(), false,
+                    List.of(), schema);
+        }
+
+        public Steps withoutStaged() {
+            return new Steps(
+                    hidesRows,
+                    truncates,
+                    droppedIndexes,
+                    List.of(),
+                    fills,
+                    removed,
+                    addedIndexes,
+                    announces,
+                    followers,
+                    sweeps,
+                    discarded,
+                    schema);
+        }
+
+        /** Steps that drop a table, last among some others. */
+        public static Steps dropping(List<String> discarded, TableSchema schema) {
+            return new Steps(
+                    true, false, List.of(), List.of(), Map.of(), List.of(), List.of(), false, List.of(), false,
+                    discarded, schema);
+        }
+
+        public boolean changeRows() {
+            return !staged.isEmpty() || !fills.isEmpty() || !removed.isEmpty();
+        }
+    }
+
+    /**
+     * A foreign key of another table that has to follow its parent.
+     *
+     * @param parent the name that the parent has afterwards, or null if the foreign key is dropped
+     */
+    public record Follower(
+            String table, String constraint, @Nullable String parent, List<String> referenced) {
+        public Follower {
+            referenced = List.copyOf(referenced);
+        }
+    }
+}

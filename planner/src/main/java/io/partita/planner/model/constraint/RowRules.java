@@ -1,0 +1,111 @@
+package io.partita.planner.model.constraint;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.PackedBytes;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.predicate.AttributePaths;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rules of a table, bound: what follows for one row without a look at any other. Safe to share between threads.
+ *
+ * @param primary the columns of the primary key; none in a table without one
+ * @param packed by the names of their attributes
+ * @param uniques the enforced ones, by name
+ * @param checks the conditions of the enforced ones, by name
+ * @param columns each declared column as a part
+ * @param rowIds null unless the table has no primary key
+ */
+public record RowRules(
+        String table,
+        KeyParts primary,
+        Map<String, KeyParts> packed,
+        Map<String, KeyParts> uniques,
+        Map<String, Scalar> checks,
+        Map<String, KeyPart> columns,
+        @Nullable Supplier<AttributeValue> rowIds) {
+
+    /** Those of a table that has none. */
+    public static final RowRules NONE =
+            new RowRules("", new KeyParts(List.of(), null), Map.of(), Map.of(), Map.of(), Map.of(), null);
+
+    /** Some columns as a key. */
+    public KeyParts key(List<String> names) {
+        return new KeyParts(names.stream().map(columns::get).toList(), null);
+    }
+
+    /**
+     * A row with its hidden attributes. It keeps the row id that it has.
+     *
+     * @throws QueryException if its primary key is too long, or an expression of an index fails
+     */
+    public Item complete(Item row) {
+        if (packed.isEmpty() && rowIds == null) {
+            return row;
+        }
+        Map<String, AttributeValue> attributes = new HashMap<>(row.attributes());
+        packed.forEach((attribute, key) ->
+                attributes.compute(attribute, (name, old) -> key.covers(row) ? pack(attribute, key, row) : null));
+        if (rowIds != null) {
+            attributes.computeIfAbsent(PackedKey.ROW_ID, absent -> rowIds.get());
+        }
+        return Item.of(attributes);
+    }
+
+    /** The order of a table's own key is exact, so that has to fit. */
+    private AttributeValue pack(String attribute, KeyParts key, Item row) {
+        PackedBytes bytes = new PackedBytes().addAll(KeyPart.values(key.parts(), row));
+        if (bytes.length() > PackedBytes.LIMIT && attribute.equals(PackedKey.SORT)) {
+            throw new QueryException(
+                    QueryErrorCode.VALUE_TOO_LARGE,
+                    "the columns after the first in the primary key of table \"" + table + "\" take " + bytes.length()
+                            + " bytes, and the limit is " + PackedBytes.LIMIT + "; shorten them");
+        }
+        return bytes.key();
+    }
+
+    /** The value that a key attribute has in a row, or null if the row does not settle it. */
+    public @Nullable AttributeValue valueOf(KeyAttribute attribute, Item row) {
+        KeyParts key = packed.get(attribute.name());
+        return key == null ? row.get(attribute.name()) : PackedBytes.of(KeyPart.values(key.parts(), row));
+    }
+
+    /**
+     * Checks a row.
+     *
+     * @throws QueryException CHECK_VIOLATION
+     */
+    public void check(Item row, Arguments arguments) {
+        for (String name : checks.keySet()) {
+            QueryException violation = violation(name, row, arguments);
+            if (violation != null) {
+                throw violation;
+            }
+        }
+    }
+
+    /** The error of a row for which a CHECK is false, or null. A condition that is unknown passes. */
+    public @Nullable QueryException violation(String name, Item row, Arguments arguments) {
+        Scalar condition = checks.get(name);
+        if (AttributeValue.of(false).equals(condition.evaluate(row, arguments))) {
+            String values = AttributePaths.of(List.of(condition)).attributes().stream()
+                    .map(column -> RuleText.ofName(column) + " = " + KeyPart.describe(row.get(column)))
+                    .collect(Collectors.joining(", "));
+            return new QueryException(
+                    QueryErrorCode.CHECK_VIOLATION,
+                    "the check constraint \"" + name + "\" of table \"" + table + "\" is false for "
+                            + (values.isEmpty() ? "every row" : values));
+        }
+        return null;
+    }
+}

@@ -1,0 +1,108 @@
+package io.partita.planner.model.constraint;
+
+import io.partita.parser.StatementParser;
+import io.partita.parser.SyntaxException;
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Operands;
+import io.partita.parser.syntax.Query;
+import io.partita.parser.syntax.Statement;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The text of the expressions that rules hold. Each name in it is the exact name of a column. */
+public final class RuleText {
+    /** What makes a statement of such a text. The positions in its tree count this too. */
+    public static final String SELECT = "SELECT ";
+
+    private static final Pattern PLAIN = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
+    private static final Set<String> RESERVED = StatementParser.reservedWords();
+
+    private RuleText() {}
+
+    /** A name as a statement must have it: in double quotes unless it is plain and not reserved. */
+    public static String ofName(String name) {
+        return PLAIN.matcher(name).matches() && !RESERVED.contains(name.toUpperCase(Locale.ROOT))
+                ? name
+                : '"' + name.replace("\"", "\"\"") + '"';
+    }
+
+    /**
+     * The tree of a text.
+     *
+     * @throws QueryException INVALID_DEFINITION if it is no expression
+     */
+    public static Expression parse(String text) {
+        String message = "the table has " + text + " where an expression belongs; set it again with ALTER TABLE";
+        try {
+            if (StatementParser.parse(SELECT + text) instanceof Statement.QueryStatement statement
+                    && statement.query().body() instanceof Query.Select select
+                    && select.items().size() == 1
+                    && select.items().get(0) instanceof Query.Output output
+                    && !Operands.anyMatch(output.expression(), Expression.Parameter.class::isInstance)) {
+                return output.expression();
+            }
+        } catch (SyntaxException malformed) {
+            throw QueryException.of(QueryErrorCode.INVALID_DEFINITION, message, malformed);
+        }
+        throw new QueryException(QueryErrorCode.INVALID_DEFINITION, message);
+    }
+
+    /** The column that a text is, or null if it is another expression. */
+    public static @Nullable String column(String text) {
+        if (PLAIN.matcher(text).matches() && ofName(text).equals(text)) {
+            return text;
+        }
+        return parse(text) instanceof Expression.PathExpression path
+                        && path.steps().isEmpty()
+                ? path.root().text()
+                : null;
+    }
+
+    /** The columns that a text reads; none for null. */
+    public static Set<String> columns(@Nullable String text) {
+        return text == null
+                ? Set.of()
+                : roots(parse(text)).stream()
+                        .map(Identifier::text)
+                        .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** A text with other names for its columns. */
+    public static String renamed(String text, Function<Identifier, String> names) {
+        StringBuilder renamed = new StringBuilder(text);
+        List<Identifier> roots = roots(parse(text));
+        roots.sort(Comparator.comparingInt(root -> -root.position().offset()));
+        for (Identifier root : roots) {
+            int begin = root.position().offset() - SELECT.length();
+            renamed.replace(begin, begin + root.position().length(), ofName(names.apply(root)));
+        }
+        return renamed.toString();
+    }
+
+    /** The same by exact names; null for null. */
+    public static @Nullable String following(@Nullable String text, UnaryOperator<String> names) {
+        return text == null ? null : renamed(text, root -> names.apply(root.text()));
+    }
+
+    /** The first names of the paths in an expression. */
+    public static List<Identifier> roots(Expression expression) {
+        List<Identifier> roots = new ArrayList<>();
+        if (expression instanceof Expression.PathExpression path) {
+            roots.add(path.root());
+        }
+        Operands.of(expression).forEach(operand -> roots.addAll(roots(operand)));
+        return roots;
+    }
+}

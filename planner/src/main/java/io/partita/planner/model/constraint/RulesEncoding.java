@@ -1,0 +1,270 @@
+package io.partita.planner.model.constraint;
+
+import io.partita.engine.api.document.StoredMap;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.IndexProjection;
+import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.engine.api.table.SchemaEncoding;
+import io.partita.parser.syntax.ConstraintClause.Action;
+import io.partita.planner.model.constraint.PendingChange.Follower;
+import io.partita.planner.model.constraint.PendingChange.Steps;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Rules as the document in a schema record. A table without any has an empty one, which tags can express. */
+final class RulesEncoding {
+    /** A driver refuses to write a table whose rules have a later version: it might miss a constraint. */
+    static final int VERSION = 1;
+
+    private RulesEncoding() {}
+
+    /** The members of a map that is being written. Null is left out. */
+    private static final class Members {
+        final Map<String, AttributeValue> entries = new TreeMap<>();
+
+        Members put(String name, @Nullable String text) {
+            return text == null ? this : put(name, AttributeValue.of(text));
+        }
+
+        Members put(String name, long number) {
+            return put(name, AttributeValue.of(number));
+        }
+
+        Members put(String name, boolean flag) {
+            return put(name, AttributeValue.of(flag));
+        }
+
+        Members put(String name, Collection<String> texts) {
+            return put(
+                    name,
+                    AttributeValue.of(texts.stream().map(AttributeValue::of).toList()));
+        }
+
+        <T> Members put(String name, Collection<T> elements, Function<T, Members> encode) {
+            return put(
+                    name,
+                    AttributeValue.of(elements.stream()
+                            .map(element -> AttributeValue.of(encode.apply(element).entries))
+                            .toList()));
+        }
+
+        Members put(String name, AttributeValue value) {
+            entries.put(name, value);
+            return this;
+        }
+    }
+
+    static Map<String, AttributeValue> encode(TableRules rules) {
+        if (rules.withConstraints(rules.constraints(), 0).equals(TableRules.NONE)) {
+            return Map.of();
+        }
+        Members members = new Members()
+                .put("version", VERSION)
+                .put("constraints", rules.constraints(), RulesEncoding::encode)
+                .put(
+                        "packed",
+                        new TreeMap<>(rules.packed()).entrySet(),
+                        key -> new Members()
+                                .put("attribute", key.getKey())
+                                .put("parts", key.getValue().parts())
+                                .put("condition", key.getValue().condition()))
+                .put("stamped", rules.stamped())
+                .put("sequences", rules.sequences())
+                .put("referrers", rules.referrers())
+                .put("lastId", rules.lastId());
+        if (rules.guards() != null) {
+            members.put("guards", rules.guards().name())
+                    .put("guardsOwner", rules.guards().owner());
+        }
+        if (rules.change() != null) {
+            members.put(
+                    "change",
+                    AttributeValue.of(encode(rules.change().steps())
+                            .put("owner", rules.change().owner())
+                            .put("renewed", rules.change().renewed())
+                            .entries));
+        }
+        return members.entries;
+    }
+
+    private static Members encode(TableConstraint constraint) {
+        Members members = new Members()
+                .put("name", constraint.name())
+                .put("enforced", constraint.isEnforced())
+                .put("id", constraint.id());
+        if (constraint instanceof TableConstraint.Unique unique) {
+            return members.put("kind", "unique")
+                    .put("parts", unique.parts())
+                    .put("condition", unique.condition())
+                    .put("index", unique.isIndex());
+        } else if (constraint instanceof TableConstraint.Check check) {
+            return members.put("kind", "check").put("condition", check.condition());
+        }
+        TableConstraint.ForeignKey key = (TableConstraint.ForeignKey) constraint;
+        return members.put("kind", "foreignKey")
+                .put("columns", key.columns())
+                .put("parent", key.parent())
+                .put("referenced", key.referenced())
+                .put("onDelete", key.onDelete().name())
+                .put("onUpdate", key.onUpdate().name())
+                .put("links", key.hasLinks());
+    }
+
+    private static Members encode(Steps steps) {
+        return new Members()
+                .put("hidesRows", steps.hidesRows())
+                .put("truncates", steps.truncates())
+                .put("droppedIndexes", steps.droppedIndexes())
+                .put("staged", steps.staged())
+                .put("fills", AttributeValue.of(steps.fills()))
+                .put("removed", steps.removed())
+                .put("addedIndexes", steps.addedIndexes(), RulesEncoding::encode)
+                .put("announces", steps.announces())
+                .put(
+                        "followers",
+                        steps.followers(),
+                        each -> new Members()
+                                .put("table", each.table())
+                                .put("constraint", each.constraint())
+                                .put("parent", each.parent())
+                                .put("referenced", each.referenced()))
+                .put("sweeps", steps.sweeps())
+                .put("discarded", steps.discarded())
+                .put("schema", SchemaEncoding.encode(steps.schema()));
+    }
+
+    private static Members encode(IndexDefinition index) {
+        Function<KeyAttribute, Members> attribute = each ->
+                new Members().put("name", each.name()).put("type", each.type().name());
+        return new Members()
+                .put("name", index.name())
+                .put("partitions", index.key().partitions(), attribute)
+                .put("sorts", index.key().sorts(), attribute)
+                .put("projection", index.projection().kind().name())
+                .put("included", new TreeSet<>(index.projection().included()));
+    }
+
+    static TableRules decode(Map<String, AttributeValue> document) {
+        try {
+            return document.isEmpty() ? TableRules.NONE : rules(new StoredMap(document));
+        } catch (IllegalArgumentException | ArithmeticException | StoreException damaged) {
+            throw QueryException.of(
+                    QueryErrorCode.INVALID_DEFINITION,
+                    "this driver cannot read the constraints of the table: " + damaged.getMessage()
+                            + "; upgrade the driver",
+                    damaged);
+        }
+    }
+
+    private static TableRules rules(StoredMap map) {
+        if (map.integer("version") != VERSION) {
+            throw new IllegalArgumentException("they have version " + map.integer("version"));
+        }
+        StoredMap change = map.has("change") ? map.document("change") : null;
+        return new TableRules(
+                map.documents("constraints").stream()
+                        .map(RulesEncoding::constraint)
+                        .toList(),
+                map.documents("packed").stream()
+                        .collect(Collectors.toMap(
+                                key -> key.text("attribute"),
+                                key -> new PackedKey(texts(key, "parts"), optional(key, "condition")),
+                                (first, second) -> first)),
+                texts(map, "stamped"),
+                texts(map, "sequences"),
+                texts(map, "referrers"),
+                map.integer("lastId"),
+                map.has("guards") ? new TableRules.GuardTable(map.text("guards"), map.number("guardsOwner")) : null,
+                change == null
+                        ? null
+                        : new PendingChange(change.text("owner"), change.number("renewed"), steps(change)));
+    }
+
+    private static TableConstraint constraint(StoredMap map) {
+        String name = map.text("name");
+        boolean isEnforced = map.flag("enforced");
+        return switch (map.text("kind")) {
+            case "unique" ->
+                new TableConstraint.Unique(
+                        name,
+                        isEnforced,
+                        map.integer("id"),
+                        texts(map, "parts"),
+                        optional(map, "condition"),
+                        map.flag("index"));
+            case "check" -> new TableConstraint.Check(name, isEnforced, map.text("condition"));
+            case "foreignKey" ->
+                new TableConstraint.ForeignKey(
+                        name,
+                        isEnforced,
+                        map.integer("id"),
+                        texts(map, "columns"),
+                        map.text("parent"),
+                        texts(map, "referenced"),
+                        Action.valueOf(map.text("onDelete")),
+                        Action.valueOf(map.text("onUpdate")),
+                        map.flag("links"));
+            default -> throw new IllegalArgumentException("one is of the kind " + map.text("kind"));
+        };
+    }
+
+    private static Steps steps(StoredMap map) {
+        return new Steps(
+                map.flag("hidesRows"),
+                map.flag("truncates"),
+                texts(map, "droppedIndexes"),
+                texts(map, "staged"),
+                map.document("fills").entries(),
+                texts(map, "removed"),
+                map.documents("addedIndexes").stream().map(RulesEncoding::index).toList(),
+                map.flag("announces"),
+                map.documents("followers").stream()
+                        .map(each -> new Follower(
+                                each.text("table"),
+                                each.text("constraint"),
+                                optional(each, "parent"),
+                                texts(each, "referenced")))
+                        .toList(),
+                map.flag("sweeps"),
+                texts(map, "discarded"),
+                SchemaEncoding.decode(map.value("schema")));
+    }
+
+    private static IndexDefinition index(StoredMap map) {
+        return new IndexDefinition(
+                map.text("name"),
+                IndexDefinition.Scope.GLOBAL,
+                new KeySchema(attributes(map, "partitions"), attributes(map, "sorts")),
+                new IndexProjection(
+                        IndexProjection.Kind.valueOf(map.text("projection")), Set.copyOf(texts(map, "included"))));
+    }
+
+    private static List<KeyAttribute> attributes(StoredMap map, String name) {
+        return map.documents(name).stream()
+                .map(each -> new KeyAttribute(each.text("name"), AttributeType.valueOf(each.text("type"))))
+                .toList();
+    }
+
+    private static @Nullable String optional(StoredMap map, String name) {
+        return map.has(name) ? map.text(name) : null;
+    }
+
+    private static List<String> texts(StoredMap map, String name) {
+        return map.list(name).stream()
+                .map(element -> new StoredMap(Map.of(name, element)).text(name))
+                .toList();
+    }
+}

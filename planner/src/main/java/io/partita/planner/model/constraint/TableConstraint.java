@@ -1,0 +1,102 @@
+package io.partita.planner.model.constraint;
+
+import io.partita.parser.syntax.ConstraintClause.Action;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A constraint as the schema record keeps it. Its expressions are SQL text that names columns exactly. */
+public sealed interface TableConstraint {
+    /** The id of a constraint that has no items in the guard table. */
+    int NO_GUARDS = 0;
+
+    String name();
+
+    boolean isEnforced();
+
+    /** What the keys of its items in the guard table begin with. It changes when they are rebuilt. */
+    int id();
+
+    TableConstraint with(String newName, int newId);
+
+    /**
+     * UNIQUE, or a unique index. One that the primary key implies has no guards.
+     *
+     * @param condition of a partial index, or null
+     */
+    record Unique(
+            String name,
+            boolean isEnforced,
+            int id,
+            List<String> parts,
+            @Nullable String condition,
+            boolean isIndex) implements TableConstraint {
+        public Unique {
+            parts = List.copyOf(parts);
+        }
+
+        @Override
+        public Unique with(String newName, int newId) {
+            return new Unique(newName, isEnforced, newId, parts, condition, isIndex);
+        }
+    }
+
+    /** CHECK. */
+    record Check(String name, boolean isEnforced, String condition) implements TableConstraint {
+        @Override
+        public int id() {
+            return NO_GUARDS;
+        }
+
+        @Override
+        public Check with(String newName, int newId) {
+            return new Check(newName, isEnforced, condition);
+        }
+    }
+
+    /**
+     * FOREIGN KEY.
+     *
+     * @param hasLinks whether the guard table lists the children of each parent. Otherwise they are a range of their table's key
+     */
+    record ForeignKey(
+            String name,
+            boolean isEnforced,
+            int id,
+            List<String> columns,
+            String parent,
+            List<String> referenced,
+            Action onDelete,
+            Action onUpdate,
+            boolean hasLinks)
+            implements TableConstraint {
+        public ForeignKey {
+            columns = List.copyOf(columns);
+            referenced = List.copyOf(referenced);
+        }
+
+        @Override
+        public ForeignKey with(String newName, int newId) {
+            return new ForeignKey(
+                    newName, isEnforced, newId, columns, parent, referenced, onDelete, onUpdate, hasLinks);
+        }
+
+        /** Its ON DELETE in the words of SQL. */
+        public String deleteAction() {
+            return onDelete.words();
+        }
+
+        /** Its ON UPDATE in the words of SQL. */
+        public String updateAction() {
+            return onUpdate.words();
+        }
+
+        public ForeignKey from(List<String> newColumns, boolean newLinks) {
+            return new ForeignKey(name, isEnforced, id, newColumns, parent, referenced, onDelete, onUpdate, newLinks);
+        }
+
+        public ForeignKey to(String newParent, List<String> newReferenced) {
+            return new ForeignKey(
+                    name, isEnforced, id, columns, newParent, newReferenced, onDelete, onUpdate, hasLinks);
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package io.partita.planner.model.constraint;
+
+import io.partita.engine.api.table.TableSchema;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rules of a table as its schema record keeps them.
+ *
+ * @param packed by the names of their attributes
+ * @param stamped the columns with ON UPDATE CURRENT_TIMESTAMP
+ * @param sequences those that are dropped with the table, beside that of its identity column
+ * @param referrers the tables that may have foreign keys to this one. Their own rules say whether they have
+ * @param lastId the highest id that a constraint or a hidden attribute has had. Raising it also outdates the plans of other clients
+ * @param guards null if no constraint needs them
+ * @param change null unless one is under way or was interrupted
+ */
+public record TableRules(
+        List<TableConstraint> constraints,
+        Map<String, PackedKey> packed,
+        List<String> stamped,
+        List<String> sequences,
+        List<String> referrers,
+        int lastId,
+        @Nullable GuardTable guards,
+        @Nullable PendingChange change) {
+    public static final TableRules NONE =
+            new TableRules(List.of(), Map.of(), List.of(), List.of(), List.of(), 0, null, null);
+
+    public TableRules {
+        constraints = List.copyOf(constraints);
+        packed = Map.copyOf(packed);
+        stamped = List.copyOf(stamped);
+        sequences = List.copyOf(sequences);
+        referrers = List.copyOf(referrers);
+    }
+
+    /**
+     * The companion table with the items that enforce constraints.
+     *
+     * @param owner when the table was created whose rows they are for, in milliseconds. A restored table has another time
+     */
+    public record GuardTable(String name, long owner) {
+        /** The owner while its table is yet to be created. */
+        public static final long NO_OWNER = -1;
+    }
+
+    /**
+     * Those of a table.
+     *
+     * @throws QueryException INVALID_DEFINITION if they are damaged, or of a later release
+     */
+    public static TableRules of(TableSchema schema) {
+        return RulesEncoding.decode(schema.rules());
+    }
+
+    /** A schema with these rules instead of its own. */
+    public TableSchema in(TableSchema schema) {
+        return schema.withRules(RulesEncoding.encode(this));
+    }
+
+    public <T extends TableConstraint> List<T> all(Class<T> kind) {
+        return constraints.stream().filter(kind::isInstance).map(kind::cast).toList();
+    }
+
+    public Optional<TableConstraint> named(String name) {
+        return constraints.stream()
+                .filter(constraint -> constraint.name().equals(name))
+                .findFirst();
+    }
+
+    public boolean needGuards() {
+        return constraints.stream().anyMatch(constraint -> constraint.id() != TableConstraint.NO_GUARDS);
+    }
+
+    /** Whether the guards are missing, or are those of the table that this one was restored from. */
+    public boolean lackGuards(Instant created) {
+        return needGuards() && (guards == null || guards.owner() != created.toEpochMilli());
+    }
+
+    public TableRules withConstraints(List<TableConstraint> others, int newLastId) {
+        return new TableRules(others, packed, stamped, sequences, referrers, newLastId, guards, change);
+    }
+
+    public TableRules withGuards(@Nullable GuardTable other) {
+        return new TableRules(constraints, packed, stamped, sequences, referrers, lastId, other, change);
+    }
+
+    public TableRules withChange(@Nullable PendingChange other) {
+        return new TableRules(constraints, packed, stamped, sequences, referrers, lastId, guards, other);
+    }
+
+    /** The rules after a table has got a foreign key to this one, or new guards for it. They differ from all earlier ones. */
+    public TableRules referredToBy(String table) {
+        return new TableRules(
+                constraints,
+                packed,
+                stamped,
+                sequences,
+                Stream.concat(referrers.stream(), Stream.of(table)).distinct().toList(),
+                lastId + 1,
+                guards,
+                change);
+    }
+
+    /** The rules of a copy of a table under another name. It owns no guards and no sequences, and refers to itself where its source did. */
+    public TableRules restored(String source, String target) {
+        return new TableRules(
+                constraints.stream()
+                        .map(each -> each instanceof TableConstraint.ForeignKey key
+                                        && key.parent().equals(source)
+                                ? key.to(target, key.referenced())
+                                : each)
+                        .toList(),
+                packed,
+                stamped,
+                List.of(),
+                source.equals(target) ? referrers : List.of(),
+                lastId,
+                null,
+                change);
+    }
+
+    public TableRules notReferredToBy(String table) {
+        return new TableRules(
+                constraints,
+                packed,
+                stamped,
+                sequences,
+                referrers.stream().filter(other -> !other.equals(table)).toList(),
+                lastId,
+                guards,
+                change);
+    }
+}

@@ -1,0 +1,42 @@
+package io.partita.planner.model.expression;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** Gives text small letters, by which a column of the type VARCHAR_IGNORECASE is compared. It leaves other values unchanged. */
+public enum FoldedCase implements ScalarFunction {
+    FOLD;
+
+    /** The name of the type. */
+    public static final String TYPE = "VARCHAR_IGNORECASE";
+
+    public static Scalar of(Scalar text) {
+        return new Scalar.Call(FOLD, List.of(text));
+    }
+
+    @Override
+    public String symbol() {
+        return "fold";
+    }
+
+    @Override
+    public @Nullable AttributeValue evaluate(List<Scalar> operands, Item item, Arguments arguments) {
+        AttributeValue value = operands.get(0).evaluate(item, arguments);
+        if (value == null) {
+            return null;
+        }
+        return Spread.isSpread(operands.get(0))
+                ? AttributeValue.of(
+                        Spread.elements(value).stream().map(FoldedCase::fold).toList())
+                : fold(value);
+    }
+
+    private static AttributeValue fold(AttributeValue value) {
+        return value instanceof AttributeValue.StringValue text
+                ? AttributeValue.of(text.value().toLowerCase(Locale.ROOT))
+                : value;
+    }
+}

@@ -1,0 +1,86 @@
+package io.partita.planner.model.plan;
+
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.KeySchema;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.TableKeys;
+import io.partita.planner.model.constraint.PackedKey;
+import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.expression.Scalar;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a change of a table does to each row, and what it checks in it. The keys of the maps are the columns afterwards.
+ *
+ * @param renamed the former names of columns that keep their values
+ * @param computed the values of columns, over the row as it was
+ * @param filled the defaults of new columns, for rows that lack them
+ * @param numbered the new identity column, or null
+ * @param removed the attributes that go
+ * @param required the columns that become NOT NULL
+ * @param checked the constraints that existing rows must keep
+ * @param referenced the computed columns that foreign keys refer to, so that no value of them may change
+ */
+public record RowRewrite(
+        Map<String, String> renamed,
+        Map<String, Scalar> computed,
+        Map<String, Scalar> filled,
+        @Nullable String numbered,
+        Set<String> removed,
+        Set<String> required,
+        Set<String> checked,
+        Set<String> referenced) {
+    public static final RowRewrite NONE =
+            new RowRewrite(Map.of(), Map.of(), Map.of(), null, Set.of(), Set.of(), Set.of(), Set.of());
+
+    public RowRewrite {
+        renamed = Map.copyOf(renamed);
+        computed = Map.copyOf(computed);
+        filled = Map.copyOf(filled);
+        removed = Set.copyOf(removed);
+        required = Set.copyOf(required);
+        checked = Set.copyOf(checked);
+        referenced = Set.copyOf(referenced);
+    }
+
+    /** Whether a row may be refused, or gets a value of its own. */
+    public boolean dependsOnRows() {
+        return !renamed.isEmpty()
+                || !computed.isEmpty()
+                || numbered != null
+                || !required.isEmpty()
+                || !checked.isEmpty()
+                || !filled.values().stream().allMatch(Scalar::isConstant);
+    }
+
+    /**
+     * Whether a change gives rows other keys, or other local indexes, so that they have to be copied into a new table.
+     *
+     * @param key with {@code indexes} and {@code packed}, as the table has them afterwards
+     */
+    public static boolean movesRows(
+            SqlTable before,
+            KeySchema key,
+            List<IndexDefinition> indexes,
+            Map<String, PackedKey> packed,
+            Map<String, String> renamed,
+            Set<String> computed) {
+        List<String> placing = TableKeys.parts(key.attributes(), packed).stream()
+                .map(RuleText::column)
+                .toList();
+        return !key.equals(before.definition().key())
+                || placing.stream().anyMatch(computed::contains)
+                || !placing.stream()
+                        .map(column -> renamed.getOrDefault(column, column))
+                        .toList()
+                        .equals(TableKeys.placing(before))
+                || !local(indexes).equals(local(before.definition().indexes()));
+    }
+
+    private static List<IndexDefinition> local(List<IndexDefinition> indexes) {
+        return indexes.stream().filter(index -> !index.isGlobal()).toList();
+    }
+}
