@@ -96,6 +96,10 @@
     <spring-boot.version>3.5.16</spring-boot.version>
     <spring-of-boot.version>6.2.19</spring-of-boot.version>
     <spring-data-jdbc.version>3.5.13</spring-data-jdbc.version>
+    <spring-batch.version>5.2.6</spring-batch.version>
+    <spring-session.version>3.5.7</spring-session.version>
+    <spring-security.version>6.5.11</spring-security.version>
+    <quartz.version>2.5.2</quartz.version>
     <hibernate.version>6.6.53.Final</hibernate.version>
     <kinesis-adapter.version>2.0.1</kinesis-adapter.version>
     <flyway.version>11.7.2</flyway.version>

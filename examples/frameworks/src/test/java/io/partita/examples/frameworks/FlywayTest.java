@@ -99,4 +99,19 @@ class FlywayTest extends SharedDatabase {
                 .startsWith("jdbc:partita:")
                 .doesNotContain("one", "two");
     }
+
+    @Test
+    void cleanStaysWithinItsPrefix() {
+        jdbc.execute("CREATE TABLE others (id INT PRIMARY KEY)");
+        Flyway flyway = Flyway.configure()
+                .dataSource(URL + (URL.contains("?") ? "&" : "?") + "tablePrefix=app_", null, null)
+                .cleanDisabled(false)
+                .load();
+        flyway.migrate();
+        assertThat(tables()).contains("app_flyway_schema_history");
+        flyway.clean();
+        assertThat(tables())
+                .filteredOn(name -> !name.startsWith("app_partita_"))
+                .containsExactly("others");
+    }
 }

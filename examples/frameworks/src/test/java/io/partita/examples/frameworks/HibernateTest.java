@@ -3,6 +3,7 @@ package io.partita.examples.frameworks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import jakarta.persistence.CascadeType;
 import jakarta.persistence.Column;
 import jakarta.persistence.ElementCollection;
 import jakarta.persistence.Entity;
@@ -15,7 +16,9 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Lob;
 import jakarta.persistence.LockModeType;
 import jakarta.persistence.LockTimeoutException;
+import jakarta.persistence.ManyToMany;
 import jakarta.persistence.ManyToOne;
+import jakarta.persistence.OneToMany;
 import jakarta.persistence.OptimisticLockException;
 import jakarta.persistence.Version;
 import java.math.BigDecimal;
@@ -36,7 +39,10 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hibernate.SessionFactory;
+import org.hibernate.annotations.OnDelete;
+import org.hibernate.annotations.OnDeleteAction;
 import org.hibernate.cfg.Configuration;
+import org.hibernate.exception.ConstraintViolationException;
 import org.junit.jupiter.api.Test;
 
 /** Hibernate without Spring, which knows only the URL. */
@@ -182,21 +188,6 @@ class HibernateTest extends SharedDatabase {
         start("validate").close();
     }
 
-    @Entity(name = "Member")
-    static class Member {
-        @Id
-        Long id;
-
-        @Column(unique = true)
-        String mail;
-    }
-
-    @Test
-    void aUniqueColumnIsRefusedAfterItsTableIsCreated() {
-        assertThatThrownBy(() -> start("create", Member.class)).hasStackTraceContaining("leave UNIQUE out");
-        assertThat(tables()).contains("Member");
-    }
-
     @Test
     void leavesATableWhoseNameHasAnotherCase() {
         jdbc.execute("CREATE TABLE place (id INT PRIMARY KEY)");
@@ -204,10 +195,68 @@ class HibernateTest extends SharedDatabase {
 
         try (SessionFactory factory = start("create-drop")) {
             factory.inTransaction(session -> session.persist(new Place()));
-            jdbc.execute("TRUNCATE TABLE EVENT");
+            jdbc.execute("TRUNCATE TABLE EVENT CASCADE");
         }
 
         assertThat(tables()).containsExactly("place");
         assertThat(column("SELECT id FROM place")).containsExactly("77");
+    }
+
+    @Entity(name = "Shelf")
+    static class Shelf {
+        @Id
+        @GeneratedValue
+        Long id;
+
+        @Column(unique = true)
+        String label = "top";
+
+        @OneToMany(mappedBy = "shelf", cascade = CascadeType.ALL, orphanRemoval = true)
+        Set<Book> books = new HashSet<>();
+
+        @ManyToMany
+        Set<Place> places = new HashSet<>();
+    }
+
+    @Entity(name = "Book")
+    static class Book {
+        @Id
+        @GeneratedValue
+        Long id;
+
+        @ManyToOne(optional = false)
+        @OnDelete(action = OnDeleteAction.CASCADE)
+        Shelf shelf;
+    }
+
+    @Test
+    void relationsAndUniqueColumnsAreEnforced() {
+        try (SessionFactory factory = start("create", Shelf.class, Book.class)) {
+            Shelf shelf = new Shelf();
+            Book book = new Book();
+            book.shelf = shelf;
+            shelf.books.add(book);
+            shelf.places.add(new Place());
+            factory.inTransaction(session -> {
+                shelf.places.forEach(session::persist);
+                session.persist(shelf);
+            });
+
+            assertThatThrownBy(() -> factory.inTransaction(session -> session.persist(new Shelf())))
+                    .isInstanceOfSatisfying(
+                            ConstraintViolationException.class,
+                            violation ->
+                                    assertThat(violation.getConstraintName()).isEqualTo("Shelf_label_key"));
+            assertThatThrownBy(() -> factory.inTransaction(session ->
+                            session.createMutationQuery("delete Place").executeUpdate()))
+                    .isInstanceOf(ConstraintViolationException.class);
+            factory.inTransaction(
+                    session -> session.createMutationQuery("delete Shelf").executeUpdate());
+            assertThat(column("SELECT id FROM Book")).isEmpty();
+        }
+        start("update", Shelf.class, Book.class).close();
+        start("validate", Shelf.class, Book.class).close();
+        start("create-drop", Shelf.class, Book.class).close();
+        assertThat(tables()).isEmpty();
     }
 }

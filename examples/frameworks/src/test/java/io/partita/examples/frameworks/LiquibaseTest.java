@@ -122,4 +122,22 @@ class LiquibaseTest extends SharedDatabase {
 
         assertThat(query[0].toSql()).startsWith("SELECT /*+ CONSISTENT */");
     }
+
+    @Test
+    void constraintsAndSequencesAreMadeDescribedAndDropped(@TempDir Path folder) throws LiquibaseException {
+        for (int round = 0; round < 2; round++) {
+            forget();
+            command("update")
+                    .addArgumentValue("changelogFile", "db/constraints.yaml")
+                    .execute();
+            assertThat(column("SELECT id FROM pets")).containsExactly("10");
+            Path file = folder.resolve(round + ".yaml");
+            command("generateChangelog")
+                    .addArgumentValue("changelogFile", file.toString())
+                    .execute();
+            assertThat(file).content().contains("constraintName: kept_by", "constraintName: one_mail");
+            command("dropAll").execute();
+            assertThat(column("SHOW SEQUENCES")).isEmpty();
+        }
+    }
 }

@@ -99,4 +99,31 @@ class SparkTest {
         catalog.dropTable(Identifier.of(new String[0], "dropped"));
         assertThatThrownBy(() -> execute("DESCRIBE dropped")).hasMessageContaining("no table");
     }
+
+    @Test
+    void overwritingDeclaresTheNewColumns() throws SQLException {
+        execute("CREATE TABLE prices (id BIGINT PRIMARY KEY, price INT, size INT)");
+        SPARK.range(1)
+                .selectExpr("id", "CAST(1.75 AS DOUBLE) AS Price", "'large' AS size")
+                .write()
+                .mode("overwrite")
+                .jdbc(URL, "prices", NONE);
+        assertThat(read("prices").columns()).containsExactly("id", "Price", "size");
+        assertThatThrownBy(() -> SPARK.range(1)
+                        .selectExpr("'a' AS id")
+                        .write()
+                        .mode("overwrite")
+                        .jdbc(URL, "prices", NONE))
+                .hasMessageContaining("the key column");
+        assertThat(rows(read("prices"))).containsExactly("0|1.75|large");
+    }
+
+    @Test
+    void manyDuplicatesFailTheJob() throws SQLException {
+        execute("CREATE TABLE numbers (id BIGINT PRIMARY KEY)");
+        SPARK.range(2000).write().mode("append").jdbc(URL, "numbers", NONE);
+        assertThatThrownBy(() ->
+                        SPARK.range(2000).coalesce(1).write().mode("append").jdbc(URL, "numbers", NONE))
+                .hasStackTraceContaining("Duplicate primary key");
+    }
 }

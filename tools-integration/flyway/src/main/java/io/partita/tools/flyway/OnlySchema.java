@@ -4,6 +4,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.internal.database.base.Schema;
 import org.flywaydb.core.internal.jdbc.JdbcTemplate;
 
@@ -54,6 +55,10 @@ final class OnlySchema extends Schema<MigratedDatabase, MigratedTable> {
 
     @Override
     protected void doClean() throws SQLException {
+        if (!Boolean.parseBoolean(jdbcTemplate.getConnection().getClientInfo("MayDropAll"))) {
+            throw new FlywayException(
+                    "clean would drop the tables of all applications in the account and region; give the URL a tablePrefix, or allowDropAll=true");
+        }
         drop("VIEW", names("VIEW"));
         drop("TABLE", names("TABLE"));
         drop("SEQUENCE", sequences());
@@ -61,7 +66,8 @@ final class OnlySchema extends Schema<MigratedDatabase, MigratedTable> {
 
     private void drop(String kind, List<String> names) throws SQLException {
         for (String each : names) {
-            jdbcTemplate.execute("DROP " + kind + " IF EXISTS " + database.quote(each));
+            jdbcTemplate.execute(
+                    "DROP " + kind + " IF EXISTS " + database.quote(each) + (kind.equals("TABLE") ? " CASCADE" : ""));
         }
     }
 

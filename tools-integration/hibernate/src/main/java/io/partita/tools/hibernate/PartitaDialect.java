@@ -1,5 +1,6 @@
 package io.partita.tools.hibernate;
 
+import java.util.regex.Pattern;
 import org.hibernate.LockOptions;
 import org.hibernate.boot.model.TypeContributions;
 import org.hibernate.dialect.DatabaseVersion;
@@ -11,10 +12,13 @@ import org.hibernate.dialect.identity.IdentityColumnSupportImpl;
 import org.hibernate.dialect.pagination.LimitHandler;
 import org.hibernate.dialect.pagination.OffsetFetchLimitHandler;
 import org.hibernate.dialect.sequence.SequenceSupport;
+import org.hibernate.dialect.unique.CreateTableUniqueDelegate;
+import org.hibernate.dialect.unique.UniqueDelegate;
 import org.hibernate.engine.jdbc.env.spi.NameQualifierSupport;
 import org.hibernate.exception.LockAcquisitionException;
 import org.hibernate.exception.LockTimeoutException;
 import org.hibernate.exception.spi.SQLExceptionConversionDelegate;
+import org.hibernate.exception.spi.ViolatedConstraintNameExtractor;
 import org.hibernate.mapping.Table;
 import org.hibernate.metamodel.mapping.EntityMappingType;
 import org.hibernate.metamodel.spi.RuntimeModelCreationContext;
@@ -30,12 +34,14 @@ import org.hibernate.type.SqlTypes;
 import org.hibernate.type.descriptor.jdbc.UUIDJdbcType;
 import org.hibernate.type.descriptor.sql.internal.DdlTypeImpl;
 
-/** Standard SQL with identity columns and sequences, and without foreign keys and checks. */
+/** Standard SQL with identity columns, sequences and constraints. */
 public final class PartitaDialect extends Dialect {
     private static final int ITEM_BYTES = 400 * 1024;
 
     /** The time-out by which Hibernate asks for SKIP LOCKED. Its own constant is deprecated. */
     private static final int SKIP_LOCKED = -2;
+
+    private static final Pattern CONSTRAINT = Pattern.compile("(?:constraint|foreign key) \"([^\"]+)\"");
 
     public PartitaDialect() {
         super(DatabaseVersion.make(0, 1));
@@ -71,25 +77,36 @@ public final class PartitaDialect extends Dialect {
         return new AliasedWrites();
     }
 
-    /** Hibernate creates foreign keys only if this is true. It adds columns either way. */
-    @Override
-    public boolean hasAlterTable() {
-        return false;
-    }
-
+    /** Tables are dropped with CASCADE instead. */
     @Override
     public boolean dropConstraints() {
         return false;
     }
 
     @Override
-    public boolean supportsColumnCheck() {
-        return false;
+    public String getCascadeConstraintsString() {
+        return " cascade";
     }
 
     @Override
-    public boolean supportsTableCheck() {
-        return false;
+    public boolean supportsIfExistsBeforeConstraintName() {
+        return true;
+    }
+
+    /** At Amazon, an index that is added later takes minutes. */
+    @Override
+    public UniqueDelegate getUniqueDelegate() {
+        return new CreateTableUniqueDelegate(this);
+    }
+
+    @Override
+    public ViolatedConstraintNameExtractor getViolatedConstraintNameExtractor() {
+        return failure -> CONSTRAINT
+                .matcher(String.valueOf(failure.getMessage()))
+                .results()
+                .findFirst()
+                .map(found -> found.group(1))
+                .orElse(null);
     }
 
     @Override

@@ -7,7 +7,7 @@ import liquibase.sqlgenerator.SqlGeneratorChain;
 import liquibase.sqlgenerator.core.CreateDatabaseChangeLogTableGenerator;
 import liquibase.statement.core.CreateDatabaseChangeLogTableStatement;
 
-/** Gives DATABASECHANGELOG a generated key. It takes three columns to identify a change set, and a key has two. */
+/** Gives DATABASECHANGELOG a generated key. Liquibase declares none. */
 public final class ChangeLogCreation extends CreateDatabaseChangeLogTableGenerator {
     @Override
     public int getPriority() {

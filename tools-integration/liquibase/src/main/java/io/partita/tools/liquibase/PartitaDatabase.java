@@ -3,7 +3,9 @@ package io.partita.tools.liquibase;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import liquibase.CatalogAndSchema;
 import liquibase.database.AbstractJdbcDatabase;
@@ -13,22 +15,19 @@ import liquibase.exception.DatabaseException;
 import liquibase.exception.LiquibaseException;
 import liquibase.exception.UnexpectedLiquibaseException;
 import liquibase.snapshot.SnapshotControl;
-import liquibase.statement.UniqueConstraint;
 import liquibase.structure.DatabaseObject;
 import liquibase.structure.core.Catalog;
-import liquibase.structure.core.ForeignKey;
 import liquibase.structure.core.Schema;
-import liquibase.structure.core.Sequence;
 import liquibase.structure.core.Table;
 import org.jspecify.annotations.Nullable;
 
-/** Partita as Liquibase sees it: tables, indexes and views, without schemas. */
+/** Partita as Liquibase sees it: tables, constraints, indexes, views and sequences, without schemas. */
 public final class PartitaDatabase extends AbstractJdbcDatabase {
-    private static final Set<Class<?>> ABSENT =
-            Set.of(Sequence.class, UniqueConstraint.class, ForeignKey.class, Schema.class, Catalog.class);
+    private static final Set<Class<?>> ABSENT = Set.of(Schema.class, Catalog.class);
 
     public PartitaDatabase() {
         setCurrentDateTimeFunction("CURRENT_TIMESTAMP");
+        sequenceNextValueFunction = "NEXTVAL('%s')";
     }
 
     @Override
@@ -135,7 +134,32 @@ public final class PartitaDatabase extends AbstractJdbcDatabase {
                 throw new DatabaseException(noSchema(name));
             }
         }
-        super.dropDatabaseObjects(schema, control);
+        try (Statement statement = ((JdbcConnection) getConnection()).createStatement()) {
+            if (!Boolean.parseBoolean(statement.getConnection().getClientInfo("MayDropAll"))) {
+                throw new DatabaseException(
+                        "dropAll would drop the tables of all applications in the account and region; give the URL a tablePrefix, or allowDropAll=true");
+            }
+            super.dropDatabaseObjects(schema, control);
+            // Only now are the sequences gone that tables own.
+            for (String sequence : sequences()) {
+                statement.execute("DROP SEQUENCE " + statement.enquoteIdentifier(sequence, true));
+            }
+        } catch (SQLException failure) {
+            throw new DatabaseException(failure);
+        }
+    }
+
+    List<String> sequences() throws DatabaseException {
+        List<String> names = new ArrayList<>();
+        try (Statement statement = ((JdbcConnection) getConnection()).createStatement();
+                ResultSet rows = statement.executeQuery("SHOW SEQUENCES")) {
+            while (rows.next()) {
+                names.add(rows.getString("sequence_name"));
+            }
+        } catch (SQLException failure) {
+            throw new DatabaseException(failure);
+        }
+        return names;
     }
 
     static String noSchema(String name) {

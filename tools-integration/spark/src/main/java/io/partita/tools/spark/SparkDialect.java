@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Types;
+import org.apache.spark.TaskContext;
 import org.apache.spark.sql.execution.datasources.jdbc.JDBCOptions;
 import org.apache.spark.sql.execution.datasources.jdbc.JdbcOptionsInWrite;
 import org.apache.spark.sql.jdbc.JdbcDialect;
@@ -58,8 +59,21 @@ public final class SparkDialect extends JdbcDialect {
     public Function1<Object, Connection> createConnectionFactory(JDBCOptions options) {
         Function1<Object, Connection> connections = super.createConnectionFactory(options);
         return options instanceof JdbcOptionsInWrite && !options.parameters().contains("isolationLevel")
-                ? partition -> WithoutTransactions.of(connections.apply(partition))
+                ? partition -> {
+                    refuseRepetition();
+                    return WithoutTransactions.of(connections.apply(partition));
+                }
                 : connections;
+    }
+
+    /** Spark relies on a rollback of the attempt that has failed. */
+    private static void refuseRepetition() {
+        TaskContext task = TaskContext.get();
+        if (task != null && (task.attemptNumber() > 0 || task.stageAttemptNumber() > 0)) {
+            throw new IllegalStateException(
+                    "an earlier attempt may have written rows of partition " + task.partitionId()
+                            + ", so it is not written again; with the option isolationLevel, each partition is one transaction that can be repeated");
+        }
     }
 
     /** Text without a length: an attribute that other clients write has none. */

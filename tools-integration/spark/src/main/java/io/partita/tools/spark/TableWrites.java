@@ -52,6 +52,10 @@ final class TableWrites {
                 .prepareStatement("INSERT INTO " + table + " (" + String.join(", ", names) + ") VALUES ("
                         + String.join(", ", Collections.nCopies(names.size(), "?")) + ")")
                 .close();
+        List<String> changes = NewColumns.of(statement, table, columns);
         statement.executeUpdate("TRUNCATE TABLE " + table);
+        for (String change : changes) {
+            statement.executeUpdate("ALTER TABLE " + table + " " + change);
+        }
     }
 }
