@@ -24,7 +24,7 @@ for %%j in (java.exe) do set "java=%%~$PATH:j"
 if defined JAVA_HOME if exist "%JAVA_HOME%\bin\java.exe" set "java=%JAVA_HOME%\bin\java.exe"
 if not defined java goto nojava
 
-"%java%" %JAVA_OPTS% -jar "%jar%" %*
+"%java%" -Dsun.misc.unsafe.memory.access=allow %JAVA_OPTS% -jar "%jar%" %*
 exit /b %errorlevel%
 
 :nojar
