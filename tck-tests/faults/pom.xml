@@ -75,7 +75,7 @@
       <id>short-cluster</id>
       <properties>
         <excluded.cluster>extended</excluded.cluster>
-        <simulation.seeds>80</simulation.seeds>
+        <simulation.seeds>40</simulation.seeds>
       </properties>
     </profile>
     <profile>

@@ -96,7 +96,6 @@
       <id>short-cluster</id>
       <properties>
         <excluded.cluster>none</excluded.cluster>
-        <golden.turns>false</golden.turns>
       </properties>
     </profile>
     <profile>
