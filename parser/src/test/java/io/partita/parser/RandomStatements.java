@@ -200,7 +200,9 @@ final class RandomStatements {
                 action == Statement.MergeAction.UPDATE ? dice.list(1, 2, this::set) : List.of(),
                 inserts
                         ? Optional.of(new InsertRows(
-                                dice.list(0, 2, dice::name), queries.rows(2).subList(0, 1), NONE))
+                                dice.list(0, 2, dice::name),
+                                List.of(new Expression.RowValue(expressions.some(1, 3, 2), NONE)),
+                                NONE))
                         : Optional.empty(),
                 NONE);
     }

@@ -72,7 +72,8 @@ final class ColumnBuilder {
                 last(clauses, clause -> clause.NULL() == null ? null : (Boolean) (clause.NOT() != null))
                         .orElse(false),
                 last(clauses, PartitaParser.ColumnConstraintContext::arithmetic)
-                        .map(builders.expressions()::arithmetic),
+                        .map(builders.expressions()::arithmetic)
+                        .map(value -> type(context.columnType()).name().equals("LIST") ? orEmptyList(value) : value),
                 identity,
                 constraints,
                 last(clauses, PartitaParser.ColumnConstraintContext::STRING)
@@ -168,5 +169,13 @@ final class ColumnBuilder {
                 ? Generation.ALWAYS
                 : context.IDENTITY() != null ? Generation.BY_DEFAULT : Generation.AUTO_INCREMENT;
         return new Identity(generation, builders.numberings().numbering(context.numbering(), position), position);
+    }
+
+    /** PostgreSQL writes the empty array as {@code '{}'}, and its dumps cast that. */
+    private static Expression orEmptyList(Expression value) {
+        Expression operand = value instanceof Expression.Cast cast ? cast.operand() : value;
+        return operand instanceof Expression.StringLiteral text && text.value().equals("{}")
+                ? new Expression.ListLiteral(List.of(), value.position())
+                : value;
     }
 }

@@ -100,9 +100,7 @@ final class ContextualWords {
                 }
             }
             case PartitaLexer.KEY -> {
-                if (tokens.type(0) == PartitaLexer.MERGE
-                        && tokens.type(at + 1) == PartitaLexer.LPAREN
-                        && (at == 3 || tokens.type(at - 1) == PartitaLexer.RPAREN)) {
+                if (tokens.type(at + 1) == PartitaLexer.LPAREN && followsMergeTarget(tokens, at)) {
                     tokens.setType(at, PartitaLexer.MERGE_KEY);
                 }
             }
@@ -167,7 +165,10 @@ final class ContextualWords {
             start--;
         }
         int before = tokens.type(start - 1);
-        return (before == PartitaLexer.FROM || before == PartitaLexer.JOIN || before == PartitaLexer.COMMA)
+        return (before == PartitaLexer.FROM
+                        || before == PartitaLexer.JOIN
+                        || before == PartitaLexer.USING
+                        || before == PartitaLexer.COMMA)
                 && tokens.type(at + 3) == PartitaLexer.RPAREN
                 && !(tokens.type(at + 4) == PartitaLexer.AS && tokens.type(at + 5) == PartitaLexer.LPAREN)
                 && isName(tokens, at, "CHANGES");
@@ -356,5 +357,17 @@ final class ContextualWords {
                 || type == PartitaLexer.FETCH
                 || type == PartitaLexer.WINDOW
                 || type == PartitaLexer.RETURNING;
+    }
+
+    /** Whether {@code MERGE INTO table}, with or without columns, ends before a token. */
+    private static boolean followsMergeTarget(TokenList tokens, int at) {
+        int table = at - 1;
+        if (tokens.type(table) == PartitaLexer.RPAREN) {
+            while (table > 0 && tokens.type(table) != PartitaLexer.LPAREN) {
+                table--;
+            }
+            table--;
+        }
+        return tokens.type(table - 1) == PartitaLexer.INTO && tokens.type(table - 2) == PartitaLexer.MERGE;
     }
 }

@@ -24,14 +24,7 @@ public enum FoldedCase implements ScalarFunction {
 
     @Override
     public @Nullable AttributeValue evaluate(List<Scalar> operands, Item item, Arguments arguments) {
-        AttributeValue value = operands.get(0).evaluate(item, arguments);
-        if (value == null) {
-            return null;
-        }
-        return Spread.isSpread(operands.get(0))
-                ? AttributeValue.of(
-                        Spread.elements(value).stream().map(FoldedCase::fold).toList())
-                : fold(value);
+        return Spread.map(operands.get(0), item, arguments, FoldedCase::fold);
     }
 
     private static AttributeValue fold(AttributeValue value) {

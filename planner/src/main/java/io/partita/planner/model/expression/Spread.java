@@ -1,9 +1,11 @@
 package io.partita.planner.model.expression;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Spread arguments: a list or set bound to the only {@code ?} of an IN stands for its elements. */
@@ -59,5 +61,17 @@ public final class Spread {
             return List.copyOf(set.elements());
         }
         return List.of(value == null ? Truth.UNKNOWN : value);
+    }
+
+    /** The changed value of an operand, or its changed elements if it is spread; null if it is MISSING. */
+    static @Nullable AttributeValue map(
+            Scalar operand, Item item, Arguments arguments, UnaryOperator<AttributeValue> change) {
+        AttributeValue value = operand.evaluate(item, arguments);
+        if (value == null) {
+            return null;
+        }
+        return isSpread(operand)
+                ? AttributeValue.of(elements(value).stream().map(change).toList())
+                : change.apply(value);
     }
 }

@@ -110,14 +110,7 @@ public enum TypedText implements ScalarFunction {
 
     @Override
     public @Nullable AttributeValue evaluate(List<Scalar> operands, Item item, Arguments arguments) {
-        AttributeValue value = operands.get(0).evaluate(item, arguments);
-        if (value == null) {
-            return null;
-        }
-        return Spread.isSpread(operands.get(0))
-                ? AttributeValue.of(
-                        Spread.elements(value).stream().map(this::compared).toList())
-                : compared(value);
+        return Spread.map(operands.get(0), item, arguments, this::compared);
     }
 
     private AttributeValue compared(AttributeValue value) {
