@@ -19,7 +19,7 @@ class BatchCountsTest {
         SQLException thrown = catchThrowableOfType(SQLException.class, counts::finish);
         assertThat(Stream.iterate(thrown.getNextException(), Objects::nonNull, SQLException::getNextException)
                         .map(SQLException::getSQLState))
-                .hasSize(10_001)
+                .hasSize(101)
                 .endsWith("08007");
     }
 }

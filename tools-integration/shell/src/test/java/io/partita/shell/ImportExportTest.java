@@ -279,7 +279,7 @@ class ImportExportTest {
         Path file = write("t.csv", "id\n1\n");
 
         assertThat(run("import", file, "--url", url, "--table", "none")).isEqualTo(1);
-        assertThat(errors.toString()).contains("there is no table none; --create --key");
+        assertThat(errors.toString()).contains("there is no table none; --create creates it");
         assertThat(run(
                         "import",
                         directory.resolve("none.csv"),
@@ -292,7 +292,7 @@ class ImportExportTest {
                         "id"))
                 .isEqualTo(1);
         assertThat(errors.toString()).contains("there is no file " + directory.resolve("none.csv"));
-        assertThat(run("import", file, "--url", url, "--table", "things", "--create"))
+        assertThat(run("import", file, "--url", url, "--table", "things", "--key", "id"))
                 .isEqualTo(2);
         assertThat(run("import", file, "--url", url, "--table", "things", "--format", "xls"))
                 .isEqualTo(2);
@@ -349,4 +349,15 @@ class ImportExportTest {
         Files.delete(file);
         return lines;
     }
+
+@Test
+ void aFileWithoutAUniqueColumnKeepsEveryRecord() throws Exception {
+  Path file = write("visits.csv", "id,city\n1,Rom\n1,Rom\n2,\n");
+  Path copy = directory.resolve("copy.csv");
+
+  assertThat(run("import", file, "--url", url, "--table", "visits", "--create")).isZero();
+  assertThat(run("export", "--url", url, "--table", "visits", "--output", copy)).isZero();
+
+  assertThat(Files.readAllLines(copy)).hasSize(4).noneMatch(line -> line.contains("partita"));
+ }
 }
