@@ -350,14 +350,16 @@ class ImportExportTest {
         return lines;
     }
 
-@Test
- void aFileWithoutAUniqueColumnKeepsEveryRecord() throws Exception {
-  Path file = write("visits.csv", "id,city\n1,Rom\n1,Rom\n2,\n");
-  Path copy = directory.resolve("copy.csv");
+    @Test
+    void aFileWithoutAUniqueColumnKeepsEveryRecord() throws Exception {
+        Path file = write("visits.csv", "id,city\n1,Rom\n1,Rom\n2,\n");
+        Path copy = directory.resolve("copy.csv");
 
-  assertThat(run("import", file, "--url", url, "--table", "visits", "--create")).isZero();
-  assertThat(run("export", "--url", url, "--table", "visits", "--output", copy)).isZero();
+        assertThat(run("import", file, "--url", url, "--table", "visits", "--create"))
+                .isZero();
+        assertThat(run("export", "--url", url, "--table", "visits", "--output", copy))
+                .isZero();
 
-  assertThat(Files.readAllLines(copy)).hasSize(4).noneMatch(line -> line.contains("partita"));
- }
+        assertThat(Files.readAllLines(copy)).hasSize(4).noneMatch(line -> line.contains("partita"));
+    }
 }

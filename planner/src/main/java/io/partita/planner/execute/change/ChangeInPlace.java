@@ -115,7 +115,9 @@ final class ChangeInPlace {
                             || readsRows()
                             || !before.definition().rules().isEmpty())
                     && (!target.definition().rules().isEmpty()
-                            || context.catalog().keepsRules());
+                            || (context.catalog().isOnPartita()
+                                    ? before.description().schemaStatus().guardsWrites()
+                                    : context.catalog().keepsRules()));
             try (ChangeLease lease = new ChangeLease(context, before, isExclusive)) {
                 prepare(lease, steps, violations);
                 lease.hold(

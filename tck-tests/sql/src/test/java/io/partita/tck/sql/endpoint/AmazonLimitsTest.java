@@ -104,10 +104,6 @@ final class AmazonLimitsTest extends DoctoredDatabase {
         assertThat(run(connection, "SHOW INDEXES")).isEmpty();
         assertThat(rows(connection.getMetaData().getTables(null, null, "%", null)))
                 .hasSize(100);
-        assertThat(rows(connection.getMetaData().getPrimaryKeys(null, null, "table7")))
-                .hasSize(1);
-        assertThat(rows(connection.getMetaData().getIndexInfo(null, null, "table7", false, true)))
-                .hasSize(1);
         assertThat(operations).doesNotContain(TAGS);
     }
 

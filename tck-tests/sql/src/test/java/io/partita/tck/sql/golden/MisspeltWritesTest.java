@@ -25,7 +25,7 @@ class MisspeltWritesTest {
 
     /** The places where a name is assigned, removed or tested for existence. */
     private static final String EXPECTS_ABSENCE =
-            "(?is)(SET |, )\\(?#[^ ]*(, \\w+\\))? =|REMOVE ([^ ]+, )*#|INTO \\w+ \\([^)]*#|# IS (NOT )?MISSING|exists\\(#";
+            "(?is)(SET |, |KEY UPDATE )\\(?#[^ ]*(, \\w+\\))? =|REMOVE ([^ ]+, )*#|(INTO \\w+|INSERT) \\([^)]*#|# IS (NOT )?MISSING|exists\\(#";
 
     private final Random random = new Random(Seeds.orElse(1));
     private int refused;
