@@ -104,6 +104,13 @@
       <artifactId>spring-batch-core</artifactId>
       <version>${spring-batch.version}</version>
       <scope>test</scope>
+      <exclusions>
+        <!-- Spring Boot brings a newer one. -->
+        <exclusion>
+          <groupId>org.springframework.data</groupId>
+          <artifactId>spring-data-commons</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.springframework.session</groupId>
