@@ -9,6 +9,7 @@ import io.partita.jdbc.open.ConnectionProperty;
 import io.partita.jdbc.open.ConnectionSettings;
 import io.partita.jdbc.open.ConnectionUrl;
 import io.partita.jdbc.open.SharedStores;
+import io.partita.jdbc.open.StoreLease;
 import io.partita.jdbc.open.TimedLogin;
 import java.sql.Connection;
 import java.sql.Driver;
@@ -65,8 +66,17 @@ public final class PartitaDriver implements Driver {
         ConnectionUrl parsed = ConnectionUrl.parse(String.valueOf(url), info == null ? new Properties() : info);
         try {
             int seconds = loginTimeout > 0 ? loginTimeout : DriverManager.getLoginTimeout();
-            return new SessionConnection(
-                    parsed, TimedLogin.lease(() -> stores.lease(parsed.target()), seconds), nanoClock);
+            StoreLease store = TimedLogin.lease(() -> stores.lease(parsed.target()), seconds);
+            try {
+                return new SessionConnection(
+                        parsed,
+                        store,
+                        store.engine(parsed.settings().text(ConnectionProperty.TABLE_PREFIX)),
+                        nanoClock);
+            } catch (RuntimeException failure) {
+                store.close();
+                throw failure;
+            }
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.UNAVAILABLE || failure.code() == ErrorCode.VALIDATION) {
                 throw SqlErrors.of(SqlState.CANNOT_CONNECT, String.valueOf(failure.getMessage()), failure);

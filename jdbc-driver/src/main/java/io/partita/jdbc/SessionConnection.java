@@ -52,14 +52,13 @@ final class SessionConnection extends TransactedConnection {
     private volatile ConnectionSettings settings;
     private volatile SessionOptions options;
 
-    SessionConnection(ConnectionUrl url, StoreLease store, LongSupplier nanoClock) {
+    SessionConnection(ConnectionUrl url, StoreLease store, QueryEngine engine, LongSupplier nanoClock) {
         super(
                 url.settings().is(ConnectionProperty.READ_ONLY),
-                new SessionTransactions(
-                        store.engine(url.settings().text(ConnectionProperty.TABLE_PREFIX)), url.target(), nanoClock));
+                new SessionTransactions(engine, url.target(), nanoClock));
         this.url = url;
         this.store = store;
-        this.engine = store.engine(url.settings().text(ConnectionProperty.TABLE_PREFIX));
+        this.engine = engine;
         this.nanoClock = nanoClock;
         this.settings = url.settings();
         this.options = url.settings().options();

@@ -67,4 +67,9 @@ public record Capabilities(
                 readsIndexesConsistently,
                 support);
     }
+
+    /** Whether all items are in this process, so that no answer gets lost. */
+    public boolean isEmbedded() {
+        return asynchronous && snapshots == Snapshot.Support.LOCAL;
+    }
 }

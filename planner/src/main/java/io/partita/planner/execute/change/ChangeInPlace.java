@@ -115,9 +115,7 @@ final class ChangeInPlace {
                             || readsRows()
                             || !before.definition().rules().isEmpty())
                     && (!target.definition().rules().isEmpty()
-                            || (context.catalog().isOnPartita()
-                                    ? before.description().schemaStatus().guardsWrites()
-                                    : context.catalog().keepsRules()));
+                            || context.catalog().keepsRules(before));
             try (ChangeLease lease = new ChangeLease(context, before, isExclusive)) {
                 prepare(lease, steps, violations);
                 lease.hold(

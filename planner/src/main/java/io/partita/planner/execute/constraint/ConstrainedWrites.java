@@ -4,6 +4,7 @@ import io.partita.engine.api.ForwardingStore;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
@@ -76,7 +77,9 @@ public final class ConstrainedWrites {
     /** Executes the statement with autocommit: as one transaction if it fits into one, and otherwise in parts. */
     public <T> T alone(Function<ItemStore, T> statement) {
         boolean isOneRow = WriteExecutor.writesOneItem(plan);
-        if (isOneRow
+        if (isOneRow && plan.failsOnDuplicates()) {
+            return statement.apply(forEachRow(null, transactions.store()));
+        } else if (isOneRow
                 || execution.options().transactions().atomicStatements() != TransactionOptions.AtomicStatements.FALSE) {
             try {
                 return own().execute((transaction, store) -> asStatement(transaction, store, statement, true));
@@ -122,13 +125,11 @@ public final class ConstrainedWrites {
 
     private Enforcement enforcement(Transaction transaction) {
         return new Enforcement(
-                plan,
-                transaction.current(),
-                relatives,
-                defaults,
-                context.arguments(),
-                execution,
-                catalog.randomUuid().getLeastSignificantBits());
+                plan, transaction.current(), relatives, defaults, context.arguments(), execution, writeId());
+    }
+
+    private long writeId() {
+        return catalog.randomUuid().getLeastSignificantBits();
     }
 
     /** A guard table that is gone, as after a restore, is rebuilt. The statement is then planned again. */
@@ -173,9 +174,7 @@ public final class ConstrainedWrites {
     /** Most groups succeed as a whole. One that fails for its rows is halved until the row is found. */
     private List<WriteOutcome> attempt(@Nullable Transaction transaction, List<WriteRequest> group) {
         try {
-            return transaction == null
-                    ? own().execute((own, store) -> enforce(own, group))
-                    : undoing(transaction, group);
+            return transaction == null ? commit(group) : undoing(transaction, group);
         } catch (QueryException failure) {
             boolean isOfRows = isTooLarge(failure)
                     || failure.code().sqlState().startsWith("2")
@@ -190,6 +189,15 @@ public final class ConstrainedWrites {
             outcomes.addAll(attempt(transaction, group.subList(group.size() / 2, group.size())));
             return outcomes;
         }
+    }
+
+    private List<WriteOutcome> commit(List<WriteRequest> group) {
+        List<WriteRequest> expected = plan.failsOnDuplicates()
+                ? guarded(() -> new NewRows(plan.table(), relatives, writeId()).writes(group))
+                : null;
+        return expected != null && own().tryCommit(expected)
+                ? Collections.nCopies(group.size(), new WriteOutcome.Done(new WriteResponse(null, Consumed.NOTHING)))
+                : own().execute((own, store) -> enforce(own, group));
     }
 
     private List<WriteOutcome> undoing(Transaction transaction, List<WriteRequest> group) {

@@ -41,7 +41,8 @@ public final class ConstraintCosts {
                             + ": 1 read, 1 query and 1 write each, and the rows of their actions"));
         }
         if (Watched.concerns(write)) {
-            costs.add("each row is read first, and written in a transaction");
+            costs.add("each row is read first, and written in a transaction"
+                    + (write.failsOnDuplicates() ? "; with autocommit, a single row skips the reads if it can" : ""));
         }
         return costs;
     }

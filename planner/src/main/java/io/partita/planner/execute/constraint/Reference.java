@@ -68,7 +68,7 @@ public record Reference(
     }
 
     /** The referenced columns as the parent of a row has them. */
-    private Item asParent(Item row) {
+    Item asParent(Item row) {
         return renamed(row, key.columns(), key.referenced());
     }
 

@@ -52,6 +52,14 @@ final class UniqueValues {
                         table, constraint, key, row, Guards.of(table).guard(constraint, values)));
     }
 
+    /** The guards that a row has. */
+    static List<ItemId> guards(SqlTable table, Item row) {
+        return guarded(table)
+                .flatMap(unique -> claims(table, unique, row))
+                .map(WantedValue::guard)
+                .toList();
+    }
+
     /** Reads the guards together that new rows of a table need. */
     void fetch(SqlTable table, List<Item> rows) {
         fetch(rows.stream()

@@ -28,12 +28,8 @@ final class CommitFailures {
     }
 
     QueryException of(StoreException failure) {
-        if (failure.code().outcome() == ErrorCode.Outcome.UNKNOWN
-                || failure.code() == ErrorCode.TRANSACTION_IN_PROGRESS) {
-            return QueryException.of(
-                    QueryErrorCode.OUTCOME_UNKNOWN,
-                    "the transaction may have been committed or not: " + failure.getMessage(),
-                    failure);
+        if (isUnknown(failure)) {
+            return unknown(failure);
         }
         if (failure.isSchemaChanged()) {
             // A conflict would make an atomic statement repeat its plan, which is outdated.
@@ -62,6 +58,18 @@ final class CommitFailures {
                         QueryException.of(failure).code(),
                         "the transaction was not committed: " + failure.getMessage(),
                         failure);
+    }
+
+    static boolean isUnknown(StoreException failure) {
+        return failure.code().outcome() == ErrorCode.Outcome.UNKNOWN
+                || failure.code() == ErrorCode.TRANSACTION_IN_PROGRESS;
+    }
+
+    static QueryException unknown(StoreException failure) {
+        return QueryException.of(
+                QueryErrorCode.OUTCOME_UNKNOWN,
+                "the transaction may have been committed or not: " + failure.getMessage(),
+                failure);
     }
 
     /** @param names one of which is of a table that was dropped after the statement */

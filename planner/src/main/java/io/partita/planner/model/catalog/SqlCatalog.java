@@ -495,6 +495,11 @@ public final class SqlCatalog {
         return store.capabilities().snapshots() != Snapshot.Support.NONE;
     }
 
+    /** Whether this client can store rules with a table. A server of an older release says so in its description. */
+    public boolean keepsRules(SqlTable table) {
+        return isOnPartita() ? table.description().schemaStatus().guardsWrites() : keepsRules();
+    }
+
     /** Whether this client can store rules. At other endpoints that takes the permission for a system table. */
     public boolean keepsRules() {
         if (isOnPartita()) {

@@ -1,0 +1,93 @@
+package io.partita.planner.execute.constraint;
+
+import io.partita.engine.api.expression.Condition;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.request.ReturnValues;
+import io.partita.engine.api.request.WriteOptions;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.planner.execute.transaction.ItemId;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The commit of new rows, made without a read. It expects what is usual: keys and unique values are free, and parents
+ * are there. Each expectation is a condition, so that a wrong one writes nothing. {@link Enforcement} then finds out why.
+ */
+final class NewRows {
+
+    private final SqlTable table;
+    private final Relatives relatives;
+    private final long write;
+    private final Map<ItemId, WriteRequest> writes = new LinkedHashMap<>();
+
+    /** @param write differs from that of other transactions */
+    NewRows(SqlTable table, Relatives relatives, long write) {
+        this.table = table;
+        this.relatives = relatives;
+        this.write = write;
+    }
+
+    /** The rows with their guards, links, stamps and checks of parents. Null if some row needs a read. */
+    @Nullable
+    List<WriteRequest> writes(List<WriteRequest> rows) {
+        for (WriteRequest row : rows) {
+            if (!(row instanceof WriteRequest.Put put) || !add(put)) {
+                return null;
+            }
+        }
+        return List.copyOf(writes.values());
+    }
+
+    private boolean add(WriteRequest.Put put) {
+        PrimaryKey key = RowWrites.key(table, put);
+        if (!(put.options().condition() instanceof Condition.NotExists)
+                || put.options().returnValues() != ReturnValues.NONE
+                || !addOnce(new ItemId(table.name(), key), put)) {
+            return false;
+        }
+        for (ItemId guard : UniqueValues.guards(table, put.item())) {
+            if (!addOnce(guard, Guards.put(guard, key, write, Guards.ifAbsent()))) {
+                return false;
+            }
+        }
+        for (ForeignKey foreign : table.rules().all(ForeignKey.class)) {
+            if (foreign.isEnforced() && !addReference(relatives.from(table, foreign), put.item(), key)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean addReference(Reference reference, Item row, PrimaryKey key) {
+        List<@Nullable AttributeValue> values = reference.valuesOfChild(row);
+        if (values == null) {
+            return true;
+        }
+        ItemId parent = reference.guard() == null ? reference.firstRead(row) : null;
+        if (parent == null) {
+            return false;
+        }
+        Guards guards = Guards.of(table);
+        if (reference.key().hasLinks()) {
+            ItemId link = guards.link(reference.key(), values, key);
+            writes.put(link, Guards.put(link, key, 0, WriteOptions.DEFAULT));
+        }
+        ItemId stamp = guards.guard(reference.key(), values);
+        writes.put(stamp, Guards.put(stamp, null, write, WriteOptions.DEFAULT));
+        WriteRequest check = new WriteRequest.Check(
+                parent.table(),
+                parent.key(),
+                reference.parent().guard(WriteOptions.onlyIf(reference.unchanged(reference.asParent(row)))));
+        return check.equals(writes.computeIfAbsent(parent, first -> check));
+    }
+
+    private boolean addOnce(ItemId id, WriteRequest request) {
+        return writes.putIfAbsent(id, request) == null;
+    }
+}
