@@ -53,6 +53,8 @@ public final class PartitaCommand implements Runnable {
 
     /** Runs a command and ends the process with its exit code: {@link ExitCode}. */
     public static void main(String[] arguments) {
+        // Without this, the network library of Raft begins a node's output with a warning about its own logging.
+        System.setProperty("sofa.middleware.log.internal.level", "ERROR");
         System.exit(run(arguments));
     }
 

@@ -12,6 +12,12 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeoutException;
+import org.apache.spark.TaskContext;
+import org.apache.spark.api.java.function.FilterFunction;
+import org.apache.spark.scheduler.SparkListener;
+import org.apache.spark.scheduler.SparkListenerTaskEnd;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.SparkSession;
@@ -119,11 +125,38 @@ class SparkTest {
     }
 
     @Test
-    void manyDuplicatesFailTheJob() throws SQLException {
+    void manyDuplicatesFailTheJob() throws SQLException, TimeoutException {
         execute("CREATE TABLE numbers (id BIGINT PRIMARY KEY)");
         SPARK.range(2000).write().mode("append").jdbc(URL, "numbers", NONE);
+        List<String> reasons = new CopyOnWriteArrayList<>();
+        SPARK.sparkContext().addSparkListener(new SparkListener() {
+            @Override
+            public void onTaskEnd(SparkListenerTaskEnd end) {
+                reasons.add(end.reason().toString());
+            }
+        });
         assertThatThrownBy(() ->
                         SPARK.range(2000).coalesce(1).write().mode("append").jdbc(URL, "numbers", NONE))
-                .hasStackTraceContaining("Duplicate primary key");
+                .hasMessageContaining("Lost task");
+        SPARK.sparkContext().listenerBus().waitUntilEmpty();
+        assertThat(reasons).anyMatch(reason -> reason.contains("Duplicate primary key"));
+    }
+
+    @Test
+    void aTaskThatHasFailedIsNotWrittenTwice() throws SQLException {
+        execute("CREATE TABLE events (row_id BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY, id BIGINT)");
+        Dataset<Row> failingOnce = SPARK.range(2000)
+                .coalesce(1)
+                .filter((FilterFunction<Long>) id -> {
+                    if (id == 1500 && TaskContext.get().attemptNumber() == 0) {
+                        throw new IllegalStateException("the executor is lost");
+                    }
+                    return true;
+                })
+                .toDF();
+        assertThatThrownBy(() -> failingOnce.write().mode("append").jdbc(URL, "events", NONE))
+                .hasStackTraceContaining("it is not written again");
+        assertThat(read("events").count())
+                .isEqualTo(read("events").select("id").distinct().count());
     }
 }

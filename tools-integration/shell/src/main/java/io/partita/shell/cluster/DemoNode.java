@@ -72,6 +72,7 @@ final class DemoNode {
         command.add("-Xmx384m");
         if (Runtime.version().feature() >= NATIVE_ACCESS_IS_ASKED) {
             command.add("--enable-native-access=ALL-UNNAMED");
+            command.add("--sun-misc-unsafe-memory-access=allow");
         }
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
         command.addAll(List.of(

@@ -72,7 +72,7 @@ public final class SparkDialect extends JdbcDialect {
         if (task != null && (task.attemptNumber() > 0 || task.stageAttemptNumber() > 0)) {
             throw new IllegalStateException(
                     "an earlier attempt may have written rows of partition " + task.partitionId()
-                            + ", so it is not written again; with the option isolationLevel, each partition is one transaction that can be repeated");
+                            + ", so it is not written again. Spark has logged why that attempt failed (\"Lost task\"). With the option isolationLevel, each partition is one transaction that can be repeated");
         }
     }
 

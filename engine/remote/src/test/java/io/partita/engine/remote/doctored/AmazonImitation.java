@@ -30,6 +30,7 @@ public final class AmazonImitation implements AutoCloseable {
     private final Set<String> written = new HashSet<>();
     private final Predicate<String> isAllowed;
     private final boolean readsLag;
+    private int slowDescriptions;
 
     /**
      * Starts one without tables.
@@ -50,6 +51,16 @@ public final class AmazonImitation implements AutoCloseable {
     /** The tables, whatever the client may see of them. */
     public ItemStore store() {
         return endpoint.store();
+    }
+
+    /** Shows the indexes of a table as being built for so many descriptions, as after the request of another client. */
+    public synchronized void buildIndexes(String table, int descriptions) {
+        indexing.add(table);
+        slowDescriptions = descriptions;
+    }
+
+    public synchronized boolean isBuilding(String table) {
+        return indexing.contains(table);
     }
 
     private synchronized Answer answer(Request request) {
@@ -103,7 +114,9 @@ public final class AmazonImitation implements AutoCloseable {
     private Answer described(String table, Answer answer) {
         Answer shown = shown(table, answer);
         creating.remove(table);
-        indexing.remove(table);
+        if (indexing.contains(table) && --slowDescriptions <= 0) {
+            indexing.remove(table);
+        }
         return shown;
     }
 

@@ -120,4 +120,19 @@ class SharedAccountTest {
             assertThat(run(connection, "SELECT c0, c499 FROM wide")).containsExactly("0|499");
         }
     }
+
+    @Test
+    void anIndexWaitsForTheOneOfAnotherClient() throws Exception {
+        try (AmazonImitation amazon = new AmazonImitation(table -> true, false);
+                Connection connection = DriverManager.getConnection(amazon.url())) {
+            run(connection, "CREATE TABLE orders (id INT PRIMARY KEY, m INT, n INT)");
+            run(connection, "CREATE INDEX by_m ON orders (m)");
+            for (String statement :
+                    List.of("CREATE INDEX IF NOT EXISTS by_m ON orders (m)", "CREATE INDEX by_n ON orders (n)")) {
+                amazon.buildIndexes("orders", 4);
+                run(connection, statement);
+                assertThat(amazon.isBuilding("orders")).as(statement).isFalse();
+            }
+        }
+    }
 }
