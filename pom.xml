@@ -27,6 +27,9 @@
     <module>engine/server</module>
     <module>engine/remote</module>
     <module>engine/s3</module>
+    <module>engine/cache</module>
+    <module>engine/accelerator</module>
+    <module>engine/regions</module>
     <module>planner</module>
     <module>jdbc-driver</module>
     <module>tools-integration/flyway</module>
@@ -180,6 +183,21 @@
         <artifactId>partita-engine-consensus</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.partita</groupId>
+        <artifactId>partita-engine-cache</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.partita</groupId>
+        <artifactId>partita-engine-accelerator</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.partita</groupId>
+        <artifactId>partita-engine-regions</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.partita</groupId>

@@ -19,6 +19,10 @@
   <dependencies>
     <dependency>
       <groupId>io.partita</groupId>
+      <artifactId>partita-engine-cache</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.partita</groupId>
       <artifactId>partita-planner</artifactId>
     </dependency>
     <dependency>

@@ -75,7 +75,6 @@
       <id>short-cluster</id>
       <properties>
         <excluded.cluster>extended</excluded.cluster>
-        <simulation.seeds>40</simulation.seeds>
       </properties>
     </profile>
     <profile>

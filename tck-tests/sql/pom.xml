@@ -35,6 +35,11 @@
     </dependency>
     <dependency>
       <groupId>io.partita</groupId>
+      <artifactId>partita-engine-accelerator</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.partita</groupId>
       <artifactId>partita-engine-server</artifactId>
       <scope>test</scope>
     </dependency>
@@ -95,7 +100,7 @@
     <profile>
       <id>short-cluster</id>
       <properties>
-        <excluded.cluster>none</excluded.cluster>
+        <excluded.cluster>extended</excluded.cluster>
       </properties>
     </profile>
     <profile>

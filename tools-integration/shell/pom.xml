@@ -27,6 +27,14 @@
     </dependency>
     <dependency>
       <groupId>io.partita</groupId>
+      <artifactId>partita-engine-accelerator</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.partita</groupId>
+      <artifactId>partita-engine-regions</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.partita</groupId>
       <artifactId>partita-engine-cluster</artifactId>
     </dependency>
     <dependency>

@@ -184,7 +184,8 @@ projection
 // ---- changes of a table ----
 
 alteration
-    : ADD tableConstraint
+    : (ADD | DROP) REPLICA STRING
+    | ADD tableConstraint
     | ADD indexDeclaration
     | ADD COLUMN? ifNotExists? (columnDeclaration place? | LPAREN columnDeclaration (COMMA columnDeclaration)* RPAREN)
     | ALTER INDEX identifier SET LPAREN option (COMMA option)* RPAREN

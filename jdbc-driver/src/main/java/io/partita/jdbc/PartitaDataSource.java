@@ -171,6 +171,38 @@ public class PartitaDataSource extends Unwrappable implements DataSource {
         return Integer.parseInt(get(ConnectionProperty.THROTTLE_TIMEOUT));
     }
 
+    public void setCache(boolean value) {
+        put(properties, ConnectionProperty.CACHE, String.valueOf(value));
+    }
+
+    public boolean isCache() {
+        return Boolean.parseBoolean(get(ConnectionProperty.CACHE));
+    }
+
+    public void setCacheBytes(long value) {
+        put(properties, ConnectionProperty.CACHE_BYTES, String.valueOf(value));
+    }
+
+    public long getCacheBytes() {
+        return Long.parseLong(get(ConnectionProperty.CACHE_BYTES));
+    }
+
+    public void setCacheItemSeconds(int value) {
+        put(properties, ConnectionProperty.CACHE_ITEM_SECONDS, String.valueOf(value));
+    }
+
+    public int getCacheItemSeconds() {
+        return Integer.parseInt(get(ConnectionProperty.CACHE_ITEM_SECONDS));
+    }
+
+    public void setCacheQuerySeconds(int value) {
+        put(properties, ConnectionProperty.CACHE_QUERY_SECONDS, String.valueOf(value));
+    }
+
+    public int getCacheQuerySeconds() {
+        return Integer.parseInt(get(ConnectionProperty.CACHE_QUERY_SECONDS));
+    }
+
     public void setTablePrefix(@Nullable String value) {
         put(properties, ConnectionProperty.TABLE_PREFIX, value);
     }

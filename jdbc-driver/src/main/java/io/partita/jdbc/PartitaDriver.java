@@ -68,11 +68,7 @@ public final class PartitaDriver implements Driver {
             int seconds = loginTimeout > 0 ? loginTimeout : DriverManager.getLoginTimeout();
             StoreLease store = TimedLogin.lease(() -> stores.lease(parsed.target()), seconds);
             try {
-                return new SessionConnection(
-                        parsed,
-                        store,
-                        store.engine(parsed.settings().text(ConnectionProperty.TABLE_PREFIX)),
-                        nanoClock);
+                return new SessionConnection(parsed, store, store.engine(parsed.settings()), nanoClock);
             } catch (RuntimeException failure) {
                 store.close();
                 throw failure;

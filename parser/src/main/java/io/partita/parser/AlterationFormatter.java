@@ -73,6 +73,10 @@ final class AlterationFormatter {
                     f.sql.addIf(drop.cascades(), " CASCADE");
                 })
                 .on(
+                        Alteration.ChangeReplica.class,
+                        (f, change) -> f.sql.add(change.adds() ? "ADD REPLICA " : "DROP REPLICA ")
+                                .string(change.region()))
+                .on(
                         Alteration.RenameConstraint.class,
                         (f, rename) -> f.sql.add("RENAME CONSTRAINT ")
                                 .name(rename.constraint())

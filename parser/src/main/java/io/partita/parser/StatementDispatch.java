@@ -128,7 +128,7 @@ final class StatementDispatch {
                 .on(ShowIndexes.class, StatementDispatch::showIndexes)
                 .on(ShowSequences.class, (f, show) -> f.sql.add("SHOW SEQUENCES"))
                 .on(Statement.ShowBackups.class, StatementDispatch::showBackups)
-                .on(Statement.ShowCapacity.class, StatementDispatch::showCapacity)
+                .on(Statement.ShowReport.class, StatementDispatch::showReport)
                 .on(Statement.CreateBackup.class, StatementDispatch::backup)
                 .on(
                         Statement.DropBackup.class,
@@ -221,7 +221,7 @@ final class StatementDispatch {
         show.table().ifPresent(table -> sql.add(" FROM ").name(table));
     }
 
-    private void showCapacity(Statement.ShowCapacity show) {
+    private void showReport(Statement.ShowReport show) {
         sql.add("SHOW " + show.view().name().replace('_', ' '));
         show.table().ifPresent(table -> sql.add(" FROM ").name(table));
     }

@@ -131,8 +131,8 @@ final class RandomStatements {
             case 2 ->
                 dice.chance(50)
                         ? new Statement.ShowBackups(dice.maybe(50, dice::name), NONE)
-                        : new Statement.ShowCapacity(
-                                List.of(Statement.CapacityView.values()).get(dice.number(3)),
+                        : new Statement.ShowReport(
+                                List.of(Statement.TableReport.values()).get(dice.number(4)),
                                 dice.maybe(50, dice::name),
                                 NONE);
             case 3 ->

@@ -31,6 +31,7 @@ import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The query layer over one store: catalog, plan cache and workers, shared by all sessions. Safe to share
@@ -48,21 +49,32 @@ public final class QueryEngine implements AutoCloseable {
 
     /** The query layer over a store, with the system's clock and workers of its own. */
     public QueryEngine(ItemStore store) {
-        this(store, InstantSource.system(), new WorkerThreads());
+        this(store, null);
     }
 
-    private QueryEngine(ItemStore store, InstantSource clock, WorkerThreads threads) {
-        this(store, clock, threads.workers(), threads::schedule, threads::stop);
+    /**
+     * The same with a cache.
+     *
+     * @param store keeps the cache up to date, and does not read from it
+     * @param cached answers the queries that are neither consistent nor part of a write or transaction; null for no cache
+     */
+    public QueryEngine(ItemStore store, @Nullable ItemStore cached) {
+        this(store, cached, InstantSource.system(), new WorkerThreads());
+    }
+
+    private QueryEngine(ItemStore store, @Nullable ItemStore cached, InstantSource clock, WorkerThreads threads) {
+        this(store, cached, clock, threads.workers(), threads::schedule, threads::stop);
         threads.workers().executor().execute(WarmUp::once);
     }
 
     /** The query layer over a store, with a clock and workers that are the caller's. It renews no leases of locks. */
     public QueryEngine(ItemStore store, InstantSource clock, Workers workers) {
-        this(store, clock, workers, (delay, task) -> {}, () -> {});
+        this(store, null, clock, workers, (delay, task) -> {}, () -> {});
     }
 
     private QueryEngine(
             ItemStore impatient,
+            @Nullable ItemStore cached,
             InstantSource clock,
             Workers workers,
             BiConsumer<Duration, Runnable> timer,
@@ -76,7 +88,13 @@ public final class QueryEngine implements AutoCloseable {
                 table -> catalog.table(table).description(),
                 new RowLocks(store, clock, timer),
                 () -> UUID.randomUUID().toString());
-        this.executor = new PlanExecutor(transactions, catalog, workers, clock, new CatalogTexts(catalog));
+        this.executor = new PlanExecutor(
+                transactions,
+                catalog,
+                workers,
+                clock,
+                new CatalogTexts(catalog),
+                cached == null ? null : new PatientStore(cached, workers.pause()));
         this.clock = clock;
         this.pause = workers.pause();
         this.stopWorkers = stopWorkers;

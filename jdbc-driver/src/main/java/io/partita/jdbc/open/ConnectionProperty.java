@@ -1,5 +1,6 @@
 package io.partita.jdbc.open;
 
+import io.partita.engine.cache.CacheOptions;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.planner.model.session.SessionOptions;
@@ -149,6 +150,25 @@ public enum ConnectionProperty {
             "false",
             "false|true",
             "Whether a database in this process limits requests to the capacity of its tables, as Amazon DynamoDB does."),
+    CACHE(
+            "cache",
+            "false",
+            "false|true",
+            "Whether queries read through a cache, which the connections of this JVM to the same database share."),
+    CACHE_BYTES(
+            "cacheBytes",
+            String.valueOf(CacheOptions.DEFAULT.maxBytes()),
+            1,
+            Long.MAX_VALUE,
+            "Bytes of heap that the cache takes at most."),
+    CACHE_ITEM_SECONDS(
+            "cacheItemSeconds", "300", 0, 86_400, "Seconds for which the cache keeps an item; 0 keeps none."),
+    CACHE_QUERY_SECONDS(
+            "cacheQuerySeconds",
+            "300",
+            0,
+            86_400,
+            "Seconds for which the cache keeps a page of a query or scan; 0 keeps none."),
     TIME_ZONE(
             "timeZone",
             "",
@@ -303,7 +323,7 @@ public enum ConnectionProperty {
     public boolean reachesStore() {
         return this == ARCHIVE
                 || this == TABLE_PREFIX
-                || this == THROTTLE
+                || EnumSet.range(THROTTLE, CACHE_QUERY_SECONDS).contains(this)
                 || EnumSet.range(USER, RETRIES).contains(this);
     }
 

@@ -1,5 +1,6 @@
 package io.partita.jdbc.open;
 
+import io.partita.engine.cache.CacheOptions;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.SessionOptions.Dialect;
 import io.partita.planner.model.session.SessionOptions.ScanPolicy;
@@ -69,6 +70,18 @@ public final class ConnectionSettings {
     /** The zone of the session: the one that was set, or else the one that this JVM has now. */
     public ZoneId timeZone() {
         return timeZone == null ? ZoneId.systemDefault() : timeZone;
+    }
+
+    /** The bounds of the cache, or null if there is none. */
+    public @Nullable CacheOptions cache() {
+        return is(ConnectionProperty.CACHE) ? cacheBounds() : null;
+    }
+
+    CacheOptions cacheBounds() {
+        return new CacheOptions(
+                number(ConnectionProperty.CACHE_BYTES),
+                Duration.ofSeconds(number(ConnectionProperty.CACHE_ITEM_SECONDS)),
+                Duration.ofSeconds(number(ConnectionProperty.CACHE_QUERY_SECONDS)));
     }
 
     /** What the query layer is told. */

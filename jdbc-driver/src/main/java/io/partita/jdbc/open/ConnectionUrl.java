@@ -1,5 +1,6 @@
 package io.partita.jdbc.open;
 
+import io.partita.engine.cache.CacheOptions;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.open.StoreTarget.Directory;
@@ -116,6 +117,8 @@ public record ConnectionUrl(String address, StoreTarget target, ConnectionSettin
         } else if (throttles && (rest.startsWith("//") || rest.startsWith("dynamodb://"))) {
             throw refused(
                     "the property throttle is for a database in this process; a server takes the option --throttle");
+        } else if (settings.cache() == null && !settings.cacheBounds().equals(CacheOptions.DEFAULT)) {
+            throw refused("the properties cacheBytes, cacheItemSeconds and cacheQuerySeconds need cache=true");
         } else if (rest.startsWith("mem:")) {
             String name = rest.substring("mem:".length());
             return name.isEmpty() ? new PrivateMemory(throttles) : new NamedMemory(name, throttles);

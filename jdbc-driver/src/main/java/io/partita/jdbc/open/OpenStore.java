@@ -3,14 +3,21 @@ package io.partita.jdbc.open;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.scope.PrefixedStore;
 import io.partita.engine.api.scope.TablePrefix;
+import io.partita.engine.cache.Cache;
+import io.partita.engine.cache.CacheListener;
+import io.partita.engine.cache.CacheOptions;
 import io.partita.planner.QueryEngine;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
-/** A store, and the query layer over it for each table prefix. Safe to share between threads. */
+/** A store, and the caches and query layers over it that connections have asked for. Safe to share between threads. */
 final class OpenStore {
     private final ItemStore items;
-    private final Map<String, QueryEngine> engines = new ConcurrentHashMap<>();
+    private final Map<Layer, QueryEngine> engines = new ConcurrentHashMap<>();
+    private final Map<CacheOptions, Cache> caches = new ConcurrentHashMap<>();
+
+    private record Layer(String prefix, @Nullable CacheOptions cache) {}
 
     OpenStore(ItemStore items) {
         this.items = items;
@@ -20,16 +27,28 @@ final class OpenStore {
         return items;
     }
 
-    /** @param prefix empty for all tables */
-    QueryEngine engine(String prefix) {
-        return engines.computeIfAbsent(
-                prefix,
-                text -> new QueryEngine(text.isEmpty() ? items : new PrefixedStore(items, new TablePrefix(text))));
+    /**
+     * @param prefix empty for all tables
+     * @param cache null for none
+     */
+    QueryEngine engine(String prefix, @Nullable CacheOptions cache) {
+        return engines.computeIfAbsent(new Layer(prefix, cache), layer -> {
+            if (cache == null) {
+                return new QueryEngine(scoped(items, prefix));
+            }
+            Cache shared = caches.computeIfAbsent(cache, options -> Cache.open(items, options, CacheListener.NONE));
+            return new QueryEngine(scoped(shared.forWrites(), prefix), scoped(shared.store(), prefix));
+        });
     }
 
-    /** Closes both, the store even if a query layer does not close. */
+    private static ItemStore scoped(ItemStore store, String prefix) {
+        return prefix.isEmpty() ? store : new PrefixedStore(store, new TablePrefix(prefix));
+    }
+
+    /** Closes all of them, the store even if a query layer does not close. */
     void close() {
         try {
+            caches.values().forEach(Cache::close);
             engines.values().forEach(QueryEngine::close);
         } finally {
             items.close();

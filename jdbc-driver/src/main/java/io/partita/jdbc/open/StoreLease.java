@@ -21,9 +21,9 @@ public final class StoreLease implements AutoCloseable {
         return store.items();
     }
 
-    /** The query layer over the tables with a prefix, which may be empty. */
-    public QueryEngine engine(String tablePrefix) {
-        return store.engine(tablePrefix);
+    /** The query layer with the table prefix and the cache of some settings. */
+    public QueryEngine engine(ConnectionSettings settings) {
+        return store.engine(settings.text(ConnectionProperty.TABLE_PREFIX), settings.cache());
     }
 
     /** Whether the store answers; reads no items. */

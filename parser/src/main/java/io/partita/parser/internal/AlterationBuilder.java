@@ -10,11 +10,13 @@ import java.util.Optional;
 
 /** The changes of ALTER TABLE. */
 final class AlterationBuilder {
+    private final Source source;
     private final Builders builders;
     private final PartitaParser.AlterationContext context;
     private final Position position;
 
     private AlterationBuilder(Source source, Builders builders, PartitaParser.AlterationContext context) {
+        this.source = source;
         this.builders = builders;
         this.context = context;
         this.position = source.position(context);
@@ -26,6 +28,12 @@ final class AlterationBuilder {
     }
 
     private List<? extends Alteration> alterations() {
+        if (context.REPLICA() != null) {
+            return List.of(new Alteration.ChangeReplica(
+                    context.ADD() != null,
+                    LiteralBuilder.unquote(source.text(context.STRING().getSymbol())),
+                    position));
+        }
         return switch (context.start.getType()) {
             case PartitaParser.ADD -> additions();
             case PartitaParser.ALTER ->

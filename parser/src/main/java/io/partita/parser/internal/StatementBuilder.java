@@ -170,11 +170,13 @@ final class StatementBuilder {
         if (context.BACKUPS() != null) {
             return new Statement.ShowBackups(table, position);
         } else if (context.CAPACITY() != null) {
-            return new Statement.ShowCapacity(Statement.CapacityView.CAPACITY, table, position);
+            return new Statement.ShowReport(Statement.TableReport.CAPACITY, table, position);
         } else if (context.HOT() != null) {
-            return new Statement.ShowCapacity(Statement.CapacityView.HOT_KEYS, table, position);
+            return new Statement.ShowReport(Statement.TableReport.HOT_KEYS, table, position);
+        } else if (context.REPLICAS() != null) {
+            return new Statement.ShowReport(Statement.TableReport.REPLICAS, table, position);
         } else if (context.SCALING() != null) {
-            return new Statement.ShowCapacity(Statement.CapacityView.SCALING, table, position);
+            return new Statement.ShowReport(Statement.TableReport.SCALING, table, position);
         }
         return context.INDEXES() != null
                 ? new ShowIndexes(table, position)

@@ -76,6 +76,9 @@ public sealed interface Alteration extends Node {
 
     record RenameTo(Identifier name, Position position) implements Alteration {}
 
+    /** {@code ADD REPLICA} or {@code DROP REPLICA}. */
+    record ChangeReplica(boolean adds, String region, Position position) implements Alteration {}
+
     /** An option of MySQL, which may also follow CREATE TABLE. */
     sealed interface TableOption extends Alteration {}
 

@@ -520,14 +520,15 @@ public sealed interface Statement extends Node {
     /** {@code SHOW BACKUPS FROM table}. */
     record ShowBackups(Optional<Identifier> table, Position position) implements Statement {}
 
-    /** {@code SHOW CAPACITY}, {@code SHOW HOT KEYS} or {@code SHOW SCALING}; without a table, of all. */
-    record ShowCapacity(CapacityView view, Optional<Identifier> table, Position position) implements Statement {}
+    /** {@code SHOW CAPACITY}, {@code SHOW HOT KEYS}, {@code SHOW SCALING} or {@code SHOW REPLICAS}; without a table, of all. */
+    record ShowReport(TableReport view, Optional<Identifier> table, Position position) implements Statement {}
 
-    /** What {@link ShowCapacity} shows; the names are its words. */
-    enum CapacityView {
+    /** What {@link ShowReport} shows; the names are its words. */
+    enum TableReport {
         CAPACITY,
         HOT_KEYS,
-        SCALING
+        SCALING,
+        REPLICAS
     }
 
     /** {@code BACKUP TABLE t AS 'name'}, or without a table {@code BACKUP DATABASE}. */

@@ -172,7 +172,7 @@ record BackupExecutor(ItemStore store, SqlCatalog catalog, Arguments arguments, 
     private Sequence continued(String table, IdentityColumn column) {
         String name = (table + "_" + column.name() + "_seq").toLowerCase(Locale.ROOT);
         return catalog.sequences().all().stream()
-                .filter(source -> source.name().equals(column.identity().sequence()))
+                .filter(source -> source.name().equals(column.sequence()))
                 .findFirst()
                 .map(source -> source.named(name))
                 .orElseGet(() -> new Sequence(name, highest(table, column.name()) + 1, 1, 0));

@@ -2,6 +2,7 @@ package io.partita.planner.execute;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.request.TableUpdate;
 import io.partita.planner.execute.change.TableChanges;
 import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.execute.write.RowSource;
@@ -74,6 +75,8 @@ final class DefinitionExecutor {
             truncate(truncating);
         } else if (plan instanceof Plan.ChangingTable changing) {
             change(changing);
+        } else if (plan instanceof Plan.ChangingReplica changing) {
+            change(changing);
         } else if (plan instanceof Plan.CreatingView creating) {
             create(creating);
         } else if (plan instanceof Plan.DroppingView dropping) {
@@ -91,7 +94,7 @@ final class DefinitionExecutor {
             if (column != null) {
                 catalog.sequences()
                         .change(
-                                column.identity().sequence(),
+                                column.sequence(),
                                 sequence -> sequence.at(sequence.limits().first(), false));
             }
         }
@@ -115,6 +118,25 @@ final class DefinitionExecutor {
         }
         if (!plan.rows().removed().isEmpty()) {
             catalog.samples().discard(name);
+        }
+    }
+
+    private void change(Plan.ChangingReplica plan) {
+        String name = plan.table().name();
+        IdentityColumn identity = IdentityColumn.of(plan.table().definition());
+        if (plan.adds() && identity != null && identity.range() == null) {
+            identity.inRange(plan.table().definition(), 0)
+                    .check(catalog.sequences()
+                            .take(identity.sequence(), 0, cost -> {})
+                            .next());
+        }
+        try {
+            store.updateTable(
+                    plan.adds()
+                            ? new TableUpdate.AddReplica(name, plan.region())
+                            : new TableUpdate.DropReplica(name, plan.region()));
+        } finally {
+            catalog.invalidate(name);
         }
     }
 

@@ -24,6 +24,7 @@ import io.partita.planner.execute.write.WriteExecutor;
 import io.partita.planner.execute.write.WriteResult;
 import io.partita.planner.execute.write.Written;
 import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.TableUpkeep;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Scalar;
@@ -42,6 +43,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +58,9 @@ public final class PlanExecutor {
 
     private final Transactions transactions;
 
+    /** The store through a cache, for queries with autocommit; or null. */
+    private final @Nullable ItemStore cached;
+
     /** The transaction of which the store is a statement's, or null. */
     private final @Nullable Transaction transaction;
 
@@ -69,7 +74,9 @@ public final class PlanExecutor {
             SqlCatalog catalog,
             Workers workers,
             InstantSource clock,
-            StoredTexts definitions) {
+            StoredTexts definitions,
+            @Nullable ItemStore cached) {
+        this.cached = cached;
         this.definitions = definitions;
         this.store = transactions.store();
         this.catalog = catalog;
@@ -80,6 +87,7 @@ public final class PlanExecutor {
     }
 
     private PlanExecutor(PlanExecutor other, ItemStore store, @Nullable Transaction transaction) {
+        this.cached = null;
         this.definitions = other.definitions;
         this.store = store;
         this.catalog = other.catalog;
@@ -110,8 +118,7 @@ public final class PlanExecutor {
      */
     public Outcome execute(Plan plan, Arguments arguments, Execution execution) {
         if (plan instanceof Plan.Reading reading) {
-            return new Outcome.Rows(
-                    rows(reading, context(arguments, execution), in -> RowOpener.open(reading, catalog, in)));
+            return new Outcome.Rows(query(reading, arguments, execution, in -> RowOpener.open(reading, catalog, in)));
         } else if (plan instanceof Plan.Writing writing) {
             return write(writing, arguments, execution);
         } else if (plan instanceof Plan.Locking locking) {
@@ -257,6 +264,18 @@ public final class PlanExecutor {
                 new StatementScans(execution.options().scanLimitUnits(), catalog::latest),
                 isOfWrite,
                 ReadState.CURRENT);
+    }
+
+    /** Opens the rows of a SELECT. One that may read from the cache sees no snapshot. */
+    private RowCursor query(
+            Plan.Reading query, Arguments arguments, Execution execution, Function<ReadContext, RowCursor> opening) {
+        boolean isCached = cached != null
+                && RowTree.accesses(query.root()).stream()
+                        .noneMatch(access -> Objects.requireNonNullElse(
+                                access.consistent(), execution.options().consistentReads()));
+        return isCached
+                ? opening.apply(on(cached).context(arguments, execution))
+                : rows(query, context(arguments, execution), opening);
     }
 
     /** Opens the rows of a query in the state that it has to see. */
@@ -427,7 +446,7 @@ public final class PlanExecutor {
         StepRows steps = new StepRows();
         Outcome outcome = plan instanceof Plan.Reading reading
                 ? new Outcome.Rows(
-                        rows(reading, context(arguments, execution), in -> RowOpener.open(reading, catalog, in, steps)))
+                        query(reading, arguments, execution, in -> RowOpener.open(reading, catalog, in, steps)))
                 : execute(plan, arguments, execution);
         long rows = count(outcome);
         Duration taken = Duration.between(begin, clock.instant());

@@ -67,6 +67,7 @@ final class ShownRows {
             case CAPACITY -> new CapacityRows(catalog, store, argument).capacity();
             case HOT_KEYS -> new CapacityRows(catalog, store, argument).hotKeys();
             case SCALING -> new CapacityRows(catalog, store, argument).scaling();
+            case REPLICAS -> ReplicaRows.of(argument, catalog, store);
             case VIEWS -> shown.views(argument);
             case CREATE_VIEW -> shown.view(required(argument));
             case COLUMNS ->

@@ -121,7 +121,7 @@ final class TableLifecycle {
         IdentityColumn column = catalog.hasTable(table)
                 ? IdentityColumn.of(catalog.table(table).description().definition())
                 : null;
-        return column == null ? null : column.identity().sequence();
+        return column == null ? null : column.sequence();
     }
 
     void drop(Plan.DroppingTable plan, Function<View, List<String>> tablesOf) {

@@ -163,7 +163,7 @@ public final class Bench implements AutoCloseable {
                 table -> catalog.table(table).description(),
                 new RowLocks(store, clock(), (delay, task) -> {}),
                 () -> UUID.randomUUID().toString());
-        return new PlanExecutor(transactions, catalog, workers, clock(), new CatalogTexts(catalog));
+        return new PlanExecutor(transactions, catalog, workers, clock(), new CatalogTexts(catalog), null);
     }
 
     public RowCursor open(Plan plan, Execution execution, @Nullable Object... arguments) {

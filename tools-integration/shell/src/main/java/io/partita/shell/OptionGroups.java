@@ -18,6 +18,7 @@ final class OptionGroups implements IHelpSectionRenderer {
             new Group("TLS between nodes:", List.of("--cluster-certificate", "--cluster-key", "--cluster-authority"));
 
     private static final List<Group> SERVING = List.of(
+            new Group("Cache:", List.of("--upstream", "--size", "--item-ttl", "--query-ttl", "--max-rate")),
             new Group("Storage:", List.of("--data", "--memory")),
             new Group("Node:", List.of("--node-id", "--zone", "--cluster", "--roles", "--config")),
             new Group("Node addresses:", List.of("--listen", "--advertise", "--join")),
@@ -46,6 +47,7 @@ final class OptionGroups implements IHelpSectionRenderer {
             new Group(
                     "Backups, exports and imports:",
                     List.of("--archive", "--archive-every", "--archive-backlog", "--buckets")),
+            new Group("Global tables:", List.of("--peer-region")),
             new Group("Capacity:", List.of("--throttle", "--billing-switches")),
             new Group("Lease reads:", List.of("--lease-reads", "--clock-drift")),
             new Group("Monitoring:", List.of("--management-port", "--request-log", "--json-log")),
@@ -58,8 +60,19 @@ final class OptionGroups implements IHelpSectionRenderer {
             List.of(new Group("Credentials:", List.of("--data", "--credentials", "--key-file")));
 
     /** The groups of a command and of the commands in it, by the name of the command. */
-    private static final Map<String, List<Group>> BY_COMMAND =
-            Map.of("server", SERVING, "node", SERVING, "cluster", CLUSTER, "user", CREDENTIALS, "policy", CREDENTIALS);
+    private static final Map<String, List<Group>> BY_COMMAND = Map.of(
+            "server",
+            SERVING,
+            "node",
+            SERVING,
+            "cache",
+            SERVING,
+            "cluster",
+            CLUSTER,
+            "user",
+            CREDENTIALS,
+            "policy",
+            CREDENTIALS);
 
     private final List<Group> groups;
 

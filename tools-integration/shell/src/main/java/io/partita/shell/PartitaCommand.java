@@ -4,6 +4,7 @@ import io.partita.shell.cluster.ClusterCommand;
 import io.partita.shell.encoding.StandardOutput;
 import io.partita.shell.encoding.TypedArguments;
 import io.partita.shell.encoding.UnreadableFileException;
+import io.partita.shell.server.CacheCommand;
 import io.partita.shell.server.NodeCommand;
 import io.partita.shell.server.ServerCommand;
 import io.partita.shell.users.PolicyCommand;
@@ -33,6 +34,7 @@ import picocli.CommandLine.Spec;
             ServerCommand.class,
             NodeCommand.class,
             ClusterCommand.class,
+            CacheCommand.class,
             UserCommand.class,
             PolicyCommand.class,
             HelpCommand.class

@@ -3,6 +3,7 @@ package io.partita.engine.api;
 import io.partita.engine.api.backup.Archive;
 import io.partita.engine.api.backup.Backups;
 import io.partita.engine.api.capacity.Capacity;
+import io.partita.engine.api.region.Regions;
 import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
 import io.partita.engine.api.request.BatchWriteRequest;
@@ -174,6 +175,11 @@ public abstract class ForwardingStore implements ItemStore {
     @Override
     public Capacity capacity() {
         return delegate.capacity();
+    }
+
+    @Override
+    public Regions regions() {
+        return delegate.regions();
     }
 
     @Override

@@ -4,7 +4,9 @@ import io.partita.engine.api.backup.Archive;
 import io.partita.engine.api.backup.Backups;
 import io.partita.engine.api.capacity.Capacity;
 import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.region.Regions;
 import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
 import io.partita.engine.api.request.BatchWriteRequest;
@@ -231,6 +233,11 @@ public interface ItemStore extends AutoCloseable {
     /** The capacity of all tables, and its use. */
     default Capacity capacity() {
         throw new StoreException(ErrorCode.NOT_SUPPORTED, capabilities().endpoint() + " reports no capacity");
+    }
+
+    /** The global tables of a server, a cluster or an endpoint. */
+    default Regions regions() {
+        throw new StoreException(ErrorCode.NOT_SUPPORTED, RefusalTexts.NO_REGIONS);
     }
 
     /** The archive of an engine in this process. */

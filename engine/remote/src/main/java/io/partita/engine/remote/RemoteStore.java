@@ -4,6 +4,7 @@ import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.backup.Backups;
 import io.partita.engine.api.capacity.Capacity;
+import io.partita.engine.api.region.Regions;
 import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
 import io.partita.engine.api.request.BatchWriteRequest;
@@ -43,6 +44,7 @@ import io.partita.engine.remote.probe.EndpointProbe;
 import io.partita.engine.remote.stream.RemoteStreams;
 import io.partita.engine.remote.table.Backoff;
 import io.partita.engine.remote.table.KnownKeys;
+import io.partita.engine.remote.table.RemoteRegions;
 import io.partita.engine.remote.table.RemoteTableControl;
 import java.util.List;
 import java.util.OptionalLong;
@@ -72,6 +74,7 @@ final class RemoteStore implements ItemStore {
     private final RemoteTableControl tables;
     private final Streams streams;
     private final Backups backups;
+    private final Regions regions;
 
     /**
      * @param workers runs independent writes; it is shut down with this store
@@ -92,6 +95,7 @@ final class RemoteStore implements ItemStore {
         this.transactions = new RemoteTransactions(nodes, knownKeys, probe, pages);
         this.snapshots = new RemoteSnapshots(nodes, probe, nanoTime);
         this.streams = new RemoteStreams(nodes, probe);
+        this.regions = new RemoteRegions(nodes, probe);
         this.backups = new RemoteBackups(nodes, probe, backoff);
         this.tables = new RemoteTableControl(nodes, knownKeys, probe, backoff, nanoTime, schemaPrefix);
     }
@@ -204,6 +208,11 @@ final class RemoteStore implements ItemStore {
     @Override
     public Capacity capacity() {
         return tables.capacity();
+    }
+
+    @Override
+    public Regions regions() {
+        return regions;
     }
 
     @Override

@@ -122,7 +122,7 @@ public final class DefinitionBinder {
             return new Plan.Showing(Plan.Subject.CREATE_VIEW, viewName(show.view()));
         } else if (statement instanceof Statement.ShowViews show) {
             return new Plan.Showing(Plan.Subject.VIEWS, show.like().orElse(null));
-        } else if (statement instanceof Statement.ShowCapacity show) {
+        } else if (statement instanceof Statement.ShowReport show) {
             return new Plan.Showing(
                     Plan.Subject.valueOf(show.view().name()),
                     show.table().map(this::tableName).orElse(null));
@@ -257,7 +257,15 @@ public final class DefinitionBinder {
                 throw DefinedNames.taken(name, "table", other);
             }
         }
-        return new TableAlteration(table, binding).bind(alter.alterations(), alter.position());
+        Alteration.ChangeReplica ofReplica = alter.alterations().stream()
+                .filter(Alteration.ChangeReplica.class::isInstance)
+                .map(Alteration.ChangeReplica.class::cast)
+                .findFirst()
+                .orElse(null);
+        return ofReplica != null
+                ? ReplicaRules.bind(
+                        current(binding, table), ofReplica, alter.alterations().size(), catalog)
+                : new TableAlteration(table, binding).bind(alter.alterations(), alter.position());
     }
 
     /** The one table that has an index of this name; null if none has, and the statement allows that. Tables that the user may not describe do not count. */

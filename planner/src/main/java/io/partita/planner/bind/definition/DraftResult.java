@@ -137,8 +137,11 @@ final class DraftResult {
 
     TableDefinition definition() {
         TableDefinition base = draft.before == null ? TableDefinition.of(draft.name, key) : draft.before.definition();
-        return new TableDefinition(draft.name, key, List.of(), draft.indexes, base.tags(), base.settings())
+        TableDefinition definition = new TableDefinition(
+                        draft.name, key, List.of(), draft.indexes, base.tags(), base.settings())
                 .withSchema(schema());
+        ReplicaRules.check(draft, definition, movesRows(), position);
+        return definition;
     }
 
     Plan.Defining change(TableSwitches switches) {

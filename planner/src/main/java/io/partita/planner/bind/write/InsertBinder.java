@@ -68,7 +68,8 @@ public final class InsertBinder {
                                 identity.name(),
                                 new ColumnDefault.Identity(
                                         false, identity.identity().sequence()),
-                                identity.follows()));
+                                identity.follows(),
+                                identity.range()));
     }
 
     public BoundStatement bind() {

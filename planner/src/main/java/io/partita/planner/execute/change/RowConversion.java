@@ -117,7 +117,7 @@ final class RowConversion {
     }
 
     private String sequence() {
-        return IdentityColumn.of(target.definition()).identity().sequence();
+        return IdentityColumn.of(target.definition()).sequence();
     }
 
     /** Lets a new identity column go on above the numbers that rows had. */

@@ -1,5 +1,6 @@
 package io.partita.planner.execute.explain;
 
+import io.partita.engine.api.request.Consumed;
 import io.partita.planner.model.session.Execution.Tally;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,11 @@ public record Actual(
                 new Outline.Figure("itemsRead", tally.itemsRead(), "item read", "items read"),
                 new Outline.Figure("itemsReturned", tally.itemsReturned(), "item returned", "items returned"),
                 new Outline.Figure("rows", rows, "row")));
+        Consumed.Saved saved = tally.consumed().saved();
+        if (saved.hits() > 0) {
+            figures.add(new Outline.Figure("cacheHits", saved.hits(), "cache hit"));
+            figures.add(new Outline.Figure("savedReadUnits", saved.readUnits(), "read unit saved", "read units saved"));
+        }
         if (millis != null) {
             figures.add(new Outline.Figure("milliseconds", millis, "ms", "ms"));
         }

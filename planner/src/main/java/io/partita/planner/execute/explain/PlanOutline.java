@@ -50,6 +50,9 @@ final class PlanOutline {
         } else if (plan instanceof Plan.InOrder several) {
             return new Outline(
                     "InOrder", List.of(), several.plans().stream().map(this::of).toList());
+        } else if (plan instanceof Plan.ChangingReplica changing) {
+            return Outline.of((changing.adds() ? "AddReplica " : "DropReplica ")
+                    + changing.table().name() + " in " + changing.region());
         } else if (plan instanceof Plan.CreatingView creating) {
             return Outline.of("CreateView " + creating.view().name());
         } else if (plan instanceof Plan.DroppingView dropping) {

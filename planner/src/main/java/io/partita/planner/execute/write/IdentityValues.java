@@ -2,12 +2,16 @@ package io.partita.planner.execute.write;
 
 import io.partita.planner.model.catalog.Sequence;
 import io.partita.planner.model.catalog.Sequences;
+import io.partita.planner.model.column.IdentityColumn;
+import io.partita.planner.model.column.RowDefaults;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
 import java.util.HashMap;
 import java.util.Map;
 
 /** The generated numbers of one statement or batch, taken from their sequences in blocks. For one thread. */
-public final class IdentityValues {
+public final class IdentityValues implements RowDefaults.Numbering {
     private static final int LARGEST_BLOCK = 1_024;
 
     private final Sequences sequences;
@@ -34,6 +38,21 @@ public final class IdentityValues {
         this.rows = rows;
     }
 
+    @Override
+    public long next(IdentityColumn column) {
+        IdentityColumn.Range range = column.range();
+        try {
+            return column.check(next(column.sequence()));
+        } catch (QueryException failure) {
+            if (failure.code() != QueryErrorCode.UNKNOWN_TABLE || range == null || range.number() == 0) {
+                throw failure;
+            }
+            sequences.create(new Sequence(column.sequence(), range.first() + 1, 1, 0));
+            return column.check(next(column.sequence()));
+        }
+    }
+
+    @Override
     public long next(String sequence) {
         flush();
         Block block = blocks.get(sequence);
@@ -46,8 +65,8 @@ public final class IdentityValues {
         return block.sequence().next();
     }
 
-    /** Notes a number that a row has, and that its sequence is to go on after. */
-    void given(String sequence, long number) {
+    @Override
+    public void given(String sequence, long number) {
         highest.merge(sequence, number, Math::max);
         blocks.computeIfPresent(
                 sequence, (name, block) -> block.isUsedUp() || block.sequence().next() <= number ? null : block);

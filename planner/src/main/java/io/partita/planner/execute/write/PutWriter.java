@@ -69,8 +69,7 @@ final class PutWriter {
                     "an item is a map, not a "
                             + (value == null ? "MISSING" : value.type().words()));
         }
-        Item item =
-                Item.of(put.defaults().fill(Hidden.without(map.entries()), arguments, numbers::next, numbers::given));
+        Item item = Item.of(put.defaults().fill(Hidden.without(map.entries()), arguments, numbers));
         if (put.columns() != null) {
             item = put.columns().row(item, arguments);
         }

@@ -11,8 +11,6 @@ import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ObjLongConsumer;
-import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +21,16 @@ import org.jspecify.annotations.Nullable;
 public record RowDefaults(
         Map<String, Scalar> values, @Nullable IdentityColumn identity) {
     public static final RowDefaults NONE = new RowDefaults(Map.of(), null);
+
+    /** The sequences, as a statement uses them. */
+    public interface Numbering {
+        long next(String sequence);
+
+        long next(IdentityColumn column);
+
+        /** Notes a number that a row has, and that its sequence is to go on after. */
+        void given(String sequence, long number);
+    }
 
     public RowDefaults {
         values = Map.copyOf(values);
@@ -47,39 +55,29 @@ public record RowDefaults(
     /**
      * A row with its defaults. NULL stays, except in the identity column.
      *
-     * @param numbers takes the next number of the sequence with a name
-     * @param passed receives a number that the sequence with a name has to go on after
      */
-    public Map<String, AttributeValue> fill(
-            Map<String, AttributeValue> row,
-            Arguments arguments,
-            ToLongFunction<String> numbers,
-            ObjLongConsumer<String> passed) {
+    public Map<String, AttributeValue> fill(Map<String, AttributeValue> row, Arguments arguments, Numbering numbers) {
         if (values.isEmpty() && identity == null) {
             return row;
         }
         Map<String, AttributeValue> filled = new HashMap<>(row);
         values.forEach((column, value) -> filled.computeIfAbsent(column, absent -> {
             String sequence = SequenceFunction.numbering(value, arguments);
-            return sequence == null
-                    ? value.evaluate(Item.EMPTY, arguments)
-                    : AttributeValue.of(numbers.applyAsLong(sequence));
+            return sequence == null ? value.evaluate(Item.EMPTY, arguments) : AttributeValue.of(numbers.next(sequence));
         }));
         if (identity != null) {
             AttributeValue given = row.get(identity.name());
             if (given == null || given.type() == AttributeType.NULL) {
-                filled.put(
-                        identity.name(),
-                        AttributeValue.of(
-                                numbers.applyAsLong(identity.identity().sequence())));
+                filled.put(identity.name(), AttributeValue.of(numbers.next(identity)));
             } else if (identity.identity().always()) {
                 throw identity.takesNoValue();
             } else if (identity.follows()) {
                 AttributeValue number =
                         given instanceof AttributeValue.StringValue text ? TextReadings.number(text.value()) : given;
                 if (number instanceof AttributeValue.NumberValue whole
-                        && whole.value().abs().compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) < 0) {
-                    passed.accept(identity.identity().sequence(), whole.value().longValue());
+                        && whole.value().abs().compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) < 0
+                        && identity.mayGive(whole.value().longValue())) {
+                    numbers.given(identity.sequence(), whole.value().longValue());
                 }
             }
         }

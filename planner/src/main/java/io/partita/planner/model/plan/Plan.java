@@ -194,6 +194,9 @@ public sealed interface Plan {
     /** A definition that has nothing to do. */
     record Unchanged() implements Defining {}
 
+    /** Adds a replica in another region, or drops it. */
+    record ChangingReplica(SqlTable table, boolean adds, String region) implements Defining {}
+
     /** TRUNCATE TABLE. */
     record TruncatingTable(List<String> tables, boolean restartsIdentity) implements Defining {
         public TruncatingTable {
@@ -275,6 +278,7 @@ public sealed interface Plan {
         BACKUPS,
         CAPACITY,
         HOT_KEYS,
+        REPLICAS,
         SCALING,
         COLUMNS,
         FUNCTIONS

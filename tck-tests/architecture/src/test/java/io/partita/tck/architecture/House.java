@@ -28,6 +28,9 @@ record House(String root) {
         SERVER("engine/server", "engine.server"),
         REMOTE("engine/remote", "engine.remote"),
         S3("engine/s3", "engine.s3"),
+        CACHE("engine/cache", "engine.cache"),
+        ACCELERATOR("engine/accelerator", "engine.accelerator"),
+        REGIONS("engine/regions", "engine.regions"),
         PLANNER("planner", "planner"),
         DRIVER("jdbc-driver", "jdbc"),
         SHELL("tools-integration/shell", "shell"),
@@ -51,12 +54,14 @@ record House(String root) {
             return switch (this) {
                 case API, ADAPTERS -> Set.of();
                 case PARSER, STORAGE, MESSAGING, SERVER, REMOTE, S3 -> Set.of(API);
-                case PARTITIONS -> Set.of(API, STORAGE);
-                case CONSENSUS -> Set.of(API, STORAGE, PARTITIONS);
+                case ACCELERATOR -> Set.of(API, STORAGE, PARTITIONS, MESSAGING, CONSENSUS, CACHE);
+                case PARTITIONS, CACHE -> Set.of(API, STORAGE);
+                case CONSENSUS, REGIONS -> Set.of(API, STORAGE, PARTITIONS);
                 case CLUSTER -> Set.of(API, STORAGE, PARTITIONS, MESSAGING, CONSENSUS);
                 case PLANNER -> Set.of(PARSER, API);
-                case DRIVER -> Set.of(PLANNER, API);
-                case SHELL -> Set.of(DRIVER, SERVER, CLUSTER, CONSENSUS, MESSAGING, PARTITIONS, API);
+                case DRIVER -> Set.of(PLANNER, CACHE, API);
+                case SHELL ->
+                    Set.of(DRIVER, SERVER, CLUSTER, CACHE, ACCELERATOR, REGIONS, CONSENSUS, MESSAGING, PARTITIONS, API);
                 case EXAMPLES -> Set.of(DRIVER, SHELL);
             };
         }

@@ -27,6 +27,7 @@ final class HouseRules {
     private static final List<String> COMPOSITION_POINTS = List.of(
             "engine\\.(partitions\\.embedded|cluster\\.environment)\\.\\w+",
             "engine\\.cluster\\.node\\.SecuredNetwork",
+            "engine\\.cache\\.Cache",
             "planner\\.(QueryEngine|WorkerThreads)");
 
     private static final String AMBIENT_TIME_AND_CHANCE = "java\\.lang\\.System\\.(currentTimeMillis|nanoTime)\\(\\)"
@@ -172,6 +173,8 @@ final class HouseRules {
                         Module.MESSAGING,
                         Module.CONSENSUS,
                         Module.CLUSTER,
+                        Module.CACHE,
+                        Module.REGIONS,
                         Module.PLANNER))
                 .and(DescribedPredicate.not(fullNameMatching(composed)))
                 .should()

@@ -3,6 +3,15 @@ package io.partita.tck.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.partita.engine.api.StoreLocation;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.request.ReadOptions;
+import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
+import io.partita.engine.partitions.embedded.EmbeddedOptions;
+import io.partita.engine.regions.RegionalStore;
+import io.partita.engine.regions.message.Peers;
+import io.partita.tck.fixtures.Eventually;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -11,6 +20,9 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +79,37 @@ class DataDirectoryTest {
             ResultSet rows = statement.executeQuery("SELECT SUM(n) FROM visits WHERE day = '2026-01-01' AND room = 1");
             assertThat(rows.next()).isTrue();
             assertThat(rows.getInt(1)).isEqualTo(2);
+        }
+    }
+
+    /** Its other region is empty now, and gets the table back. */
+    @Test
+    void ofARegionWithAGlobalTable() throws Exception {
+        Released.unpack("regions.tgz", directory);
+        Map<String, RegionalStore> regions = new ConcurrentHashMap<>();
+        BiFunction<List<String>, StoreLocation, RegionalStore> open = (names, location) -> regions.computeIfAbsent(
+                names.get(0),
+                name -> new RegionalStore(
+                        EmbeddedItemStoreProvider.open(location, EmbeddedOptions.DEFAULT),
+                        new Peers(
+                                name,
+                                Map.of(
+                                        names.get(1),
+                                        (table, message) ->
+                                                regions.get(names.get(1)).exchange(table, message))),
+                        RegionalStore.TOMBSTONES));
+        try (RegionalStore empty = open.apply(List.of("eu-west-1", "us-east-1"), new StoreLocation.Memory());
+                RegionalStore stored = open.apply(
+                        List.of("us-east-1", "eu-west-1"), new StoreLocation.Directory(directory.resolve("regions")))) {
+            for (RegionalStore region : List.of(stored, empty)) {
+                Eventually.holds(() -> {
+                    assertThat(region.listTables()).contains("notes");
+                    assertThat(region.scan(new ScanRequest("notes", null, 0, 1, ReadOptions.DEFAULT))
+                                    .items())
+                            .extracting(item -> item.get("id"))
+                            .containsExactlyInAnyOrder(AttributeValue.of(1), AttributeValue.of(100_000_001));
+                });
+            }
         }
     }
 

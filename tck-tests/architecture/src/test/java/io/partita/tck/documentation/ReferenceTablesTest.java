@@ -76,4 +76,12 @@ class ReferenceTablesTest {
         }
         return documented;
     }
+
+    @Test
+    void cache() throws IOException {
+        Map<String, String> expected = options(command("cache"));
+        expected.keySet().removeAll(options(command("server")).keySet());
+        expected.keySet().removeIf(option -> option.startsWith("--cluster-"));
+        assertThat(documented("docs/cache.md")).isEqualTo(expected);
+    }
 }

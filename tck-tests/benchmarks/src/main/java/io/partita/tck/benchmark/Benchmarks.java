@@ -97,6 +97,12 @@ public final class Benchmarks {
         if (settings.wants("changes")) {
             new Changes(settings, report, directory).run();
         }
+        if (settings.wants("cache")) {
+            new CachedReads(settings, report, directory).run();
+        }
+        if (settings.wants("regions")) {
+            new ReplicationLag(settings, report, directory).run();
+        }
         if (settings.wants("capacity")) {
             new Throttles(report).run();
         }

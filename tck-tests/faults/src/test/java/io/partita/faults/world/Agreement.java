@@ -96,7 +96,7 @@ final class Agreement {
             while (entries.next()) {
                 byte[] key = entries.key();
                 boolean belongs = switch (Space.of(key[0])) {
-                    case ITEMS, LOCAL_INDEX, GLOBAL_INDEX, COLLECTIONS -> replica.hosts(key);
+                    case ITEMS, LOCAL_INDEX, GLOBAL_INDEX, COLLECTIONS, ORIGINS -> replica.hosts(key);
                     case CHANGES, DIRTY_KEYS, PREPARED -> false;
                     case SYSTEM, SHARDS, JOURNAL -> true;
                 };

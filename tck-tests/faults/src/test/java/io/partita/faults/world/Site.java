@@ -1,5 +1,6 @@
 package io.partita.faults.world;
 
+import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.cluster.environment.NodeClock;
@@ -31,6 +32,7 @@ final class Site {
     private final SimulatedStorage storage;
     private Instant date = FIRST_DATE;
     private @Nullable NodeProcess node;
+    private @Nullable ItemStore store;
     private boolean removed;
 
     Site(int number, WorldCluster cluster, SimulatedSets sets) {
@@ -77,6 +79,7 @@ final class Site {
                 new NodeIdentity(WorldCluster.NAME, name(), "zone" + number % 3, Network.address(number));
         scheduler.start(activities, "start", () -> {
             node = NodeProcess.start(identity, environment(activities), cluster.founders(), cluster.options());
+            store = cluster.served(node.store());
             Pending<StoreException> refusal = node.refusal();
             refusal.onEnd(() -> scheduler.after(Duration.ZERO, "refusal", () -> refused(refusal.get())));
         });
@@ -115,8 +118,9 @@ final class Site {
             return;
         }
         node = null;
+        ItemStore served = store;
         scheduler.start(activities, "stop", () -> {
-            running.close();
+            served.close();
             scheduler.after(Duration.ZERO, "exit", () -> {
                 end("orderly stop");
                 start();
@@ -157,5 +161,10 @@ final class Site {
                 + (node == null
                         ? (activities() == null ? "down" : "starts or stops")
                         : Objects.requireNonNullElse(node.obstacle(), "ready"));
+    }
+
+    /** What the clients of the running node use. */
+    ItemStore store() {
+        return Objects.requireNonNull(store);
     }
 }

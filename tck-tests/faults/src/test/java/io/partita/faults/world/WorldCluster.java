@@ -1,9 +1,11 @@
 package io.partita.faults.world;
 
+import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.cluster.node.NodeOptions;
 import io.partita.engine.messaging.MessagingOptions;
 import io.partita.engine.partitions.backup.ArchiveOptions;
+import io.partita.engine.partitions.backup.BackedUpStore;
 import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.metadata.PlacementPolicy;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** Sites, and the replica sets that their nodes have made. Size and options follow from the seed. */
@@ -39,6 +42,7 @@ final class WorldCluster {
     private final List<HostAndPort> founders;
     private final NodeOptions options;
     private Consumer<Site> transactionFault = site -> {};
+    private Function<BackedUpStore, ItemStore> serving = store -> store;
 
     WorldCluster(Scheduler scheduler, Defect defect, Focus focus) {
         this(
@@ -165,5 +169,14 @@ final class WorldCluster {
     @Override
     public String toString() {
         return sites + ", " + sets() + ", tasks " + state().tasks();
+    }
+
+    /** Lays something over the store of every node that starts from now on. */
+    void serveThrough(Function<BackedUpStore, ItemStore> layer) {
+        serving = layer;
+    }
+
+    ItemStore served(BackedUpStore store) {
+        return serving.apply(store);
     }
 }

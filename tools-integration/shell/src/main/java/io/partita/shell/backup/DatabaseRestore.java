@@ -10,6 +10,7 @@ import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.Replication;
 import io.partita.engine.api.table.ResourcePolicy;
 import io.partita.engine.api.table.StreamSettings;
 import io.partita.engine.api.table.TableDefinition;
@@ -126,7 +127,9 @@ public final class DatabaseRestore {
 
     private void switchOn(String name, SourceTable source) {
         TableSettings settings = source.definition().settings();
-        if (!settings.withStream(StreamSettings.NONE).equals(TableSettings.DEFAULT)) {
+        if (!settings.withStream(StreamSettings.NONE)
+                .withReplication(Replication.NONE)
+                .equals(TableSettings.DEFAULT)) {
             store.updateTable(new TableUpdate.Configure(name, settings));
         }
         if (!settings.capacity().maxima().isEmpty()) {

@@ -3,6 +3,7 @@ package io.partita.shell.cluster;
 import io.partita.engine.api.error.ControlCharacters;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.cluster.node.StoppedNode;
+import io.partita.shell.options.TemporaryDirectory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -32,12 +34,15 @@ import picocli.CommandLine.Spec;
             "Examples:",
             "  partita cluster demo",
             "  partita cluster demo --port 9000",
+            "  partita cluster demo --regions 2",
             "  partita cluster demo --data ./demo",
             "",
             "Exit codes: 130 stopped by Ctrl-C, 143 by kill, 1 failed, 2 wrong usage."
         })
 public final class DemoCommand implements Callable<Integer> {
     private static final List<String> NODES = List.of("a", "b", "c");
+    private static final List<String> REGIONS =
+            List.of("us-east-1", "eu-west-1", "ap-south-1", "sa-east-1", "af-south-1");
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     @Spec
@@ -62,6 +67,14 @@ public final class DemoCommand implements Callable<Integer> {
             description = "Limit requests to the capacity of their tables, as Amazon DynamoDB does.")
     private boolean throttle;
 
+    @Option(
+            names = "--regions",
+            paramLabel = "N",
+            defaultValue = "1",
+            description =
+                    "From 2 to 5, start so many regions for global tables instead, each of one server. Default: ${DEFAULT-VALUE}")
+    private int regions;
+
     private final List<DemoNode> nodes = new ArrayList<>();
 
     @Override
@@ -69,6 +82,8 @@ public final class DemoCommand implements Callable<Integer> {
         if (port < 1 || port > 65_535 - NODES.size()) {
             throw new ParameterException(
                     specification.commandLine(), "--port must be from 1 to " + (65_535 - NODES.size()));
+        } else if (regions < 1 || regions > REGIONS.size()) {
+            throw new ParameterException(specification.commandLine(), "--regions must be from 1 to " + REGIONS.size());
         }
         PrintWriter output = specification.commandLine().getOut();
         Path directory = data == null ? Files.createTempDirectory("partita-demo") : Files.createDirectories(data);
@@ -81,7 +96,15 @@ public final class DemoCommand implements Callable<Integer> {
                         },
                         "partita-stop"));
         try {
-            start(directory, output);
+            if (regions > 1) {
+                startRegions(directory, output);
+            } else {
+                start(directory, output);
+            }
+            say(
+                    output,
+                    "Data and logs are in " + directory
+                            + (data == null ? "; they are deleted when you stop this command." : "."));
         } catch (IOException | StoreException failure) {
             PrintWriter errors = specification.commandLine().getErr();
             errors.println(ControlCharacters.escapedLines("partita: " + failure.getMessage()));
@@ -100,11 +123,20 @@ public final class DemoCommand implements Callable<Integer> {
         boolean isNew = !new StoppedNode(directory.resolve(NODES.get(0))).hasJoinedCluster();
         List<Integer> internal =
                 DemoPorts.of(directory, NODES.size(), hasPort && isNew ? port + NODES.size() : DemoPorts.USUAL_FIRST);
+        String join = internal.stream().map(first -> "127.0.0.1:" + first).collect(Collectors.joining(","));
         for (int i = 0; i < NODES.size(); i++) {
-            DemoNode node = new DemoNode(NODES.get(i), port + i, internal, i, directory);
+            DemoNode node = new DemoNode(NODES.get(i), port + i, internal.get(i) + 2, directory);
             nodes.add(node);
             say(output, "Starting node " + node.name() + " at http://127.0.0.1:" + (port + i) + " ...");
-            node.start(specification.root().userObject().getClass(), throttle);
+            node.start(
+                    main(),
+                    List.of(
+                            "node",
+                            "--node-id=" + node.name(),
+                            "--zone=zone-" + (i + 1),
+                            "--listen=127.0.0.1:" + internal.get(i),
+                            "--join=" + join),
+                    throttle);
         }
         for (DemoNode node : nodes) {
             node.awaitReady(PATIENCE);
@@ -119,10 +151,42 @@ public final class DemoCommand implements Callable<Integer> {
                 output,
                 "AWS:   aws dynamodb list-tables --endpoint-url http://" + addresses.get(0) + " --region us-east-1");
         say(output, "State: partita cluster status --at 127.0.0.1:" + internal.get(0));
+    }
+
+    /** Each region is one server, which knows all the others. */
+    private void startRegions(Path directory, PrintWriter output) throws IOException, InterruptedException {
+        List<String> names = REGIONS.subList(0, regions);
+        List<Integer> free = DemoPorts.free(regions, port + regions);
+        for (int i = 0; i < regions; i++) {
+            nodes.add(new DemoNode(names.get(i), port + i, free.get(i), directory));
+        }
+        for (DemoNode node : nodes) {
+            List<String> arguments = new ArrayList<>(List.of("server", "--region=" + node.name()));
+            nodes.stream()
+                    .filter(other -> !other.equals(node))
+                    .forEach(other -> arguments.add("--peer-region=" + other.name() + "=http://" + other.answering()));
+            say(output, "Starting region " + node.name() + " at http://" + node.answering() + " ...");
+            node.start(main(), arguments, throttle);
+        }
+        for (DemoNode node : nodes) {
+            node.awaitReady(PATIENCE);
+            say(output, "Region " + node.name() + " is ready (process " + node.process() + ").");
+        }
+        say(output, "");
         say(
                 output,
-                "Data and logs are in " + directory
-                        + (data == null ? "; they are deleted when you stop this command." : "."));
+                "Try:   partita sql //" + nodes.get(0).answering()
+                        + " -e \"CREATE TABLE notes (id INT PRIMARY KEY, text TEXT);"
+                        + " INSERT INTO notes VALUES (1, 'hello'); ALTER TABLE notes ADD REPLICA '" + names.get(1)
+                        + "'\"");
+        say(
+                output,
+                "Then:  partita sql //" + nodes.get(1).answering()
+                        + " -e \"SELECT * FROM notes; SHOW REPLICAS notes\"");
+    }
+
+    private Class<?> main() {
+        return specification.root().userObject().getClass();
     }
 
     private static void say(PrintWriter output, String line) {
@@ -134,7 +198,7 @@ public final class DemoCommand implements Callable<Integer> {
         nodes.forEach(DemoNode::stop);
         nodes.forEach(DemoNode::awaitEnd);
         if (data == null) {
-            DemoNode.remove(directory);
+            TemporaryDirectory.remove(directory);
         }
     }
 }

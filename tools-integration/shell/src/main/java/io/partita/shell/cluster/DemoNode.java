@@ -1,7 +1,6 @@
 package io.partita.shell.cluster;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -11,11 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One of the processes of a demonstration. */
@@ -29,8 +25,7 @@ final class DemoNode {
 
     private final String name;
     private final int port;
-    private final List<Integer> internal;
-    private final int position;
+    private final int managementPort;
     private final Path directory;
     private @Nullable Process process;
 
@@ -38,14 +33,12 @@ final class DemoNode {
      * A process that is to be started.
      *
      * @param port where it answers
-     * @param internal the ports of all, of which each has the three from there on
-     * @param position which of all it is
+     * @param directory of the demonstration
      */
-    DemoNode(String name, int port, List<Integer> internal, int position, Path directory) {
+    DemoNode(String name, int port, int managementPort, Path directory) {
         this.name = name;
         this.port = port;
-        this.internal = internal;
-        this.position = position;
+        this.managementPort = managementPort;
         this.directory = directory;
     }
 
@@ -63,10 +56,11 @@ final class DemoNode {
         return process == null ? -1 : process.pid();
     }
 
-    /** @param main the class of the command {@code partita} */
-    void start(Class<?> main, boolean throttles) throws IOException {
-        String join = internal.stream().map(first -> "127.0.0.1:" + first).collect(Collectors.joining(","));
-        int first = internal.get(position);
+    /**
+     * @param main the class of the command {@code partita}
+     * @param arguments the subcommand, and the options that belong to it alone
+     */
+    void start(Class<?> main, List<String> arguments, boolean throttles) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("-Xmx384m");
@@ -75,15 +69,11 @@ final class DemoNode {
             command.add("--sun-misc-unsafe-memory-access=allow");
         }
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+        command.addAll(arguments);
         command.addAll(List.of(
-                "node",
                 "--data=" + directory.resolve(name),
-                "--node-id=" + name,
-                "--zone=zone-" + (position + 1),
-                "--listen=127.0.0.1:" + first,
-                "--join=" + join,
                 "--port=" + port,
-                "--management-port=" + (first + 2),
+                "--management-port=" + managementPort,
                 "--no-auth"));
         if (throttles) {
             command.add("--throttle");
@@ -101,8 +91,7 @@ final class DemoNode {
     /** @throws IOException if it has ended, or is not ready in time */
     void awaitReady(Duration patience) throws IOException, InterruptedException {
         HttpClient client = HttpClient.newBuilder().connectTimeout(PROBE).build();
-        HttpRequest request = HttpRequest.newBuilder(
-                        URI.create("http://127.0.0.1:" + (internal.get(position) + 2) + "/ready"))
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + managementPort + "/ready"))
                 .timeout(PROBE)
                 .build();
         long start = System.nanoTime();
@@ -146,16 +135,6 @@ final class DemoNode {
         } catch (InterruptedException e) {
             started.destroyForcibly();
             Thread.currentThread().interrupt();
-        }
-    }
-
-    static void remove(Path directory) {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 }

@@ -82,7 +82,7 @@ final class DemoPorts {
         Files.write(directory.resolve(FILE), ports.stream().map(String::valueOf).toList());
     }
 
-    private static List<Integer> free(int nodes, int from) throws IOException {
+    static List<Integer> free(int nodes, int from) throws IOException {
         List<Integer> free = new ArrayList<>();
         for (int first = from; free.size() < nodes; first += EACH) {
             if (first > LAST) {

@@ -1,6 +1,5 @@
 package io.partita.shell.server;
 
-import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.cluster.administration.SplitPolicy;
 import io.partita.engine.cluster.metrics.NodeMetrics;
@@ -13,6 +12,7 @@ import io.partita.engine.consensus.ConsensusOptions;
 import io.partita.engine.consensus.LeaseReads;
 import io.partita.engine.messaging.MessagingOptions;
 import io.partita.engine.partitions.backup.ArchiveOptions;
+import io.partita.engine.partitions.backup.BackedUpStore;
 import io.partita.engine.partitions.capacity.CapacityOptions;
 import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.NodeRegistration.Role;
@@ -59,7 +59,7 @@ import picocli.CommandLine.Option;
             "",
             "Exit codes: 130 stopped by Ctrl-C, 143 by kill, 1 failed, 2 wrong usage."
         })
-public final class NodeCommand extends ServingCommand {
+public final class NodeCommand extends EngineCommand {
     private static final int MOST_PARTITIONS = 1_024;
     private static final long LEAST_SPLIT = 1_000_000;
     private static final Duration LEAST_SCRUB = Duration.ofMinutes(1);
@@ -281,7 +281,7 @@ public final class NodeCommand extends ServingCommand {
     }
 
     @Override
-    ItemStore openStore(ArchiveOptions archive, CapacityOptions capacity) {
+    BackedUpStore openEngine(ArchiveOptions archive, CapacityOptions capacity) {
         Network network =
                 new Network(MessagingOptions.of(cluster), listen, certificates.certificates(), (long) moveRate << 20);
         LeaseReads leases = leaseReads ? new LeaseReads(clockDrift) : null;

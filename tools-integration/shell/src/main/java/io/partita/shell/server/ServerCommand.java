@@ -1,8 +1,8 @@
 package io.partita.shell.server;
 
-import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.StoreLocation;
 import io.partita.engine.partitions.backup.ArchiveOptions;
+import io.partita.engine.partitions.backup.BackedUpStore;
 import io.partita.engine.partitions.capacity.CapacityOptions;
 import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
 import io.partita.engine.partitions.embedded.EmbeddedOptions;
@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
             "",
             "Exit codes: 130 stopped by Ctrl-C, 143 by kill, 1 failed, 2 wrong usage."
         })
-public final class ServerCommand extends ServingCommand {
+public final class ServerCommand extends EngineCommand {
     @ArgGroup(multiplicity = "1", order = -1)
     private StorageChoice place = new StorageChoice();
 
@@ -45,7 +45,7 @@ public final class ServerCommand extends ServingCommand {
     }
 
     @Override
-    ItemStore openStore(ArchiveOptions archive, CapacityOptions capacity) {
+    BackedUpStore openEngine(ArchiveOptions archive, CapacityOptions capacity) {
         return EmbeddedItemStoreProvider.open(
                 place.memory || place.data == null
                         ? new StoreLocation.Memory()

@@ -5,9 +5,6 @@ import io.partita.engine.api.background.BackgroundLoop;
 import io.partita.engine.api.error.ControlCharacters;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
-import io.partita.engine.api.objects.Buckets;
-import io.partita.engine.partitions.backup.ArchiveOptions;
-import io.partita.engine.partitions.capacity.CapacityOptions;
 import io.partita.engine.server.PartitaServer;
 import io.partita.engine.server.ServerOptions;
 import io.partita.engine.server.access.CredentialsRefresh;
@@ -16,8 +13,6 @@ import io.partita.engine.server.http.HttpLimits;
 import io.partita.engine.server.http.HttpListener;
 import io.partita.engine.server.identity.IdentityException;
 import io.partita.engine.server.identity.LiveIdentities;
-import io.partita.engine.server.metrics.ArchiveMetrics;
-import io.partita.engine.server.metrics.CapacityMetrics;
 import io.partita.engine.server.metrics.RequestMetrics;
 import io.partita.engine.server.observation.JsonLogLines;
 import io.partita.engine.server.observation.Management;
@@ -27,9 +22,7 @@ import io.partita.engine.server.protocol.AllowedOrigins;
 import io.partita.engine.server.protocol.Authentication;
 import io.partita.engine.server.protocol.Observer;
 import io.partita.engine.server.protocol.RouterAddress;
-import io.partita.engine.server.table.TableStates.Delays;
 import io.partita.shell.options.AccountOption;
-import io.partita.shell.options.CreationNotice;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -43,7 +36,6 @@ import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
@@ -85,7 +77,7 @@ abstract class ServingCommand implements Callable<Integer> {
             names = "--region",
             paramLabel = "REGION",
             defaultValue = "us-east-1",
-            description = "The region in the names (ARNs) of tables. Default: ${DEFAULT-VALUE}")
+            description = "The name of this region, as in the names (ARNs) of tables. Default: ${DEFAULT-VALUE}")
     private String region;
 
     @Option(
@@ -119,39 +111,6 @@ abstract class ServingCommand implements Callable<Integer> {
             description = "The most client connections at a time. Default: ${DEFAULT-VALUE}")
     private int maxConnections;
 
-    @Option(
-            names = "--table-delay",
-            paramLabel = "DURATION",
-            converter = DurationConverter.class,
-            defaultValue = "PT0S",
-            description =
-                    "How long tables stay CREATING, UPDATING and DELETING at least, such as PT0.5S. Default: no extra time.")
-    private Duration tableDelay;
-
-    @Option(
-            names = "--ttl-delay",
-            paramLabel = "DURATION",
-            converter = DurationConverter.class,
-            defaultValue = "PT0S",
-            description =
-                    "How long after a change of a table's time to live the next is refused, such as PT1H at Amazon. Default: never.")
-    private Duration timeToLiveDelay;
-
-    @Option(
-            names = "--throttle",
-            description =
-                    "Limit requests to the capacity of their tables, and changes of capacity to the quotas, as Amazon DynamoDB does.")
-    private boolean throttle;
-
-    @Option(
-            names = "--billing-switches",
-            paramLabel = "N",
-            description = "With --throttle: how often a table may go on demand in 24 hours. Default: 4")
-    private @Nullable Integer billingSwitches;
-
-    @Mixin
-    private ArchiveFlags archive = new ArchiveFlags();
-
     /** What was opened, closed in reverse. */
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
 
@@ -161,7 +120,20 @@ abstract class ServingCommand implements Callable<Integer> {
     private volatile @Nullable StoreException failure;
 
     /** The store whose requests are answered; closed when the process is stopped. */
-    abstract ItemStore openStore(ArchiveOptions archive, CapacityOptions capacity) throws IOException;
+    abstract ItemStore openStore() throws IOException;
+
+    /** Adds the options of the server that belong to this kind of store. */
+    abstract void configure(ServerOptions.Builder server);
+
+    /** Has something closed when the process stops, after all that is opened later. */
+    final <T extends AutoCloseable> T closeAtStop(T part) {
+        opened.push(part);
+        return part;
+    }
+
+    final String region() {
+        return region;
+    }
 
     /** The directory of the data, or null if they are in memory. */
     abstract @Nullable Path data();
@@ -177,10 +149,6 @@ abstract class ServingCommand implements Callable<Integer> {
                             + " such as 127.0.0.1");
         } else if (certificates.areHalf()) {
             throw wrongUsage("give both --tls-cert and --tls-key, or neither");
-        } else if (billingSwitches != null && (!throttle || billingSwitches < 1 || billingSwitches > 100)) {
-            throw wrongUsage("--billing-switches takes 1 to 100, and needs --throttle");
-        } else if (archive.fault() != null) {
-            throw wrongUsage(String.valueOf(archive.fault()));
         }
         try {
             users.originsOr(AllowedOrigins.LOCAL);
@@ -253,7 +221,7 @@ abstract class ServingCommand implements Callable<Integer> {
         return port == 0 ? null : new HostAndPort(reached.contains(":") ? "[" + reached + "]" : reached, port);
     }
 
-    private void note(String text) {
+    final void note(String text) {
         if (jsonLog) {
             LOG.log(Level.INFO, text);
         } else {
@@ -262,32 +230,24 @@ abstract class ServingCommand implements Callable<Integer> {
     }
 
     private void start(PrintWriter output) throws IOException {
-        CreationNotice notice = new CreationNotice(data());
-        Buckets buckets = archive.openBuckets();
-        opened.push(buckets);
-        ItemStore store = openStore(
-                archive.openArchive(),
-                new CapacityOptions(
-                        throttle, Objects.requireNonNullElse(billingSwitches, CapacityOptions.OFF.billingSwitches())));
-        opened.push(store);
-        notice.report(this::note);
+
+        ItemStore store = closeAtStop(openStore());
+
         Observer observer = observer(output);
         HttpListener management = managementPort == null ? null : manage(managementPort, store);
         FirstUser firstUser = new FirstUser(TerminalOutput.isTerminal());
         Authentication authentication = users.isWithoutAuthentication() ? Authentication.NONE : signed(firstUser);
         InetSocketAddress address = new InetSocketAddress(host, port);
-        ServerOptions options = ServerOptions.builder(address, authentication)
+        ServerOptions.Builder options = ServerOptions.builder(address, authentication)
                 .region(region)
                 .account(account)
                 .certificates(certificates.open())
                 .limits(HttpLimits.DEFAULT.withConnections(maxConnections))
-                .delays(new Delays(tableDelay, tableDelay, tableDelay, timeToLiveDelay))
                 .observer(observer)
-                .buckets(buckets)
                 .routers(this::routers)
-                .origins(users.originsOr(ServerOptions.defaultOrigins(authentication)))
-                .build();
-        PartitaServer started = PartitaServer.open(store, options);
+                .origins(users.originsOr(ServerOptions.defaultOrigins(authentication)));
+        configure(options);
+        PartitaServer started = PartitaServer.open(store, options.build());
         opened.push(started);
         server = started;
         greet(output, started.address(), firstUser);
@@ -307,8 +267,7 @@ abstract class ServingCommand implements Callable<Integer> {
 
     /** Opened before the server and closed behind it, so that it says when the server is not ready. */
     private HttpListener manage(int port, ItemStore store) throws IOException {
-        ArchiveMetrics.register(metrics, store.archive());
-        CapacityMetrics.register(metrics, store.capacity());
+
         Management management = new Management(metrics, () -> obstacle(store));
         HttpListener listener = HttpListener.open(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), port),

@@ -18,6 +18,8 @@ public final class RefusalTexts {
 
     public static final String TOO_DEEP =
             "Nesting Levels have exceeded supported limits: Attributes in the item have nested levels beyond supported limit";
+    public static final String NO_REGIONS =
+            "An embedded database has no regions; start a server or a cluster with --region and --peer-region";
 
     private RefusalTexts() {}
 

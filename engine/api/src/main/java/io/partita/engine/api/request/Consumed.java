@@ -14,8 +14,18 @@ import java.util.List;
  * @param readUnits in all
  * @param writeUnits in all
  * @param indexes what indexes had of it; the rest is the table's. A store that is told only the sum has none.
+ * @param saved what a cache has answered instead of the store
  */
-public record Consumed(double readUnits, double writeUnits, List<IndexUnits> indexes) {
+public record Consumed(double readUnits, double writeUnits, List<IndexUnits> indexes, Saved saved) {
+    /** So many items and pages came from a cache, and would have cost so many read units. */
+    public record Saved(long hits, double readUnits) {
+        public static final Saved NOTHING = new Saved(0, 0);
+
+        Saved plus(Saved other) {
+            return other.hits == 0 ? this : new Saved(hits + other.hits, readUnits + other.readUnits);
+        }
+    }
+
     public static final Consumed NOTHING = new Consumed(0, 0, List.of());
 
     /** What the table had of it is what the indexes had not. */
@@ -23,6 +33,16 @@ public record Consumed(double readUnits, double writeUnits, List<IndexUnits> ind
 
     public Consumed {
         indexes = List.copyOf(indexes);
+    }
+
+    /** Without a cache. */
+    public Consumed(double readUnits, double writeUnits, List<IndexUnits> indexes) {
+        this(readUnits, writeUnits, indexes, Saved.NOTHING);
+    }
+
+    /** Of one hit in a cache, which has saved so many units. */
+    public static Consumed cached(double readUnits) {
+        return new Consumed(0, 0, List.of(), new Saved(1, readUnits));
     }
 
     /** Of a table. */
@@ -37,11 +57,15 @@ public record Consumed(double readUnits, double writeUnits, List<IndexUnits> ind
 
     /** In all, without saying by whom. */
     public Consumed total() {
-        return indexes.isEmpty() ? this : new Consumed(readUnits, writeUnits, List.of());
+        return indexes.isEmpty() ? this : new Consumed(readUnits, writeUnits, List.of(), saved);
     }
 
     public Consumed plus(Consumed other) {
-        return new Consumed(readUnits + other.readUnits, writeUnits + other.writeUnits, sum(indexes, other.indexes));
+        return new Consumed(
+                readUnits + other.readUnits,
+                writeUnits + other.writeUnits,
+                sum(indexes, other.indexes),
+                saved.plus(other.saved));
     }
 
     private static List<IndexUnits> sum(List<IndexUnits> left, List<IndexUnits> right) {

@@ -21,6 +21,13 @@ public sealed interface TableUpdate {
 
     String table();
 
+    /** The name of the table after the change. */
+    default String nameAfter() {
+        return this instanceof Alter alter
+                ? alter.name()
+                : this instanceof Redefine redefine ? redefine.name() : table();
+    }
+
     /**
      * Adds a global index and fills it from the table's items while reads and writes go on.
      *
@@ -114,4 +121,10 @@ public sealed interface TableUpdate {
             String stream,
             @Nullable String text,
             @Nullable Long expected) implements TableUpdate {}
+
+    /** Copies the table to another region while reads and writes go on, and replicates it from then on. It switches the stream on. */
+    record AddReplica(String table, String region) implements TableUpdate {}
+
+    /** Ends the replication to another region, which then drops its table. */
+    record DropReplica(String table, String region) implements TableUpdate {}
 }

@@ -7,6 +7,8 @@ import io.partita.engine.api.backup.Backups;
 import io.partita.engine.api.capacity.Capacity;
 import io.partita.engine.api.capacity.CapacityReport;
 import io.partita.engine.api.capacity.HotKey;
+import io.partita.engine.api.region.RegionReplica;
+import io.partita.engine.api.region.Regions;
 import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
 import io.partita.engine.api.request.BatchWriteRequest;
@@ -204,6 +206,22 @@ public final class PrefixedStore implements ItemStore {
             @Override
             public List<HotKey> hotKeys(String table) {
                 return capacity.hotKeys(prefix.stored(table));
+            }
+        };
+    }
+
+    @Override
+    public Regions regions() {
+        Regions regions = store.regions();
+        return new Regions() {
+            @Override
+            public List<RegionReplica> replicas(String table) {
+                return regions.replicas(prefix.stored(table));
+            }
+
+            @Override
+            public byte[] exchange(String table, byte[] message) {
+                return regions.exchange(prefix.stored(table), message);
             }
         };
     }

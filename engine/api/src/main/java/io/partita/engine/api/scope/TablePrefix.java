@@ -120,6 +120,10 @@ public record TablePrefix(String text) {
         } else if (update instanceof TableUpdate.Alter alter) {
             return new TableUpdate.Alter(
                     table, stored(alter.name()), stored(alter.schema()), alter.otherTags(), alter.version());
+        } else if (update instanceof TableUpdate.AddReplica add) {
+            return new TableUpdate.AddReplica(table, add.region());
+        } else if (update instanceof TableUpdate.DropReplica drop) {
+            return new TableUpdate.DropReplica(table, drop.region());
         }
         return switched(table, update);
     }

@@ -7,6 +7,7 @@ import io.partita.engine.api.item.PrimaryKey;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -94,5 +95,12 @@ public record KeySchema(List<KeyAttribute> partitions, List<KeyAttribute> sorts)
             attributes.put(sort().name(), key.sort());
         }
         return Item.of(attributes);
+    }
+
+    /** The primary key of an item that has the key attributes of this table. */
+    public PrimaryKey keyOf(Item item) {
+        KeyAttribute sort = sort();
+        return new PrimaryKey(
+                Objects.requireNonNull(item.get(partition().name())), sort == null ? null : item.get(sort.name()));
     }
 }

@@ -4,6 +4,7 @@ import io.partita.engine.api.item.AttributeValue;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,11 @@ public record TableSchema(
 
     /** The option by which the indexes of a table on Partita's engine take empty keys, and keys of any length. */
     public static final String ANY_INDEX_KEYS = "partita.any_index_keys";
+
+    /** The option that says which range of numbers the identity column of a global table has in this region. */
+    public static final String IDENTITY_RANGE = "partita.identity_range";
+
+    private static final Pattern NEXT_VALUE = Pattern.compile("(?i)\\bNEXTVAL\\s*\\(|\\bNEXT VALUE FOR\\b");
 
     /** That of a table which the protocol has made. */
     public static final TableSchema EMPTY = new TableSchema(List.of(), Map.of(), null);
@@ -83,5 +89,25 @@ public record TableSchema(
                 newOptions,
                 comment,
                 rules);
+    }
+
+    /** Whether it has a constraint that spans rows: one with guards, or a foreign key to its table. */
+    public boolean spansRows() {
+        return rules.containsKey("guards")
+                || (rules.get("referrers") instanceof AttributeValue.ListValue tables
+                        && !tables.elements().isEmpty());
+    }
+
+    /** Whether a client is changing the rows of its table. */
+    public boolean isChanging() {
+        return rules.containsKey("change");
+    }
+
+    /** Whether a default takes numbers from a sequence that is not that of an identity column. */
+    public boolean drawsFromSequences() {
+        return columns.stream()
+                .map(ColumnDefinition::byDefault)
+                .anyMatch(byDefault -> byDefault != null
+                        && NEXT_VALUE.matcher(byDefault.clause()).find());
     }
 }

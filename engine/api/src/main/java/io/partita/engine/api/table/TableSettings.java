@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param stream a new table may have one; later only {@code TableUpdate.SwitchStream} changes it
  * @param capacity later only {@code TableUpdate.ChangeCapacity} and {@code TableUpdate.Scale} change it
  * @param policies by the label of a stream, or {@link ResourcePolicy#OF_TABLE}; later only {@code TableUpdate.SetPolicy} changes them
+ * @param replication a new table has none; only {@code TableUpdate.AddReplica} and {@code TableUpdate.DropReplica} change it
  */
 public record TableSettings(
         @Nullable Throughput throughput,
@@ -26,14 +27,34 @@ public record TableSettings(
         boolean infrequentAccess,
         StreamSettings stream,
         CapacitySettings capacity,
-        Map<String, ResourcePolicy> policies) {
-
+        Map<String, ResourcePolicy> policies,
+        Replication replication) {
     /** Paid for by the request, and nothing else. */
     public static final TableSettings DEFAULT = new TableSettings(null, Map.of(), false, false);
 
     public TableSettings {
         indexThroughput = Map.copyOf(indexThroughput);
         policies = Map.copyOf(policies);
+    }
+
+    /** Of a table that lies in one region. */
+    public TableSettings(
+            @Nullable Throughput throughput,
+            Map<String, Throughput> indexThroughput,
+            boolean deletionProtected,
+            boolean infrequentAccess,
+            StreamSettings stream,
+            CapacitySettings capacity,
+            Map<String, ResourcePolicy> policies) {
+        this(
+                throughput,
+                indexThroughput,
+                deletionProtected,
+                infrequentAccess,
+                stream,
+                capacity,
+                policies,
+                Replication.NONE);
     }
 
     /** Without a stream, further capacity settings or policies. */
@@ -83,32 +104,79 @@ public record TableSettings(
 
     public TableSettings withThroughput(@Nullable Throughput newThroughput, Map<String, Throughput> ofIndexes) {
         return new TableSettings(
-                newThroughput, ofIndexes, deletionProtected, infrequentAccess, stream, capacity, policies);
+                newThroughput, ofIndexes, deletionProtected, infrequentAccess, stream, capacity, policies, replication);
     }
 
     public TableSettings withDeletionProtected(boolean newDeletionProtected) {
         return new TableSettings(
-                throughput, indexThroughput, newDeletionProtected, infrequentAccess, stream, capacity, policies);
+                throughput,
+                indexThroughput,
+                newDeletionProtected,
+                infrequentAccess,
+                stream,
+                capacity,
+                policies,
+                replication);
     }
 
     public TableSettings withInfrequentAccess(boolean newInfrequentAccess) {
         return new TableSettings(
-                throughput, indexThroughput, deletionProtected, newInfrequentAccess, stream, capacity, policies);
+                throughput,
+                indexThroughput,
+                deletionProtected,
+                newInfrequentAccess,
+                stream,
+                capacity,
+                policies,
+                replication);
     }
 
     public TableSettings withStream(StreamSettings newStream) {
         return new TableSettings(
-                throughput, indexThroughput, deletionProtected, infrequentAccess, newStream, capacity, policies);
+                throughput,
+                indexThroughput,
+                deletionProtected,
+                infrequentAccess,
+                newStream,
+                capacity,
+                policies,
+                replication);
     }
 
     public TableSettings withCapacity(CapacitySettings newCapacity) {
         return new TableSettings(
-                throughput, indexThroughput, deletionProtected, infrequentAccess, stream, newCapacity, policies);
+                throughput,
+                indexThroughput,
+                deletionProtected,
+                infrequentAccess,
+                stream,
+                newCapacity,
+                policies,
+                replication);
     }
 
     public TableSettings withPolicies(Map<String, ResourcePolicy> newPolicies) {
         return new TableSettings(
-                throughput, indexThroughput, deletionProtected, infrequentAccess, stream, capacity, newPolicies);
+                throughput,
+                indexThroughput,
+                deletionProtected,
+                infrequentAccess,
+                stream,
+                capacity,
+                newPolicies,
+                replication);
+    }
+
+    public TableSettings withReplication(Replication newReplication) {
+        return new TableSettings(
+                throughput,
+                indexThroughput,
+                deletionProtected,
+                infrequentAccess,
+                stream,
+                capacity,
+                policies,
+                newReplication);
     }
 
     /** The units of a global index or of {@link Dimension#TABLE}; null on demand. An index without units of its own has as many as its table. */

@@ -14,6 +14,7 @@ import io.partita.engine.partitions.command.MoveCommand.MoveEntries;
 import io.partita.engine.partitions.command.MoveCommand.Progress;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.keyspace.KeyRange;
+import io.partita.engine.partitions.keyspace.OriginRows;
 import io.partita.engine.partitions.keyspace.SystemKeys;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.partition.changes.ChangeLog;
@@ -132,9 +133,17 @@ final class OutgoingMove {
         return new MoveAttempt(begun.attempt(), begun.cursor());
     }
 
+    /** The origins of a global table follow its items. Those that are written meanwhile are dirty keys. */
     private static KeyRange rest(PartitionPlace place, MoveAttempt attempt) {
-        KeyRange all = place.keyspace().range(place.partition().range());
-        byte[] cursor = attempt.cursor();
+        KeyRange entries = rest(place.keyspace().range(place.partition().range()), attempt.cursor());
+        return entries.isEmpty()
+                        && place.index() == null
+                        && place.table().replication().isGlobal()
+                ? rest(OriginRows.of(place.keyspace()).range(place.partition().range()), attempt.cursor())
+                : entries;
+    }
+
+    private static KeyRange rest(KeyRange all, byte @Nullable [] cursor) {
         return cursor == null ? all : all.behind(cursor, false);
     }
 

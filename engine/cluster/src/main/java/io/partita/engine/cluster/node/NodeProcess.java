@@ -1,6 +1,5 @@
 package io.partita.engine.cluster.node;
 
-import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
@@ -356,7 +355,7 @@ public final class NodeProcess implements AutoCloseable {
     }
 
     /** All tables of the cluster. To close it is to close this. */
-    public ItemStore store() {
+    public BackedUpStore store() {
         return store;
     }
 

@@ -16,12 +16,13 @@ final class UpkeepCommandEncoding {
     private static final int TRIM_SHARD = 125;
     private static final int REMOVE_SHARD = 126;
     private static final int TRIM_JOURNAL = 127;
+    private static final int FORGET_TOMBSTONES = 98;
     private static final int ROOM = 64;
 
     private UpkeepCommandEncoding() {}
 
     static boolean hasKind(int kind) {
-        return kind >= EXPIRE_ITEMS && kind <= TRIM_JOURNAL;
+        return kind == FORGET_TOMBSTONES || (kind >= EXPIRE_ITEMS && kind <= TRIM_JOURNAL);
     }
 
     static ByteWriter write(UpkeepCommand command) {
@@ -31,6 +32,11 @@ final class UpkeepCommandEncoding {
                     EXPIRE_ITEMS, ROOM * (1 + expire.storageKeys().size()));
             writer.writeList(expire.storageKeys());
             writer.writeSigned(expire.nowMillis());
+        } else if (command instanceof UpkeepCommand.ForgetTombstones forget) {
+            writer = Envelope.begin(
+                    FORGET_TOMBSTONES, ROOM * (1 + forget.storageKeys().size()));
+            writer.writeList(forget.storageKeys());
+            writer.writeSigned(forget.time());
         } else if (command instanceof TrimShard trim) {
             writer = Envelope.begin(TRIM_SHARD, ROOM);
             trim.shard().write(writer);
@@ -49,6 +55,7 @@ final class UpkeepCommandEncoding {
     static UpkeepCommand read(int kind, ByteReader reader) {
         return switch (kind) {
             case EXPIRE_ITEMS -> new ExpireItems(reader.readList(), reader.readSignedLong());
+            case FORGET_TOMBSTONES -> new UpkeepCommand.ForgetTombstones(reader.readList(), reader.readSignedLong());
             case TRIM_SHARD -> new TrimShard(ShardKeys.read(reader), reader.readSignedLong());
             case TRIM_JOURNAL -> new UpkeepCommand.TrimJournal(Journal.read(reader), reader.readSignedLong());
             default -> new RemoveShard(ShardKeys.read(reader));

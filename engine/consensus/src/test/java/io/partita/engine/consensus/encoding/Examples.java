@@ -76,6 +76,7 @@ import io.partita.engine.partitions.keyspace.Journal;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.keyspace.Keyspace;
+import io.partita.engine.partitions.keyspace.Origin;
 import io.partita.engine.partitions.keyspace.ShardKeys;
 import io.partita.engine.partitions.keyspace.Space;
 import io.partita.engine.partitions.metadata.ClusterIdentity;
@@ -147,6 +148,10 @@ final class Examples {
                 new UpkeepCommand.RemoveShard(new ShardKeys(9, 1_700_000_000_000L, -1)),
                 new CatalogCommand.KeepHistory("table", 35, 1_700_000_000_000L),
                 new UpkeepCommand.TrimJournal(new Journal(7, 1_700_000_000_000L), 1_700_000_000_000_001L),
+                new UpkeepCommand.ForgetTombstones(List.of(KEY), 1_700_000_000_000_001L),
+                new ItemCommand.MergeItem(
+                        KEY, Item.of(Map.of("pk", AttributeValue.of("a"))), new Origin(1_700_000_000_000_001L, "eu")),
+                new ItemCommand.MergeItem(KEY, null, new Origin(1, "us")),
                 new CatalogCommand.AdoptTable(table()),
                 new CatalogCommand.ForgetTable(7, 1_000),
                 new CatalogCommand.MovePartition(9, 2, 3),

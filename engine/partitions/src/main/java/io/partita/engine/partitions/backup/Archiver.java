@@ -168,7 +168,7 @@ final class Archiver {
                 History unused = histories.copy(table);
             } catch (RuntimeException failure) {
                 hasFailed = true;
-                context.report("copying table " + table.name() + " into the archive", failure);
+                context.threads.report("copying table " + table.name() + " into the archive", failure);
             }
         }
         copyFailingSince = hasFailed ? since : null;

@@ -36,6 +36,11 @@ public final class BackedUpStore extends ForwardingStore {
         this.onClose = onClose;
     }
 
+    /** The parts below this store. */
+    public EngineParts engine() {
+        return engine;
+    }
+
     private synchronized BackupService service() {
         if (closed.get()) {
             throw new StoreException(ErrorCode.UNAVAILABLE, "The store is closed");

@@ -1,27 +1,18 @@
 package io.partita.engine.partitions.backup;
 
-import io.partita.engine.api.background.BackgroundLoop;
 import io.partita.engine.api.backup.SourceTable;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.partitions.archive.TimedNames;
 import io.partita.engine.partitions.catalog.Catalog;
-import io.partita.engine.partitions.catalog.Placement;
 import io.partita.engine.partitions.catalog.Table;
-import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
 import io.partita.engine.partitions.routing.Cut;
 import io.partita.engine.partitions.routing.RoutedStore;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.function.Function;
 
 /** What the classes of this package share: the database with its hidden tables, the archive, and threads that end with the database. */
 final class BackupContext {
@@ -30,20 +21,19 @@ final class BackupContext {
 
     private static final Duration LEASE = Duration.ofMinutes(10);
     private static final Duration STEP = Duration.ofMillis(100);
-    private static final int STEPS_TO_STOP = 2_000;
 
     final EngineParts engine;
     final BackupHost host;
     final RoutedStore store;
     final ArchiveOptions options;
-    private final Queue<ExecutorService> executors = new ConcurrentLinkedQueue<>();
-    private volatile boolean closed;
+    final HostThreads threads;
 
     BackupContext(EngineParts engine, ArchiveOptions options) {
         this.engine = engine;
         this.host = engine.host();
         this.store = engine.routers().apply(engine.catalog());
         this.options = options;
+        this.threads = new HostThreads(host);
     }
 
     Catalog catalog() {
@@ -83,38 +73,9 @@ final class BackupContext {
         return store.cut(tables.stream().map(Table::id).toList(), micros(), LEASE);
     }
 
-    /** Creates a hidden table. The caller has checked its definition. */
-    void create(TableDefinition definition, Instant created) {
-        if (!engine.catalog().hasCommitTimes()) {
-            throw new StoreException(
-                    ErrorCode.NOT_SUPPORTED, "Backups need feature level 3; upgrade all nodes of the cluster");
-        }
-        place(placement ->
-                new CatalogCommand.CreateTable(definition, created, engine.partitionsPerTable(), placement, true));
-    }
-
-    /** Makes a change that places new partitions. Another attempt may succeed if a replica set has just begun to retire, or finds the work done. */
-    void place(Function<Placement, CatalogCommand> change) {
-        try {
-            engine.changes().make(change.apply(engine.changes().placement()));
-        } catch (StoreException failure) {
-            throw failure.code() == ErrorCode.RESOURCE_IN_USE
-                    ? new StoreException(ErrorCode.UNAVAILABLE, String.valueOf(failure.getMessage()), failure)
-                    : failure;
-        }
-    }
-
-    /** A loop on a thread of its own. After a failure it is reported, and goes on after a pause. */
-    BackgroundLoop loop(String name, Duration pause, BackgroundLoop.Round round) {
-        return new BackgroundLoop(executor(name), round, failure -> {
-            report(name, failure);
-            return pause;
-        });
-    }
-
     /** Runs a task on a thread of its own, unless the database is being closed. */
     void inBackground(String name, Runnable task) {
-        ExecutorService executor = executor(name);
+        ExecutorService executor = threads.executor(name);
         try {
             executor.execute(() -> attempt(name, task));
         } catch (RejectedExecutionException closing) {
@@ -123,28 +84,12 @@ final class BackupContext {
         executor.shutdown();
     }
 
-    private ScheduledExecutorService executor(String name) {
-        executors.removeIf(ExecutorService::isTerminated);
-        ScheduledExecutorService executor = host.newExecutor(name);
-        executors.add(executor);
-        if (closed) {
-            executor.shutdown();
-        }
-        return executor;
-    }
-
     /** Runs a task that the archiver repeats if it fails. */
     void attempt(String name, Runnable task) {
         try {
             task.run();
         } catch (RuntimeException failure) {
-            report(name, failure);
-        }
-    }
-
-    void report(String name, RuntimeException failure) {
-        if (!closed) {
-            host.report(name, failure);
+            threads.report(name, failure);
         }
     }
 
@@ -155,26 +100,9 @@ final class BackupContext {
         }
     }
 
-    boolean isClosed() {
-        return closed;
-    }
-
     void checkOpen() {
-        if (closed) {
+        if (threads.isClosed()) {
             throw new StoreException(ErrorCode.UNAVAILABLE, "The store is closed");
-        }
-    }
-
-    /** Stops all threads, and waits up to 20 seconds for them. */
-    void close() {
-        closed = true;
-        executors.forEach(ExecutorService::shutdownNow);
-        for (int i = 0;
-                i < STEPS_TO_STOP
-                        && !Thread.currentThread().isInterrupted()
-                        && !executors.stream().allMatch(ExecutorService::isTerminated);
-                i++) {
-            host.pause(Duration.ofMillis(10));
         }
     }
 }

@@ -35,7 +35,7 @@ final class BackupRecords {
 
     BackupRecords(BackupContext context) {
         this.context = context;
-        this.table = new OwnTable(context, TABLE);
+        this.table = new OwnTable(context.engine, TABLE);
         this.objects = Objects.requireNonNullElseGet(context.options.objects(), () -> new TableObjects(context));
     }
 

@@ -54,11 +54,11 @@ final class BackupService implements Backups, Archive {
         jobs.serve(Job.Kind.BACKUP, backups);
         jobs.serve(Job.Kind.RESTORE, restores);
         jobs.serve(Job.Kind.VERIFY, new Verification(context, records, histories, backups, points));
-        this.rounds = context.loop("archiving", options.every(), () -> {
+        this.rounds = context.threads.loop("archiving", options.every(), () -> {
             archive();
             return options.every();
         });
-        this.tidying = context.loop("housekeeping", Housekeeping.PAUSE, () -> {
+        this.tidying = context.threads.loop("housekeeping", Housekeeping.PAUSE, () -> {
             tidy();
             return Housekeeping.PAUSE;
         });
@@ -229,6 +229,6 @@ final class BackupService implements Backups, Archive {
                 && archiver.figures().failingFor().isZero()) {
             context.attempt("archiving", this::archive);
         }
-        context.close();
+        context.threads.close();
     }
 }

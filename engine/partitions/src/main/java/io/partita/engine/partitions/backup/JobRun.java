@@ -97,7 +97,7 @@ final class JobRun implements JobWork.Run {
 
     /** Whether the job has ended, or belongs to another process now. */
     boolean isOver() {
-        return isOver || context.isClosed();
+        return isOver || context.threads.isClosed();
     }
 
     /** Stores the counts, which shows that the owner lives, and returns whether this is still the owner. */
@@ -148,7 +148,7 @@ final class JobRun implements JobWork.Run {
             return new Job.End(context.host.now(), null, "");
         } catch (StoreException failure) {
             if (ItemLoader.mayPass(failure) && attempts < MOST_ATTEMPTS) {
-                context.report(name(), failure);
+                context.threads.report(name(), failure);
                 return null;
             }
             return failed(failure.code(), String.valueOf(failure.getMessage()));
@@ -156,7 +156,7 @@ final class JobRun implements JobWork.Run {
             // Every later owner would fail in the same way.
             return failed(ErrorCode.LIMIT_EXCEEDED, "The job needs more memory than the process has; raise -Xmx");
         } catch (RuntimeException defect) {
-            context.report(name(), defect);
+            context.threads.report(name(), defect);
             return failed(ErrorCode.INTERNAL, "The job failed unexpectedly; please report this: " + defect);
         } finally {
             if (loader != null) {

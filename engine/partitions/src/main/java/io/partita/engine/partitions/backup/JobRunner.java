@@ -1,6 +1,7 @@
 package io.partita.engine.partitions.backup;
 
 import io.partita.engine.api.background.BackgroundLoop;
+import io.partita.engine.api.backup.Archive;
 import io.partita.engine.api.backup.Job;
 import io.partita.engine.api.backup.JobWork;
 import io.partita.engine.api.error.ErrorCode;
@@ -39,7 +40,7 @@ final class JobRunner {
     JobRunner(BackupContext context, JobRecords records) {
         this.context = context;
         this.records = records;
-        this.tending = context.loop("jobs", BEAT, this::tend);
+        this.tending = context.threads.loop("jobs", BEAT, this::tend);
     }
 
     void serve(Job.Kind kind, JobWork work) {

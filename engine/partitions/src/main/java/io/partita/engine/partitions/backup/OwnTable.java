@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.backup;
 
+import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -32,43 +33,43 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A hidden table of the engine, which is created with its first row. Reads are strongly consistent. Safe for any number of threads. */
-final class OwnTable {
-    static final String PREFIX = Table.HIDDEN + "partita" + Table.HIDDEN;
+public final class OwnTable {
+    public static final String PREFIX = Table.HIDDEN + "partita" + Table.HIDDEN;
 
     private static final String DATA = "data";
 
     private static final String GROUP = "group";
     private static final String ID = "id";
-    static final Condition ABSENT = new Condition.NotExists(Path.of(ID));
+    public static final Condition ABSENT = new Condition.NotExists(Path.of(ID));
 
-    private final BackupContext context;
+    private final EngineParts engine;
+    private final ItemStore store;
     private final String name;
 
-    OwnTable(BackupContext context, String name) {
-        this.context = context;
+    public OwnTable(EngineParts engine, String name) {
+        this.engine = engine;
+        this.store = engine.routers().apply(engine.catalog());
         this.name = name;
     }
 
     private boolean exists() {
-        return context.engine.catalog().catalog().table(name) != null
-                || context.catalog().table(name) != null;
+        return engine.catalog().catalog().table(name) != null
+                || engine.catalog().refreshed().table(name) != null;
     }
 
     private static PrimaryKey key(String group, String id) {
         return new PrimaryKey(AttributeValue.of(group), AttributeValue.of(id));
     }
 
-    @Nullable
-    Item get(String group, String id) {
+    public @Nullable Item get(String group, String id) {
         return exists()
-                ? context.store
-                        .get(new GetRequest(name, key(group, id), Projection.ALL, true))
+                ? store.get(new GetRequest(name, key(group, id), Projection.ALL, true))
                         .item()
                 : null;
     }
 
     /** The rows of a group in the order of their ids. */
-    List<Item> all(String group) {
+    public List<Item> all(String group) {
         return rows(KeyCondition.of(AttributeValue.of(group)), null, Integer.MAX_VALUE);
     }
 
@@ -93,7 +94,7 @@ final class OwnTable {
                     .withConsistent(true)
                     .withLimit(limit - rows.size())
                     .startingAfter(start);
-            Page page = context.store.query(new QueryRequest(name, null, key, true, options));
+            Page page = store.query(new QueryRequest(name, null, key, true, options));
             rows.addAll(page.items());
             start = page.lastKey();
         }
@@ -105,7 +106,7 @@ final class OwnTable {
      *
      * @param numbers attributes beside the data, for conditions
      */
-    boolean put(String group, String id, byte[] data, Map<String, Long> numbers, @Nullable Condition condition) {
+    public boolean put(String group, String id, byte[] data, Map<String, Long> numbers, @Nullable Condition condition) {
         if (!exists()) {
             create();
         }
@@ -123,7 +124,7 @@ final class OwnTable {
 
     private boolean write(WriteRequest request) {
         try {
-            WriteResponse unused = context.store.write(request);
+            WriteResponse unused = store.write(request);
             return true;
         } catch (StoreException failure) {
             if (failure.code() != ErrorCode.CONDITIONAL_CHECK_FAILED) {
@@ -137,15 +138,15 @@ final class OwnTable {
         KeySchema key = new KeySchema(
                 new KeySchema.KeyAttribute(GROUP, AttributeType.S), new KeySchema.KeyAttribute(ID, AttributeType.S));
         try {
-            context.create(TableDefinition.of(name, key), context.host.now());
+            engine.create(TableDefinition.of(name, key), engine.host().now());
         } catch (StoreException failure) {
-            if (context.catalog().table(name) == null) {
+            if (engine.catalog().refreshed().table(name) == null) {
                 throw failure;
             }
         }
     }
 
-    static Condition has(String attribute, long number) {
+    public static Condition has(String attribute, long number) {
         return Condition.equal(Path.of(attribute), AttributeValue.of(number));
     }
 
@@ -153,11 +154,11 @@ final class OwnTable {
         return new StoredMap(row.attributes()).text(ID);
     }
 
-    static long number(Item row, String attribute) {
+    public static long number(Item row, String attribute) {
         return new StoredMap(row.attributes()).number(attribute);
     }
 
-    static byte[] data(Item row) {
+    public static byte[] data(Item row) {
         return ((AttributeValue.BinaryValue) Objects.requireNonNull(row.get(DATA))).bytes();
     }
 

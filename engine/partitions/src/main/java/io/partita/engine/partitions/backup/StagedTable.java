@@ -3,6 +3,7 @@ package io.partita.engine.partitions.backup;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.Replication;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.partitions.catalog.Catalog;
@@ -25,7 +26,7 @@ final class StagedTable {
 
     StagedTable(BackupContext context, TableDefinition definition, Instant created) {
         this.context = context;
-        this.definition = definition;
+        this.definition = definition.withSettings(definition.settings().withReplication(Replication.NONE));
         this.created = created;
         this.hidden = Table.HIDDEN + definition.name();
     }
@@ -57,7 +58,7 @@ final class StagedTable {
             return false;
         }
         checkFree();
-        context.create(
+        context.engine.create(
                 definition
                         .withName(hidden)
                         .withIndexes(definition.indexes().stream()
@@ -87,7 +88,7 @@ final class StagedTable {
             if (missing == null) {
                 rename(table);
             } else if (table.index(missing.name()) == null) {
-                context.place(placement -> new CatalogCommand.CreateIndex(hidden, missing, placement));
+                context.engine.place(placement -> new CatalogCommand.CreateIndex(hidden, missing, placement));
             } else {
                 context.engine.changes().awaitFilled(hidden, missing.name());
             }

@@ -20,7 +20,7 @@ final class TableObjects implements ObjectStore {
     private final OwnTable table;
 
     TableObjects(BackupContext context) {
-        this.table = new OwnTable(context, OwnTable.PREFIX + "archive");
+        this.table = new OwnTable(context.engine, OwnTable.PREFIX + "archive");
     }
 
     /** The name is written last, so an object is whole or absent. */

@@ -27,7 +27,8 @@ final class KeyspacePlaces {
     private record Part(Space space, PartitionMap partitions, List<PartitionPlace> places) {
 
         boolean covers(int code) {
-            return code == space.code() || (space == Space.ITEMS && code == Space.COLLECTIONS.code());
+            return code == space.code()
+                    || (space == Space.ITEMS && (code == Space.COLLECTIONS.code() || code == Space.ORIGINS.code()));
         }
     }
 

@@ -5,9 +5,11 @@ import io.partita.engine.api.capacity.CapacitySettings;
 import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.BooleanValue;
+import io.partita.engine.api.table.Replication;
 import io.partita.engine.api.table.ResourcePolicy;
 import io.partita.engine.api.table.StreamSettings;
 import io.partita.engine.api.table.StreamView;
+import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.api.table.TableSettings.Throughput;
 import io.partita.engine.api.table.ThroughputChanges;
@@ -48,6 +50,20 @@ final class SettingsEncoding {
         }
         if (!settings.capacity().equals(CapacitySettings.NONE)) {
             document.put("capacity", CapacityEncoding.encode(settings.capacity()));
+        }
+        Replication replication = settings.replication();
+        if (replication.isGlobal()) {
+            Map<String, AttributeValue> others = new TreeMap<>();
+            replication.others().forEach((region, status) -> others.put(region, AttributeValue.of(status.name())));
+            document.put(
+                    "replication",
+                    DefinitionEncoding.document(Map.of(
+                            "id",
+                            AttributeValue.of(replication.id()),
+                            "region",
+                            AttributeValue.of(replication.region()),
+                            "others",
+                            AttributeValue.of(others))));
         }
         if (!settings.policies().isEmpty()) {
             document.put(
@@ -93,6 +109,9 @@ final class SettingsEncoding {
         if (document.has("capacity")) {
             settings = settings.withCapacity(CapacityEncoding.settings(document.document("capacity")));
         }
+        if (document.has("replication")) {
+            settings = settings.withReplication(decodeReplication(document.document("replication")));
+        }
         if (document.has("policies")) {
             settings = settings.withPolicies(document.documents("policies").stream()
                     .collect(Collectors.toMap(
@@ -108,6 +127,16 @@ final class SettingsEncoding {
                 decodeThroughput(document.document("throughput")),
                 indexes.entries().keySet().stream()
                         .collect(Collectors.toMap(name -> name, name -> decodeThroughput(indexes.document(name)))));
+    }
+
+    private static Replication decodeReplication(StoredMap document) {
+        StoredMap others = document.document("others");
+        return new Replication(
+                document.text("id"),
+                document.text("region"),
+                others.entries().keySet().stream()
+                        .collect(Collectors.toMap(
+                                region -> region, region -> TableDescription.Status.valueOf(others.text(region)))));
     }
 
     private static Throughput decodeThroughput(StoredMap document) {

@@ -2,6 +2,7 @@ package io.partita.engine.partitions.catalog;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.api.table.Replication;
 import io.partita.engine.api.table.SchemaEncoding;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TimeToLive;
@@ -103,6 +104,10 @@ public final class Table {
 
     public Instant created() {
         return created;
+    }
+
+    public Replication replication() {
+        return definition.settings().replication();
     }
 
     public TimeToLive timeToLive() {

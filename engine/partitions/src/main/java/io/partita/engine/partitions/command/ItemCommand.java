@@ -4,6 +4,7 @@ import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Update;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.partitions.keyspace.Origin;
 import org.jspecify.annotations.Nullable;
 
 /** A write to one item. Its condition is tested when it is applied, which makes it linearizable without locks. */
@@ -85,6 +86,35 @@ public sealed interface ItemCommand extends Command {
 
         public CheckItem(byte[] storageKey, @Nullable Condition condition, boolean returnItemOnFailure) {
             this(storageKey, condition, returnItemOnFailure, 0);
+        }
+    }
+
+    /**
+     * Takes in what another region has made of the item, unless a later change is here. Then it answers {@link Result.Outdated}.
+     * It is never part of a transaction.
+     *
+     * @param item null if it was deleted
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record MergeItem(byte[] storageKey, @Nullable Item item, Origin origin) implements ItemCommand {
+        @Override
+        public @Nullable Condition condition() {
+            return null;
+        }
+
+        @Override
+        public boolean returnItemOnFailure() {
+            return false;
+        }
+
+        @Override
+        public long schemaVersion() {
+            return 0;
+        }
+
+        @Override
+        public int weight() {
+            return 256 + (item == null ? 0 : 2 * item.sizeBytes());
         }
     }
 }

@@ -127,7 +127,7 @@ public sealed interface Result {
         }
     }
 
-    /** Of {@link IndexCommand.FillEntries}: the items must be read again. */
+    /** Of {@link IndexCommand.FillEntries}: the items must be read again. Of {@link ItemCommand.MergeItem}: a later change is here. */
     enum Outdated implements Result {
         OUTDATED
     }

@@ -42,4 +42,16 @@ public sealed interface UpkeepCommand extends Command {
 
     /** Removes the changes of a journal up to a time. */
     record TrimJournal(Journal journal, long time) implements UpkeepCommand {}
+
+    /** Removes those of some tombstones of a global table that are not later than a time. */
+    record ForgetTombstones(List<byte[]> storageKeys, long time) implements UpkeepCommand {
+        public ForgetTombstones {
+            storageKeys = List.copyOf(storageKeys);
+        }
+
+        @Override
+        public int weight() {
+            return 256 + storageKeys.stream().mapToInt(key -> 64 + key.length).sum();
+        }
+    }
 }

@@ -7,6 +7,7 @@ import io.partita.engine.api.file.OwnerAccess;
 import io.partita.engine.api.objects.DirectoryObjects;
 import io.partita.engine.api.objects.ObjectStore;
 import io.partita.engine.api.objects.ObjectStores;
+import io.partita.engine.partitions.backup.BackedUpStore;
 import io.partita.engine.partitions.capacity.CapacityOptions;
 import io.partita.engine.storage.OrderedStore;
 import io.partita.engine.storage.open.OrderedStores;
@@ -32,7 +33,7 @@ public final class EmbeddedItemStoreProvider implements ItemStoreProvider {
     }
 
     /** Opens a store that behaves otherwise than by default; fails as {@link #open(StoreLocation)} does. */
-    public static ItemStore open(StoreLocation location, EmbeddedOptions options) {
+    public static BackedUpStore open(StoreLocation location, EmbeddedOptions options) {
         OrderedStore ordered = orderedStore(location, options);
         try {
             return EmbeddedStore.open(

@@ -181,7 +181,7 @@ public final class EmbeddedStore implements CatalogChanges {
      * @param background does what writes leave to be done later
      * @param committer syncs writes that nobody waits for; it stays the caller's
      */
-    public static ItemStore open(
+    public static BackedUpStore open(
             OrderedStore ordered,
             EmbeddedOptions options,
             InstantSource clock,
@@ -191,7 +191,7 @@ public final class EmbeddedStore implements CatalogChanges {
     }
 
     /** The same with the clock by which capacity is metered. */
-    public static ItemStore open(
+    public static BackedUpStore open(
             OrderedStore ordered,
             EmbeddedOptions options,
             InstantSource clock,
@@ -218,7 +218,7 @@ public final class EmbeddedStore implements CatalogChanges {
                 InstantSource.system());
     }
 
-    private static ItemStore route(EmbeddedStore parts, EmbeddedOptions options, InstantSource clock) {
+    private static BackedUpStore route(EmbeddedStore parts, EmbeddedOptions options, InstantSource clock) {
         Replica replica = parts.replica;
         ReplicaSet set = parts.set;
         // One coordinator can count its transactions, from a number that differs after a restart.

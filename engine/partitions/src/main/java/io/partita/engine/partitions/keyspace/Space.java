@@ -16,6 +16,7 @@ import io.partita.engine.storage.key.KeyBuffer;
  * PREPARED     storage key                   what a transaction is going to make of the item
  * SHARDS       see {@link ShardKeys}         record of a stream
  * JOURNAL      see {@link Journal}           item, or nothing if it was deleted
+ * ORIGINS       table id, hash, key             when and where an item of a global table was last written or deleted
  * </pre>
  */
 public enum Space {
@@ -28,7 +29,8 @@ public enum Space {
     DIRTY_KEYS(0x60),
     PREPARED(0x70),
     SHARDS(0x78),
-    JOURNAL(0x7A);
+    JOURNAL(0x7A),
+    ORIGINS(0x7C);
 
     private final int code;
 

@@ -30,6 +30,7 @@ import io.partita.engine.partitions.partition.changes.SplitRecord;
 import io.partita.engine.partitions.partition.items.GlobalIndexWriter;
 import io.partita.engine.partitions.partition.items.ItemVersions;
 import io.partita.engine.partitions.partition.items.ItemWriter;
+import io.partita.engine.partitions.partition.items.OriginWriter;
 import io.partita.engine.partitions.partition.items.PreparedItems;
 import io.partita.engine.partitions.partition.items.Share;
 import io.partita.engine.partitions.partition.items.Shares;
@@ -351,6 +352,8 @@ public final class Replica implements StateMachine {
                 itemWriter.stageExpiry(
                         index + i, time.next(), expire.storageKeys().get(i), now);
             }
+        } else if (command instanceof UpkeepCommand.ForgetTombstones forget) {
+            new OriginWriter(writes).forget(forget, time.staged());
         } else if (command instanceof UpkeepCommand.TrimShard trim) {
             shardWriter.trim(trim.shard(), trim.position());
         } else if (command instanceof UpkeepCommand.RemoveShard remove) {

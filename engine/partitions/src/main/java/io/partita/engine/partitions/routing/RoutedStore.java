@@ -24,6 +24,7 @@ import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.api.stream.Streams;
+import io.partita.engine.api.table.Replication;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TimeToLive;
@@ -195,6 +196,11 @@ public final class RoutedStore implements ItemStore {
     @Override
     public TableDescription createTable(TableDefinition definition) {
         return tables.create(definition);
+    }
+
+    /** Creates the replica of a table in another region. */
+    public void createReplica(TableDefinition definition, Replication replication) {
+        TableDescription unused = tables.create(definition, replication);
     }
 
     @Override

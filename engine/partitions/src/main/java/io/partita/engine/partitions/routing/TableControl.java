@@ -4,10 +4,12 @@ import io.partita.engine.api.billing.CapacityRules;
 import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.capacity.ScalingTarget;
 import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.stream.StreamId;
 import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.Replication;
 import io.partita.engine.api.table.ResourcePolicy;
 import io.partita.engine.api.table.SchemaAttempts;
 import io.partita.engine.api.table.StreamSettings;
@@ -73,6 +75,11 @@ public final class TableControl {
     }
 
     public TableDescription create(TableDefinition declared) {
+        return create(declared, Replication.NONE);
+    }
+
+    /** Creates a table, which may be the replica of one in another region. */
+    TableDescription create(TableDefinition declared, Replication replication) {
         TableValidation.check(declared);
         declared.indexes().forEach(this::checkName);
         checkFeatures(
@@ -83,6 +90,7 @@ public final class TableControl {
         declared.indexes().forEach(this::checkFeatures);
         TableDefinition scaled = declared.withSettings(declared.settings()
                 .withStream(StreamSettings.NONE)
+                .withReplication(replication)
                 .withCapacity(declared.settings().capacity().withScaling(Map.of(), List.of())));
         for (Map.Entry<Dimension, ScalingTarget> target :
                 declared.settings().capacity().targets().entrySet()) {
@@ -130,6 +138,8 @@ public final class TableControl {
         } else if (update instanceof TableUpdate.SetPolicy policy) {
             requireCommitTimes("Resource policies need");
             reconfigure(policy.table(), table -> withPolicy(table, policy));
+        } else if (update instanceof TableUpdate.AddReplica || update instanceof TableUpdate.DropReplica) {
+            throw new StoreException(ErrorCode.NOT_SUPPORTED, RefusalTexts.NO_REGIONS);
         }
         return changed(update.table());
     }
@@ -149,6 +159,9 @@ public final class TableControl {
             if (!alter.name().equals(table.name()) && !livePolicies(table).isEmpty()) {
                 throw StoreException.validation("Table " + table.name()
                         + " has a resource policy, which would not apply under another name; delete the policy first");
+            }
+            if (!alter.name().equals(table.name())) {
+                table.replication().refuse(table.name(), "be renamed");
             }
             TableDefinition named = table.definition().withName(alter.name());
             TableDefinition definition = alter.otherTags() == null
@@ -247,6 +260,7 @@ public final class TableControl {
         SchemaAttempts.repeat(() -> {
             Table table = table(change.table());
             table.definition().settings().stream().checkSwitch(table.name(), change.view());
+            table.replication().refuse(table.name(), "do without its stream");
             replace(table, switched(table.definition(), change.view()));
             return table;
         });

@@ -10,6 +10,7 @@ import io.partita.engine.api.table.IndexDefinition.Scope;
 import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.engine.api.table.Replication;
 import io.partita.engine.api.table.StreamSettings;
 import io.partita.engine.api.table.StreamView;
 import io.partita.engine.api.table.TableDefinition;
@@ -98,7 +99,14 @@ public final class Descriptions {
         return new TableSettings(
                         throughput, ofIndexes, Boolean.TRUE.equals(wire.deletionProtectionEnabled()), infrequent)
                 .withStream(stream(wire))
+                .withReplication(replication(wire))
                 .withCapacity(CapacitySettings.NONE.withMaxima(CapacityMembers.maxima(wire)));
+    }
+
+    private static Replication replication(software.amazon.awssdk.services.dynamodb.model.TableDescription wire) {
+        Map<String, Status> others = new HashMap<>();
+        wire.replicas().forEach(replica -> others.put(replica.regionName(), status(replica.replicaStatusAsString())));
+        return new Replication("", "", others);
     }
 
     private static StreamSettings stream(software.amazon.awssdk.services.dynamodb.model.TableDescription wire) {

@@ -1,5 +1,6 @@
 package io.partita.engine.remote.table;
 
+import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
@@ -18,6 +19,7 @@ import io.partita.engine.remote.value.EngineValues;
 import io.partita.engine.remote.value.WireValues;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,5 +100,22 @@ final class OwnOperations {
                 client -> client.putItem(request -> request.tableName(alter.table())
                         .item(WireValues.of(item))
                         .overrideConfiguration(OtherTarget.own("AlterSchema"))));
+    }
+
+    /** Asks for a document about a table, in the shape of GetItem. */
+    static <T> T ask(Nodes nodes, String operation, String table, Function<StoredMap, T> read) {
+        Item item = EngineValues.item(nodes.call(
+                        CallEffect.READ,
+                        client -> client.getItem(
+                                request -> request.tableName(table).overrideConfiguration(OtherTarget.own(operation))))
+                .item());
+        try {
+            return read.apply(new StoredMap(item.attributes()));
+        } catch (IllegalArgumentException | ArithmeticException malformed) {
+            throw new StoreException(
+                    ErrorCode.INTERNAL,
+                    "The answer to " + operation + " cannot be read; use a driver of the server's release",
+                    malformed);
+        }
     }
 }

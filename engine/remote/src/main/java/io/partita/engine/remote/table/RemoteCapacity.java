@@ -5,7 +5,6 @@ import io.partita.engine.api.capacity.Capacity;
 import io.partita.engine.api.capacity.CapacityReport;
 import io.partita.engine.api.capacity.CapacitySettings;
 import io.partita.engine.api.capacity.HotKey;
-import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
@@ -15,11 +14,9 @@ import io.partita.engine.remote.client.CallEffect;
 import io.partita.engine.remote.client.Nodes;
 import io.partita.engine.remote.client.OtherTarget;
 import io.partita.engine.remote.probe.EndpointProbe;
-import io.partita.engine.remote.value.EngineValues;
 import io.partita.engine.remote.value.WireValues;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 
 /** The capacity of the tables at an endpoint. Only a Partita server reports its use, and scales by itself. Safe to share between threads. */
 public final class RemoteCapacity implements Capacity {
@@ -35,7 +32,7 @@ public final class RemoteCapacity implements Capacity {
     public CapacityReport describe(String table) {
         try {
             if (probe.isPartita()) {
-                return ask("DescribeCapacity", table, CapacityEncoding::report);
+                return OwnOperations.ask(nodes, "DescribeCapacity", table, CapacityEncoding::report);
             }
         } catch (StoreException older) {
             if (older.code() != ErrorCode.NOT_SUPPORTED) {
@@ -52,7 +49,7 @@ public final class RemoteCapacity implements Capacity {
     @Override
     public List<HotKey> hotKeys(String table) {
         requirePartita("reports no hot keys; at Amazon, use CloudWatch Contributor Insights");
-        return ask("DescribeHotKeys", table, CapacityEncoding::hotKeys);
+        return OwnOperations.ask(nodes, "DescribeHotKeys", table, CapacityEncoding::hotKeys);
     }
 
     /** @throws StoreException NOT_SUPPORTED */
@@ -74,22 +71,6 @@ public final class RemoteCapacity implements Capacity {
     private void requirePartita(String lack) {
         if (!probe.isPartita()) {
             throw new StoreException(ErrorCode.NOT_SUPPORTED, probe.get().endpoint() + " " + lack);
-        }
-    }
-
-    private <T> T ask(String operation, String table, Function<StoredMap, T> read) {
-        Item item = EngineValues.item(nodes.call(
-                        CallEffect.READ,
-                        client -> client.getItem(
-                                request -> request.tableName(table).overrideConfiguration(OtherTarget.own(operation))))
-                .item());
-        try {
-            return read.apply(new StoredMap(item.attributes()));
-        } catch (IllegalArgumentException | ArithmeticException malformed) {
-            throw new StoreException(
-                    ErrorCode.INTERNAL,
-                    "The answer to " + operation + " cannot be read; use a driver of the server's release",
-                    malformed);
         }
     }
 }

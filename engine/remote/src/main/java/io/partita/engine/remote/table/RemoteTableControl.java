@@ -32,6 +32,7 @@ import software.amazon.awssdk.services.dynamodb.model.CreateTableRequest;
 import software.amazon.awssdk.services.dynamodb.model.DeleteTableResponse;
 import software.amazon.awssdk.services.dynamodb.model.ListTablesResponse;
 import software.amazon.awssdk.services.dynamodb.model.PolicyNotFoundException;
+import software.amazon.awssdk.services.dynamodb.model.ReplicationGroupUpdate;
 import software.amazon.awssdk.services.dynamodb.model.TableStatus;
 import software.amazon.awssdk.services.dynamodb.model.TimeToLiveDescription;
 import software.amazon.awssdk.services.dynamodb.model.TimeToLiveStatus;
@@ -245,12 +246,41 @@ public final class RemoteTableControl {
             capacity.scale(scale);
         } else if (update instanceof TableUpdate.SetPolicy policy) {
             setPolicy(policy);
+        } else if (update instanceof TableUpdate.AddReplica add) {
+            changeReplica(
+                    add.table(),
+                    add.region(),
+                    Status.ACTIVE,
+                    ReplicationGroupUpdate.builder()
+                            .create(create -> create.regionName(add.region()))
+                            .build());
+        } else if (update instanceof TableUpdate.DropReplica drop) {
+            changeReplica(
+                    drop.table(),
+                    drop.region(),
+                    null,
+                    ReplicationGroupUpdate.builder()
+                            .delete(delete -> delete.regionName(drop.region()))
+                            .build());
         } else if (update instanceof TableUpdate.Truncate truncate) {
             checkTableChanges("truncates tables");
             OwnOperations.truncate(nodes, truncate.table());
         }
         knownKeys.forget(update.table());
         return changed(update.table());
+    }
+
+    /** @param wanted the status to wait for; null until the replica is gone */
+    private void changeReplica(String table, String region, @Nullable Status wanted, ReplicationGroupUpdate update) {
+        send(UpdateTableRequest.builder()
+                .tableName(table)
+                .replicaUpdates(update)
+                .build());
+        awaitThat(
+                table,
+                now -> now != null
+                        && now.status() == Status.ACTIVE
+                        && now.definition().settings().replication().others().get(region) == wanted);
     }
 
     private void addIndex(TableUpdate.AddIndex add) {

@@ -12,7 +12,7 @@ public record MissingOperation(String name, String feature) implements Operation
     public static List<Operation> ofDynamoDb() {
         return Stream.of(
                         of(
-                                "global tables",
+                                "legacy global tables, and no auto scaling of replicas; use UpdateTable with ReplicaUpdates",
                                 "CreateGlobalTable",
                                 "DescribeGlobalTable",
                                 "DescribeGlobalTableSettings",

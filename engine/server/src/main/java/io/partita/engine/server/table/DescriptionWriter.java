@@ -89,6 +89,7 @@ public final class DescriptionWriter {
         json.writeStringField("TableId", identity(table.name(), table.created()));
         writeBilling(json, table);
         writeStream(json, table.name(), settings.stream());
+        ReplicaUpdates.write(json, settings.replication());
         if (settings.infrequentAccess()) {
             json.writeObjectFieldStart("TableClassSummary");
             json.writeStringField("TableClass", "STANDARD_INFREQUENT_ACCESS");

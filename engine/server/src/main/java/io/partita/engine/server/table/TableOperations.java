@@ -37,10 +37,13 @@ public final class TableOperations {
     public static List<Operation> own(ItemStore store, TableStates states, Resources resources, InstantSource clock) {
         DescriptionWriter writer = new DescriptionWriter(resources, clock);
         RenameTable renames = new RenameTable(store, states, writer, resources);
-        return List.of(
+        List<Operation> operations = new ArrayList<>(new RegionOperations(store, resources).operations());
+        Collections.addAll(
+                operations,
                 new TruncateTable(store, states, writer, resources),
                 renames,
                 new DescribeSchema(store, resources),
                 new AlterSchema(store, renames, resources));
+        return operations;
     }
 }

@@ -40,7 +40,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Changes the settings of a table, switches its stream on or off, and adds or drops a global index. */
+/** Changes the settings of a table, switches its stream on or off, and adds or drops a global index or a replica. */
 final class UpdateTable implements Operation {
     private static final Structure REQUEST = Structure.of(
             "UpdateTableInput",
@@ -55,8 +55,8 @@ final class UpdateTable implements Operation {
             DELETION_PROTECTED,
             TableMembers.ON_DEMAND,
             TableMembers.WARM,
-            Member.unsupported("ReplicaUpdates"),
-            Member.unsupported("MultiRegionConsistency"),
+            ReplicaUpdates.UPDATES,
+            ReplicaUpdates.CONSISTENCY,
             Member.unsupported("GlobalTableWitnessUpdates"),
             Member.unsupported("GlobalTableSettingsReplicationMode"),
             Member.unsupported("VectorIndexUpdates"),
@@ -84,6 +84,15 @@ final class UpdateTable implements Operation {
         Parameters request = call.read(REQUEST);
         String table = request.require(TABLE_NAME);
         List<Parameters> indexUpdates = request.get(INDEX_UPDATES, List.of());
+        TableUpdate ofReplica = ReplicaUpdates.of(request, table, changesSettings(request) || !indexUpdates.isEmpty());
+        if (ofReplica != null) {
+            call.permission().require(name(), resources.table(table));
+            call.permission()
+                    .require(
+                            ofReplica instanceof TableUpdate.AddReplica ? "CreateTableReplica" : "DeleteTableReplica",
+                            resources.table(table));
+            return writer.answer("TableDescription", states.update(table, () -> store.updateTable(ofReplica)));
+        }
         check(request, indexUpdates);
         CreateTable.checkSupported(request.get(ENCRYPTION));
         StreamView view = checkStream(request, indexUpdates);
@@ -91,8 +100,8 @@ final class UpdateTable implements Operation {
         return writer.answer("TableDescription", update(table, request, view, indexUpdates));
     }
 
-    private static void check(Parameters request, List<Parameters> indexUpdates) {
-        boolean settings = request.has(THROUGHPUT)
+    private static boolean changesSettings(Parameters request) {
+        return request.has(THROUGHPUT)
                 || request.has(BILLING_MODE)
                 || request.has(TABLE_CLASS)
                 || request.has(DELETION_PROTECTED)
@@ -100,7 +109,10 @@ final class UpdateTable implements Operation {
                 || request.has(ENCRYPTION)
                 || request.has(TableMembers.ON_DEMAND)
                 || request.has(TableMembers.WARM);
-        if (!settings && indexUpdates.isEmpty()) {
+    }
+
+    private static void check(Parameters request, List<Parameters> indexUpdates) {
+        if (!changesSettings(request) && indexUpdates.isEmpty()) {
             throw ServiceException.validation(
                     "At least one of ProvisionedThroughput, BillingMode, UpdateStreamEnabled, GlobalSecondaryIndexUpdates"
                             + " or SSESpecification or ReplicaUpdates is required");

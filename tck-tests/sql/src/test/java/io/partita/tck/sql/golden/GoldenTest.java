@@ -86,6 +86,26 @@ class GoldenTest {
 
     @TestFactory
     @Tag("cluster")
+    @Tag("extended")
+    List<DynamicContainer> throughTheCacheOfTheDriver() throws IOException {
+        return compared(
+                chosen(),
+                file -> new GoldenFile(
+                        file,
+                        Home.at("jdbc:partita:mem:cached-" + GoldenFile.name(file), Map.of("cache", "true")),
+                        Differences.NONE));
+    }
+
+    @TestFactory
+    @Tag("cluster")
+    @Tag("extended")
+    List<DynamicContainer> throughACacheNode() throws IOException {
+        Differences differences = Differences.in(Path.of("src/test/resources/differences-cache.txt"));
+        return compared(chosen(), file -> new GoldenFile(file, new CacheHome(), differences));
+    }
+
+    @TestFactory
+    @Tag("cluster")
     List<DynamicContainer> onACluster() throws IOException {
         if (RECORD) {
             return List.of();

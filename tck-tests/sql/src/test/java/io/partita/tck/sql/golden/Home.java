@@ -17,7 +17,7 @@ public interface Home {
 
     /** Whether its plans and units are those of Partita's engine. */
     default boolean hasSameCosts() {
-        return true;
+        return !properties().containsKey("cache");
     }
 
     /** A database that is there when somebody connects to it. */

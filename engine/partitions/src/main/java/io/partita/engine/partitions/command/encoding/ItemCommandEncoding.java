@@ -8,6 +8,7 @@ import io.partita.engine.partitions.command.ItemCommand.CheckItem;
 import io.partita.engine.partitions.command.ItemCommand.DeleteItem;
 import io.partita.engine.partitions.command.ItemCommand.PutItem;
 import io.partita.engine.partitions.command.ItemCommand.UpdateItem;
+import io.partita.engine.partitions.keyspace.Origin;
 import io.partita.engine.storage.item.ByteReader;
 import io.partita.engine.storage.item.ByteWriter;
 import io.partita.engine.storage.item.ItemEncoding;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * all      flags (1 byte), partition, length and bytes of the storage key, schema version if there is one
  * put      length and bytes of the item
+ * merge    length and bytes of the item, or 0x00 if it was deleted; time and region of its origin
  * update   partition key value, sort key value if there is one, update
  * all      condition if there is one
  * </pre>
@@ -29,6 +31,7 @@ public final class ItemCommandEncoding {
     private static final int UPDATE = 2;
     private static final int DELETE = 3;
     private static final int CHECK = 4;
+    private static final int MERGE = 5;
 
     private static final int HAS_CONDITION = 1;
     private static final int RETURNS_ITEM = 2;
@@ -45,7 +48,7 @@ public final class ItemCommandEncoding {
     private ItemCommandEncoding() {}
 
     public static boolean hasKind(int kind) {
-        return kind >= PUT && kind <= CHECK;
+        return kind >= PUT && kind <= MERGE;
     }
 
     public static ByteWriter write(ItemCommand command) {
@@ -68,6 +71,11 @@ public final class ItemCommandEncoding {
             writer = begin(DELETE, room, command, 0);
         } else if (command instanceof CheckItem) {
             writer = begin(CHECK, room, command, 0);
+        } else if (command instanceof ItemCommand.MergeItem merge) {
+            byte[] item = merge.item() == null ? new byte[0] : ItemEncoding.encode(merge.item());
+            writer = begin(MERGE, room + item.length, command, 0);
+            writer.writeBytes(item);
+            merge.origin().write(writer);
         } else {
             throw new IllegalStateException("a write without an encoding: " + command);
         }
@@ -119,6 +127,11 @@ public final class ItemCommandEncoding {
                         version);
             case DELETE -> new DeleteItem(storageKey, condition(flags, reader), returnsItem, version);
             case CHECK -> new CheckItem(storageKey, condition(flags, reader), returnsItem, version);
+            case MERGE -> {
+                byte[] item = reader.readBytes();
+                yield new ItemCommand.MergeItem(
+                        storageKey, item.length == 0 ? null : ItemEncoding.decode(item), Origin.read(reader));
+            }
             default -> throw reader.corrupt("no write to an item is of the kind " + kind);
         };
     }

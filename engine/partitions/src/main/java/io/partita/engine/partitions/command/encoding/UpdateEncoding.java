@@ -16,7 +16,7 @@ import java.util.List;
  * assigned   kind (1 byte), then its parts: a value, a path, or what is assigned in turn
  * </pre>
  */
-final class UpdateEncoding {
+public final class UpdateEncoding {
     private static final int SET = 1;
     private static final int REMOVE = 2;
     private static final int ADD = 3;
@@ -31,7 +31,7 @@ final class UpdateEncoding {
 
     private UpdateEncoding() {}
 
-    static void write(ByteWriter writer, Update update) {
+    public static void write(ByteWriter writer, Update update) {
         writer.writeVariable(update.actions().size());
         for (Update.Action action : update.actions()) {
             write(writer, action);
@@ -88,7 +88,7 @@ final class UpdateEncoding {
         write(writer, right, ExpressionDepth.deeper(depth));
     }
 
-    static Update read(ByteReader reader) {
+    public static Update read(ByteReader reader) {
         int count = reader.readCount();
         List<Update.Action> actions = new ArrayList<>();
         for (int i = 0; i < count; i++) {

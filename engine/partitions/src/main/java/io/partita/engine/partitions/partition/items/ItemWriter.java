@@ -14,6 +14,7 @@ import io.partita.engine.partitions.command.TransactionId;
 import io.partita.engine.partitions.index.IndexDifference;
 import io.partita.engine.partitions.index.IndexEntry;
 import io.partita.engine.partitions.keyspace.Journal;
+import io.partita.engine.partitions.keyspace.Origin;
 import io.partita.engine.partitions.partition.changes.ChangeLog;
 import io.partita.engine.partitions.partition.changes.ChangeRecord;
 import io.partita.engine.partitions.partition.changes.DirtyKeys;
@@ -28,6 +29,7 @@ import io.partita.engine.storage.item.ItemEncoding;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +46,7 @@ public final class ItemWriter {
     private final Shares shares;
     private final ItemVersions versions;
     private final ShardWriter shards;
+    private final OriginWriter origins;
 
     public ItemWriter(
             StagedCatalog catalog,
@@ -56,6 +59,7 @@ public final class ItemWriter {
             ItemVersions versions,
             ShardWriter shards) {
         this.shards = shards;
+        this.origins = new OriginWriter(writes);
         this.catalog = catalog;
         this.writes = writes;
         this.statistics = statistics;
@@ -85,7 +89,26 @@ public final class ItemWriter {
     }
 
     public Result stage(long sequence, long time, ItemCommand command) {
-        return stage(sequence, time, null, change(command, null));
+        Change change = change(command, null);
+        return command instanceof ItemCommand.MergeItem merge
+                ? merge(new ChangeRecord(sequence, change.before(), change.after(), null, time), merge)
+                : stage(sequence, time, null, change);
+    }
+
+    private Result merge(ChangeRecord change, ItemCommand.MergeItem merge) {
+        byte[] storageKey = merge.storageKey();
+        PartitionPlace place = Objects.requireNonNull(catalog.served(storageKey));
+        if (!place.table().replication().isGlobal()) {
+            throw CatalogRefusals.moved();
+        }
+        Origin here = origins.of(place.table(), storageKey, change.before());
+        int order = here == null ? 1 : merge.origin().compareTo(here);
+        if (order > 0 && Objects.equals(change.before(), change.after())) {
+            origins.stage(place, storageKey, change, merge.origin());
+        } else if (order > 0) {
+            stage(place, storageKey, change, false, merge.origin());
+        }
+        return order < 0 ? Result.Outdated.OUTDATED : Result.Done.DONE;
     }
 
     /**
@@ -193,17 +216,30 @@ public final class ItemWriter {
         return bytes == null ? null : ItemEncoding.decode(bytes);
     }
 
-    /** Answers the size that the item collection has from here on. */
     private long stage(PartitionPlace place, byte[] storageKey, ChangeRecord change, boolean isExpiry) {
+        return stage(place, storageKey, change, isExpiry, null);
+    }
+
+    /**
+     * Answers the size that the item collection has from here on.
+     *
+     * @param merged the origin of a change from another region, which no limit refuses; null for a write here
+     */
+    private long stage(
+            PartitionPlace place, byte[] storageKey, ChangeRecord change, boolean isExpiry, @Nullable Origin merged) {
         Table table = place.table();
         int partition = place.partition().id();
         List<IndexDifference> local = localDifferences(table, change);
         ItemCollections.Growth growth = growth(table, change, local);
-        if (growth != null && change.transaction() == null) {
+        if (growth != null && change.transaction() == null && merged == null) {
             collections.check(growth);
         }
         versions.written(storageKey, change.sequence());
         byte[] encoded = stage(new ItemLocation(table, partition, storageKey), change, local, growth);
+        if (table.replication().isGlobal()) {
+            origins.stage(
+                    place, storageKey, change, merged == null ? origins.after(table, storageKey, change) : merged);
+        }
         Journal journal = table.journal();
         if (journal != null) {
             writes.batch().put(journal.key(change.time(), storageKey), encoded == null ? new byte[0] : encoded);

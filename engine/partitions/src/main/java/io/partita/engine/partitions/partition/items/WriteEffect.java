@@ -31,7 +31,9 @@ public final class WriteEffect {
         } else if (command instanceof ItemCommand.UpdateItem update) {
             return updated(update, table, before, isPart);
         }
-        return command instanceof ItemCommand.CheckItem ? before : null;
+        return command instanceof ItemCommand.MergeItem merge
+                ? merge.item()
+                : command instanceof ItemCommand.CheckItem ? before : null;
     }
 
     private static void checkCondition(ItemCommand command, @Nullable Item before) {

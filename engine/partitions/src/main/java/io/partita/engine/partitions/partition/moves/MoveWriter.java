@@ -14,6 +14,7 @@ import io.partita.engine.partitions.command.MoveCommand.MoveEntries;
 import io.partita.engine.partitions.command.MoveCommand.Progress;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.keyspace.Keyspace;
+import io.partita.engine.partitions.keyspace.OriginRows;
 import io.partita.engine.partitions.keyspace.SystemKeys;
 import io.partita.engine.partitions.partition.changes.DirtyKeys;
 import io.partita.engine.partitions.partition.items.GlobalIndexWriter;
@@ -24,6 +25,7 @@ import io.partita.engine.partitions.partition.staging.StagedTime;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
 import io.partita.engine.storage.item.ItemEncoding;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stages the content of partitions that are moving to this set. An item brings its entries in local indexes, as a
@@ -77,7 +79,9 @@ public final class MoveWriter {
         int id = move.arrival().id();
         for (Entry entry : move.entries()) {
             byte[] value = entry.value();
-            if (place.index() == null) {
+            if (OriginRows.isKey(entry.storageKey())) {
+                stageRow(entry.storageKey(), value);
+            } else if (place.index() == null) {
                 items.stageArrived(
                         place.table(), id, entry.storageKey(), value == null ? null : ItemEncoding.decode(value));
             } else {
@@ -87,6 +91,14 @@ public final class MoveWriter {
         byte[] cursor = move.cursor();
         if (cursor != null) {
             put(move.arrival(), new MoveState(state.attempt(), 0, cursor));
+        }
+    }
+
+    private void stageRow(byte[] key, byte @Nullable [] value) {
+        if (value == null) {
+            writes.batch().delete(key);
+        } else {
+            writes.batch().put(key, value);
         }
     }
 

@@ -156,6 +156,7 @@ public final class CatalogWriter {
 
     /** Under another id, whose ranges are empty. */
     private void truncateTable(Table table) {
+        table.replication().refuse(table.name(), "be truncated");
         if (table.definition().settings().stream().isOn()) {
             throw StoreException.validation(
                     "Table " + table.name()
@@ -176,6 +177,7 @@ public final class CatalogWriter {
         }
         checkName(table, alter.definition().name());
         catalog.stage(catalog.staged().withSchemaRecord(table, alter.definition()));
+        removal.origins(table, alter.definition());
     }
 
     private void switchTimeToLive(CatalogCommand.SwitchTimeToLive change) {

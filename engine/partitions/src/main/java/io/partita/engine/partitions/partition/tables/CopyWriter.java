@@ -89,6 +89,7 @@ final class CopyWriter {
             removal.items(old, lost);
         }
         removeDirtyKeys(old.partitions(), table.partitions());
+        removal.origins(old, table.definition());
         for (Index index : old.indexes()) {
             removeLacking(index, table.index(index.id()));
         }

@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.partition.tables;
 
+import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.catalog.PartitionMap;
@@ -7,12 +8,14 @@ import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.keyspace.CollectionKey;
 import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.keyspace.KeyRange;
+import io.partita.engine.partitions.keyspace.OriginRows;
 import io.partita.engine.partitions.keyspace.Space;
 import io.partita.engine.partitions.keyspace.SystemKeys;
 import io.partita.engine.partitions.partition.changes.ChangeLog;
 import io.partita.engine.partitions.partition.changes.DirtyKeys;
 import io.partita.engine.partitions.partition.sizes.Statistics;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
+import org.jspecify.annotations.Nullable;
 
 /** Stages the removal of what lies under tables, indexes and partitions that are gone from the catalog, or from here. */
 public final class DataRemoval {
@@ -32,6 +35,23 @@ public final class DataRemoval {
         remove(KeyRange.ofPrefix(Space.COLLECTIONS.prefix(table.id())));
         rows(table.partitions());
         table.indexes().forEach(this::index);
+        origins(table, null);
+    }
+
+    /**
+     * The origins of a table that is no longer global.
+     *
+     * @param now null if the table is gone
+     */
+    void origins(Table old, @Nullable TableDefinition now) {
+        if (old.replication().isGlobal()
+                && (now == null
+                        || !now.settings()
+                                .replication()
+                                .id()
+                                .equals(old.replication().id()))) {
+            remove(OriginRows.of(old.items()).all());
+        }
     }
 
     /** All that there is of an index. */
@@ -96,6 +116,7 @@ public final class DataRemoval {
     public void items(Table table, HashRange hashes) {
         remove(table.items().range(hashes));
         remove(CollectionKey.range(table.id(), hashes));
+        remove(OriginRows.of(table.items()).range(hashes));
         table.localIndexes().forEach(index -> entries(index, hashes));
     }
 

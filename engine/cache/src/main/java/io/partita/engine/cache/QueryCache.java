@@ -1,0 +1,97 @@
+package io.partita.engine.cache;
+
+import io.partita.engine.api.expression.ConditionLimits;
+import io.partita.engine.api.request.Page;
+import io.partita.engine.api.request.QueryRequest;
+import io.partita.engine.api.request.ReadOptions;
+import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.Snapshot;
+import io.partita.engine.cache.CachedTable.PageKey;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Pages of queries and scans, by their exact requests. Safe for any number of threads. */
+final class QueryCache {
+    private final CacheParts parts;
+    private final Lookups lookups = new Lookups();
+
+    QueryCache(CacheParts parts) {
+        this.parts = parts;
+    }
+
+    Lookups lookups() {
+        return lookups;
+    }
+
+    Page query(QueryRequest request) {
+        CachedTable table = table(request.table(), request.options());
+        if (table == null) {
+            return parts.store().query(request);
+        }
+        LastChange change = table.isLocal(request.index())
+                ? parts.tables().collection(table, request.key().partition())
+                : table.anyItem();
+        return page(
+                new PageKey(table, request),
+                request.index(),
+                change,
+                consistent -> parts.store()
+                        .query(request.withOptions(request.options().withConsistent(consistent))));
+    }
+
+    Page scan(ScanRequest request) {
+        CachedTable table = table(request.table(), request.options());
+        return table == null
+                ? parts.store().scan(request)
+                : page(
+                        new PageKey(table, request),
+                        request.index(),
+                        table.anyItem(),
+                        consistent -> parts.store()
+                                .scan(request.withOptions(request.options().withConsistent(consistent))));
+    }
+
+    /** A cached page is one state, so it serves a request for a state of its own. */
+    private @Nullable CachedTable table(String name, ReadOptions options) {
+        if (options.consistent()
+                || parts.options().queryTime().isZero()
+                || (options.snapshot() != null && !options.snapshot().equals(Snapshot.OF_REQUEST))) {
+            return null;
+        } else if (options.filter() != null) {
+            // The filter is hashed before the store sees it.
+            ConditionLimits.check(options.filter(), "FilterExpression");
+        }
+        return parts.tables().use(name);
+    }
+
+    /** @param read takes whether to read consistently */
+    private Page page(PageKey key, @Nullable String index, LastChange change, Function<Boolean, Page> read) {
+        Entries.Fill own = new Entries.Fill(parts.tables().tick());
+        Entries.Entry found = parts.entries().find(key, change.tick(), () -> own);
+        Entries.Held held =
+                found == own ? null : found instanceof Entries.Fill other ? other.await() : (Entries.Held) found;
+        if (held != null) {
+            return CachedValues.page(held.value(), lookups.hit(held));
+        }
+        lookups.miss();
+        try {
+            Freshness freshness = Freshness.of(
+                    key.table(),
+                    change,
+                    parts.options().queryTime(),
+                    parts.nanoTime().getAsLong());
+            boolean consistent = freshness.needsStrongRead() && key.table().isLocal(index);
+            Page page = read.apply(consistent);
+            double units = page.consumed().readUnits() / (consistent ? 2 : 1);
+            parts.entries()
+                    .end(
+                            key,
+                            own,
+                            new Entries.Held(
+                                    CachedValues.encode(page), units, own.tick(), freshness.expiresAt(), key.bytes()));
+            return page;
+        } finally {
+            parts.entries().end(key, own, null);
+        }
+    }
+}

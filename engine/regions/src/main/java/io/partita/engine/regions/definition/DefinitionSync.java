@@ -1,0 +1,133 @@
+package io.partita.engine.regions.definition;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.storage.item.ByteWriter;
+import io.partita.engine.storage.item.ValueEncoding;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares the local replica of each global table with the shared definition. What a client has changed here goes into
+ * the definition, and what another region has changed goes into the table. For one thread.
+ */
+public final class DefinitionSync {
+    private final ItemStore store;
+    private final GlobalTables records;
+    private final LocalReplicas replicas;
+    private final String here;
+
+    public DefinitionSync(ItemStore store, GlobalTables records, LocalReplicas replicas, String here) {
+        this.store = store;
+        this.records = records;
+        this.replicas = replicas;
+        this.here = here;
+    }
+
+    /** Does what is due for one table. A failure becomes the problem of its record, which the other regions show. */
+    public void step(GlobalTable known) {
+        String problem = "";
+        try {
+            if (replicas.follow(known.name(), known.id()) != null) {
+                compare(known.name(), known.id());
+            }
+        } catch (StoreException failure) {
+            problem = String.valueOf(failure.getMessage());
+        }
+        if (!problem.equals(known.problem())) {
+            String text = problem;
+            GlobalTable unused = records.change(known.name(), known.id(), now -> now.withProblem(text));
+        }
+    }
+
+    /** The table is read after the record, so that it has every value that the record has seen. */
+    private void compare(String name, String id) {
+        GlobalTable global = records.change(name, id, now -> {
+            Table table = settled(now);
+            return table == null ? now : expecting(withLocalChanges(now, table, here), SharedParts.of(table));
+        });
+        for (String part : global.seen().keySet()) {
+            Table table = global.seen().get(part).size() > 1 ? settled(global) : null;
+            if (table != null
+                    && global.seen()
+                            .get(part)
+                            .contains(digest(SharedParts.of(table).get(part)))
+                    && !Objects.equals(
+                            SharedParts.of(table).get(part), global.shared().value(part))) {
+                SharedParts.updates(table, part, global.shared().value(part)).forEach(store::updateTable);
+                GlobalTable unused = records.change(name, id, now -> applied(now, global.shared(), List.of(part)));
+            }
+        }
+    }
+
+    /** Null while a client rewrites the rows: only the result of that change is shared. */
+    private @Nullable Table settled(GlobalTable global) {
+        Table table = global.shared().members().containsKey(here) ? replicas.replica(global.name(), global.id()) : null;
+        return table == null || table.definition().schema().isChanging() || table.schemaFault() != null ? null : table;
+    }
+
+    /** The record with what the table has that the record neither has seen nor wants. */
+    static GlobalTable withLocalChanges(GlobalTable global, Table table, String here) {
+        Map<String, AttributeValue> actual = SharedParts.of(table);
+        SharedDefinition shared = global.shared();
+        SortedMap<String, List<Long>> seen = new TreeMap<>(global.seen());
+        for (String part : names(global, actual)) {
+            AttributeValue value = actual.get(part);
+            if (!Objects.equals(value, shared.value(part))
+                    && !seen.getOrDefault(part, List.of(digest(null))).contains(digest(value))) {
+                shared = shared.with(part, value, here);
+            }
+            if (Objects.equals(value, shared.value(part))) {
+                seen.put(part, List.of(digest(value)));
+            }
+        }
+        return global.with(shared, here).withSeen(seen);
+    }
+
+    /** The record that takes the wanted values, and the gap before each, for its own work and not for that of a client. */
+    static GlobalTable expecting(GlobalTable global, Map<String, AttributeValue> actual) {
+        SortedMap<String, List<Long>> seen = new TreeMap<>(global.seen());
+        for (String part : names(global, actual)) {
+            AttributeValue wanted = global.shared().value(part);
+            if (!Objects.equals(actual.get(part), wanted)) {
+                seen.put(
+                        part,
+                        Stream.of(actual.get(part), null, wanted)
+                                .map(DefinitionSync::digest)
+                                .distinct()
+                                .sorted()
+                                .toList());
+            }
+        }
+        return global.withSeen(seen);
+    }
+
+    /** The record after the table has got some parts of a definition. Any other value of them is then a local change. */
+    static GlobalTable applied(GlobalTable global, SharedDefinition shared, List<String> parts) {
+        SortedMap<String, List<Long>> seen = new TreeMap<>(global.seen());
+        parts.forEach(part -> seen.put(part, List.of(digest(shared.value(part)))));
+        return global.withSeen(seen);
+    }
+
+    private static List<String> names(GlobalTable global, Map<String, AttributeValue> actual) {
+        return Stream.concat(global.shared().parts().keySet().stream(), actual.keySet().stream())
+                .filter(SharedParts::canChange)
+                .distinct()
+                .toList();
+    }
+
+    private static long digest(@Nullable AttributeValue value) {
+        ByteWriter writer = new ByteWriter(256);
+        if (value != null) {
+            ValueEncoding.write(writer, value);
+        }
+        return SharedDefinition.digest(writer);
+    }
+}

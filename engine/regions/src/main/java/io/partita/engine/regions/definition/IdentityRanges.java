@@ -1,0 +1,46 @@
+package io.partita.engine.regions.definition;
+
+import io.partita.engine.api.table.ColumnDefault;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableSchema;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Gives the identity column of a table the range of its region's number. The options that say so are not shared, and
+ * stay when the table is no longer global, because its rows keep the numbers of the other regions.
+ */
+final class IdentityRanges {
+    private static final String LAST = "partita.last_identity_range";
+
+    private IdentityRanges() {}
+
+    static long own(TableDefinition table) {
+        return number(table, TableSchema.IDENTITY_RANGE);
+    }
+
+    static long last(TableDefinition table) {
+        return number(table, LAST);
+    }
+
+    private static long number(TableDefinition table, String option) {
+        String text = table.tags().getOrDefault(option, "");
+        return text.matches("[0-9]{1,9}") ? Long.parseLong(text) : 0;
+    }
+
+    static TableSchema without(TableSchema schema) {
+        Map<String, String> options = new HashMap<>(schema.options());
+        options.remove(TableSchema.IDENTITY_RANGE);
+        options.remove(LAST);
+        return schema.withOptions(options);
+    }
+
+    static TableSchema with(TableSchema schema, long own, long last) {
+        Map<String, String> options = new HashMap<>(without(schema).options());
+        if (schema.columns().stream().anyMatch(column -> column.byDefault() instanceof ColumnDefault.Identity)) {
+            options.put(TableSchema.IDENTITY_RANGE, Long.toString(own));
+            options.put(LAST, Long.toString(last));
+        }
+        return schema.withOptions(options);
+    }
+}

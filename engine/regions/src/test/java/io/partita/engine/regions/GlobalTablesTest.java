@@ -1,0 +1,281 @@
+package io.partita.engine.regions;
+
+import static io.partita.engine.api.contract.Samples.PK;
+import static io.partita.engine.api.contract.Samples.global;
+import static io.partita.engine.api.contract.Samples.item;
+import static io.partita.engine.api.contract.Samples.key;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.partita.engine.api.Pending;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.request.ReadOptions;
+import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.request.WriteOptions;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.stream.Streams;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.IndexProjection;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.partitions.backup.EngineParts;
+import io.partita.engine.partitions.catalog.StreamShard;
+import io.partita.engine.partitions.catalog.TableStream;
+import io.partita.engine.partitions.command.UpkeepCommand;
+import io.partita.engine.partitions.keyspace.Origin;
+import io.partita.engine.partitions.partition.shards.ShardRead;
+import io.partita.engine.partitions.partition.shards.ShardRecord;
+import io.partita.engine.partitions.replicaset.ReplicaSet;
+import io.partita.engine.partitions.routing.ItemState;
+import io.partita.engine.partitions.routing.ItemStates;
+import io.partita.engine.regions.link.RegionParts;
+import io.partita.engine.regions.link.TombstoneSweep;
+import io.partita.engine.regions.message.RegionMessages;
+import io.partita.engine.regions.message.RegionRequest;
+import io.partita.tck.fixtures.Eventually;
+import io.partita.tck.fixtures.Seeds;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** What users of global tables see. The simulation has the faults of clusters. */
+@Timeout(120)
+@Execution(ExecutionMode.CONCURRENT)
+final class GlobalTablesTest {
+    private static final String TABLE = "items";
+
+    private final LocalRegions regions = new LocalRegions();
+
+    @BeforeEach
+    void createTable() {
+        regions.get("a").createTable(TableDefinition.of(TABLE, PK));
+    }
+
+    @AfterEach
+    void close() {
+        regions.close();
+    }
+
+    private void add(String at, String region) throws Exception {
+        regions.get(at).updateTable(new TableUpdate.AddReplica(TABLE, region));
+        Eventually.holds(() -> assertThat(others(at)).containsEntry(region, TableDescription.Status.ACTIVE));
+    }
+
+    private Map<String, TableDescription.Status> others(String region) {
+        return regions.get(region).definition(TABLE).settings().replication().others();
+    }
+
+    private void put(String region, String key, Object value) {
+        regions.get(region).write(new WriteRequest.Put(TABLE, item("pk", key, "v", value), WriteOptions.DEFAULT));
+    }
+
+    private void delete(String region, String key) {
+        regions.get(region).write(new WriteRequest.Delete(TABLE, key(key), WriteOptions.DEFAULT));
+    }
+
+    private void awaitItems(String names, Item... items) throws Exception {
+        for (String region : names.split(" ", -1)) {
+            Eventually.holds(() -> {
+                assertThat(regions.get(region).listTables()).contains(TABLE);
+                assertThat(regions.get(region)
+                                .scan(new ScanRequest(TABLE, null, 0, 1, ReadOptions.DEFAULT))
+                                .items())
+                        .as(region)
+                        .containsExactlyInAnyOrder(items);
+            });
+        }
+    }
+
+    private void cutOff(String region, String seenFrom) throws Exception {
+        regions.away.add(region);
+        for (String name : List.of(region, seenFrom)) {
+            Eventually.holds(() -> assertThat(regions.get(name).replicas(TABLE))
+                    .anyMatch(replica -> "no connection".equals(replica.problem())));
+        }
+    }
+
+    @Test
+    void theLastWriterWinsAndAWriteBeatsWhatItHasSeen() throws Exception {
+        put("a", "old", 0);
+        add("a", "b");
+        regions.moveDate("b", Duration.ofHours(1));
+        cutOff("b", "a");
+        put("b", "x", "ahead");
+        put("a", "x", "behind");
+        delete("b", "old");
+        put("a", "old", 1);
+        regions.away.clear();
+        awaitItems("a b", item("pk", "x", "v", "ahead"));
+        put("a", "x", "seen");
+        put("a", "old", 2);
+        awaitItems("a b", item("pk", "x", "v", "seen"), item("pk", "old", "v", 2));
+    }
+
+    @Test
+    void aWriteThatChangesNothingLeavesTheRegionsEqual() throws Exception {
+        put("a", "x", 0);
+        add("a", "b");
+        cutOff("b", "a");
+        put("b", "x", 1);
+        put("a", "x", 0);
+        regions.away.clear();
+        awaitItems("a b", item("pk", "x", "v", 1));
+    }
+
+    @Test
+    void aRegionThatWasAwayForDaysIsCopiedAgainAndNoDeletedItemReturns() throws Exception {
+        put("a", "deleted", 0);
+        add("a", "b");
+        cutOff("b", "a");
+        put("b", "deleted", 1);
+        put("b", "of b", 1);
+        delete("a", "deleted");
+        put("a", "of a", 1);
+        for (String region : List.of("a", "b")) {
+            regions.moveDate(region, Duration.ofDays(3));
+            trimStream(region);
+        }
+        assertThatThrownBy(() -> sweep("a")).hasMessage("no connection");
+        assertThat(tombstones("a")).containsExactly(key("deleted"));
+        regions.away.clear();
+        awaitItems("a b", item("pk", "of a", "v", 1), item("pk", "of b", "v", 1));
+        Eventually.holds(() -> {
+            sweep("a");
+            assertThat(tombstones("a")).isEmpty();
+        });
+    }
+
+    /** Removes all records, as the upkeep does after a day. */
+    private void trimStream(String region) {
+        EngineParts engine = regions.parts(region).engine();
+        TableStream stream = engine.catalog().catalog().streams().all().get(0);
+        for (StreamShard shard : stream.shards()) {
+            ReplicaSet set = engine.sets().set(shard.replicaSetId());
+            for (ShardRecord record : set.read(
+                            new ShardRead(stream.table(), stream.keys(shard), 0, 0, Streams.MAX_RECORDS))
+                    .records()) {
+                set.propose(List.of(new UpkeepCommand.TrimShard(stream.keys(shard), record.position())))
+                        .forEach(Pending::get);
+            }
+        }
+    }
+
+    private void sweep(String region) {
+        RegionParts parts = regions.parts(region);
+        new TombstoneSweep(parts, RegionalStore.TOMBSTONES).sweep(parts.tables().get(0), () -> true);
+    }
+
+    private List<PrimaryKey> tombstones(String region) {
+        RegionParts parts = regions.parts(region);
+        List<PrimaryKey> keys = new ArrayList<>();
+        for (byte[] from = {}; from != null; ) {
+            ItemStates.KeyPage page = parts.states().tombstones(parts.tables().get(0), from, Long.MAX_VALUE);
+            keys.addAll(page.keys());
+            from = page.next();
+        }
+        return keys;
+    }
+
+    @Test
+    void changesOfDifferentPartsInDifferentRegionsAreAllKept() throws Exception {
+        add("a", "b");
+        cutOff("b", "a");
+        regions.get("a").updateTable(new TableUpdate.AddIndex(TABLE, global("of_a", "g", IndexProjection.ALL)));
+        regions.get("b").updateTable(new TableUpdate.AddIndex(TABLE, global("of_b", "h", IndexProjection.ALL)));
+        regions.get("b").updateTable(new TableUpdate.SwitchTimeToLive(TABLE, "until", true));
+        regions.get("a")
+                .updateTable(new TableUpdate.Redefine(TABLE, TABLE, List.of(), Map.of("partita:scan", "allow")));
+        regions.away.clear();
+        for (String region : List.of("a", "b")) {
+            Eventually.holds(() -> {
+                TableDefinition table = regions.get(region).definition(TABLE);
+                assertThat(table.indexes()).extracting(IndexDefinition::name).containsExactlyInAnyOrder("of_a", "of_b");
+                assertThat(table.tags()).containsEntry("partita:scan", "allow");
+                assertThat(regions.get(region).timeToLive(TABLE).attribute()).isEqualTo("until");
+            });
+        }
+        regions.get("b").updateTable(new TableUpdate.DropIndex(TABLE, "of_a"));
+        Eventually.holds(
+                () -> assertThat(regions.get("a").definition(TABLE).indexes()).hasSize(1));
+    }
+
+    @Test
+    void aRegionThatWasDroppedWhileAwayLearnsOfItAndCanJoinAgain() throws Exception {
+        add("a", "b");
+        add("b", "c");
+        Eventually.holds(() -> assertThat(others("a")).containsKey("c"));
+        regions.away.add("b");
+        regions.get("c").updateTable(new TableUpdate.DropReplica(TABLE, "b"));
+        put("a", "x", 1);
+        regions.away.clear();
+        Eventually.holds(() -> assertThat(regions.get("b").listTables()).isEmpty());
+        Eventually.holds(() -> assertThat(others("a")).containsOnlyKeys("c"));
+        add("c", "b");
+        awaitItems("a b c", item("pk", "x", "v", 1));
+        regions.get("a").deleteTable(TABLE);
+        Eventually.holds(() -> assertThat(others("b")).containsOnlyKeys("c"));
+        regions.get("b").deleteTable(TABLE);
+        Eventually.holds(() -> assertThat(others("c")).isEmpty());
+        awaitItems("c", item("pk", "x", "v", 1));
+    }
+
+    @Test
+    void aRegionThatHasLostItsDataGetsThemBack() throws Exception {
+        add("a", "b");
+        put("b", "x", 1);
+        awaitItems("a", item("pk", "x", "v", 1));
+        regions.startEmpty("b");
+        awaitItems("b", item("pk", "x", "v", 1));
+    }
+
+    @Test
+    void whatCannotWorkIsRefused() throws Exception {
+        regions.get("c").createTable(TableDefinition.of(TABLE, PK));
+        add("a", "b");
+        regions.away.add("b");
+        Map<TableUpdate, String> refusals = Map.of(
+                new TableUpdate.AddReplica(TABLE, "a"), "the local region",
+                new TableUpdate.AddReplica(TABLE, "b"), "already",
+                new TableUpdate.AddReplica(TABLE, "c"), "already existed as tables",
+                new TableUpdate.AddReplica(TABLE, "d"), "--peer-region d=URL",
+                new TableUpdate.DropReplica(TABLE, "c"), "not part of the global table",
+                new TableUpdate.SwitchStream(TABLE, null), "drop the replicas first",
+                new TableUpdate.Truncate(TABLE), "drop the replicas first",
+                new TableUpdate.Redefine(TABLE, "renamed", List.of(), Map.of()), "drop the replicas first");
+        refusals.forEach((update, text) ->
+                assertThatThrownBy(() -> regions.get("a").updateTable(update)).hasMessageContaining(text));
+        assertThatThrownBy(() -> regions.get("c").updateTable(new TableUpdate.AddReplica(TABLE, "b")))
+                .hasMessageContaining("needs region b, which has failed: no connection");
+    }
+
+    @Test
+    void aDamagedMessageIsRefused() {
+        byte[] sound = RegionMessages.encode(new RegionRequest(
+                "b",
+                "a",
+                "id",
+                new RegionRequest.Merge(1, List.of(new ItemState(key("x"), item("pk", "x"), new Origin(1, "b"))))));
+        Random random = new Random(Seeds.orElse(1));
+        for (int i = 0; i < 2_000; i++) {
+            byte[] damaged = Arrays.copyOf(sound, 1 + random.nextInt(sound.length));
+            damaged[random.nextInt(damaged.length)] ^= (byte) (1 + random.nextInt(255));
+            assertThat(catchThrowable(() -> regions.get("a").exchange(TABLE, damaged)))
+                    .satisfiesAnyOf(
+                            failure -> assertThat(failure).isNull(),
+                            failure -> assertThat(failure).isInstanceOf(StoreException.class));
+        }
+    }
+}

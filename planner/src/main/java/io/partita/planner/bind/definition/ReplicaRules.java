@@ -1,0 +1,92 @@
+package io.partita.planner.bind.definition;
+
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.parser.syntax.Alteration;
+import io.partita.parser.syntax.Position;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.column.IdentityColumn;
+import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.constraint.TableRules;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.plan.Plan;
+import java.util.Objects;
+
+/** What a table with replicas in other regions cannot have. Each region checks only its own writes. */
+final class ReplicaRules {
+    private ReplicaRules() {}
+
+    /** @param alterations how many the statement has */
+    static Plan bind(SqlTable table, Alteration.ChangeReplica change, int alterations, SqlCatalog catalog) {
+        if (alterations > 1) {
+            throw Refusal.invalid("ADD REPLICA and DROP REPLICA need a statement of their own", change.position());
+        } else if (change.adds()) {
+            check(table.definition(), table.rules(), change.position());
+            if (!catalog.isOnPartita() && IdentityColumn.of(table.definition()) != null) {
+                throw refusal(table.name(), "an identity column at this endpoint; use a UUID", change.position());
+            }
+        }
+        return new Plan.ChangingReplica(table, change.adds(), change.region());
+    }
+
+    private static void check(TableDefinition table, TableRules rules, Position position) {
+        for (TableConstraint constraint : rules.constraints()) {
+            if (constraint.id() != TableConstraint.NO_GUARDS) {
+                throw refusal(
+                        table.name(),
+                        "the constraint " + constraint.name()
+                                + ", which two regions could break together; drop it, or declare it NOT ENFORCED",
+                        position);
+            }
+        }
+        if (!rules.referrers().isEmpty()) {
+            throw referenced(table.name(), rules.referrers().get(0), position);
+        } else if (table.schema().drawsFromSequences()) {
+            throw refusal(
+                    table.name(),
+                    "a default from a sequence, which would give the same numbers in each region; use an identity column or a UUID",
+                    position);
+        }
+    }
+
+    /** Refuses a new or changed table that is a global one, or refers to one, and does not fit that. */
+    static void check(TableDraft draft, TableDefinition after, boolean movesRows, Position position) {
+        for (TableConstraint constraint : draft.constraints) {
+            if (constraint instanceof TableConstraint.ForeignKey key
+                    && key.isEnforced()
+                    && !key.parent().equals(draft.name)
+                    && isGlobal(DefinitionBinder.current(
+                            draft.binding, draft.binding.catalog().table(key.parent())))) {
+                throw referenced(key.parent(), draft.name, position);
+            }
+        }
+        if (draft.before == null || !isGlobal(draft.before)) {
+            return;
+        }
+        check(after, TableRules.of(after.schema()), position);
+        IdentityColumn identity = IdentityColumn.of(after);
+        IdentityColumn former = IdentityColumn.of(draft.before.definition());
+        if (movesRows || !draft.name.equals(draft.before.name())) {
+            throw refusal(draft.before.name(), "another name or other keys; drop its replicas first", position);
+        } else if (identity != null && (former == null || !Objects.equals(identity.range(), former.range()))) {
+            throw refusal(
+                    draft.name, "a new identity column, or one of another type; drop its replicas first", position);
+        }
+    }
+
+    private static boolean isGlobal(SqlTable table) {
+        return table.definition().settings().replication().isGlobal();
+    }
+
+    private static QueryException referenced(String parent, String child, Position position) {
+        return refusal(
+                parent,
+                "the foreign key of \"" + child
+                        + "\" to it, which two regions could break together; drop it, or declare it NOT ENFORCED",
+                position);
+    }
+
+    private static QueryException refusal(String table, String what, Position position) {
+        return Refusal.invalid("as a global table, \"" + table + "\" cannot have " + what, position);
+    }
+}

@@ -1,0 +1,104 @@
+package io.partita.shell.server;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.objects.Buckets;
+import io.partita.engine.partitions.backup.ArchiveOptions;
+import io.partita.engine.partitions.backup.BackedUpStore;
+import io.partita.engine.partitions.capacity.CapacityOptions;
+import io.partita.engine.regions.RegionalStore;
+import io.partita.engine.regions.message.Peers;
+import io.partita.engine.server.ServerOptions;
+import io.partita.engine.server.metrics.ArchiveMetrics;
+import io.partita.engine.server.metrics.CapacityMetrics;
+import io.partita.engine.server.metrics.RegionMetrics;
+import io.partita.engine.server.table.TableStates.Delays;
+import io.partita.shell.options.CreationNotice;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** A command that serves Partita's own engine: a server or a node. */
+abstract class EngineCommand extends ServingCommand {
+
+    @Option(
+            names = "--table-delay",
+            paramLabel = "DURATION",
+            converter = DurationConverter.class,
+            defaultValue = "PT0S",
+            description =
+                    "How long tables stay CREATING, UPDATING and DELETING at least, such as PT0.5S. Default: no extra time.")
+    private Duration tableDelay;
+
+    @Option(
+            names = "--ttl-delay",
+            paramLabel = "DURATION",
+            converter = DurationConverter.class,
+            defaultValue = "PT0S",
+            description =
+                    "How long after a change of a table's time to live the next is refused, such as PT1H at Amazon. Default: never.")
+    private Duration timeToLiveDelay;
+
+    @Option(
+            names = "--throttle",
+            description =
+                    "Limit requests to the capacity of their tables, and changes of capacity to the quotas, as Amazon DynamoDB does.")
+    private boolean throttle;
+
+    @Option(
+            names = "--billing-switches",
+            paramLabel = "N",
+            description = "With --throttle: how often a table may go on demand in 24 hours. Default: 4")
+    private @Nullable Integer billingSwitches;
+
+    @Mixin
+    private ArchiveFlags archive = new ArchiveFlags();
+
+    @Mixin
+    private PeerRegions peers = new PeerRegions();
+
+    private Buckets buckets = Buckets.NONE;
+
+    /** Opens the engine, which the caller closes. */
+    abstract BackedUpStore openEngine(ArchiveOptions archive, CapacityOptions capacity);
+
+    @Override
+    void check() {
+        super.check();
+        if (billingSwitches != null && (!throttle || billingSwitches < 1 || billingSwitches > 100)) {
+            throw wrongUsage("--billing-switches takes 1 to 100, and needs --throttle");
+        } else if (archive.fault() != null) {
+            throw wrongUsage(String.valueOf(archive.fault()));
+        }
+        try {
+            peers.check(region());
+        } catch (IllegalArgumentException wrong) {
+            throw wrongUsage("--peer-region: " + wrong.getMessage());
+        }
+    }
+
+    @Override
+    final ItemStore openStore() throws IOException {
+        CreationNotice notice = new CreationNotice(data());
+        buckets = closeAtStop(archive.openBuckets());
+        Peers others = peers.open(region(), this::closeAtStop);
+        BackedUpStore engine = openEngine(
+                archive.openArchive(),
+                new CapacityOptions(
+                        throttle, Objects.requireNonNullElse(billingSwitches, CapacityOptions.OFF.billingSwitches())));
+        ItemStore store = new RegionalStore(engine, others, RegionalStore.TOMBSTONES);
+        ArchiveMetrics.register(metrics(), store.archive());
+        CapacityMetrics.register(metrics(), store.capacity());
+        RegionMetrics.register(metrics(), store);
+        notice.report(this::note);
+        return store;
+    }
+
+    @Override
+    final void configure(ServerOptions.Builder server) {
+        server.delays(new Delays(tableDelay, tableDelay, tableDelay, timeToLiveDelay))
+                .buckets(buckets);
+    }
+}
