@@ -58,6 +58,16 @@ class CachedConnectionTest {
     }
 
     @Test
+    void aQueryOfAnIndexIsCachedToo() throws SQLException {
+        run(cached, "CREATE INDEX by_n ON t (n)");
+        assertThat(run(cached, "SELECT b FROM t WHERE n = 20")).isEqualTo("1");
+        run(plain, "INSERT INTO t VALUES (2, 2, 20)");
+        assertThat(run(cached, "SELECT b FROM t WHERE n = 20")).isEqualTo("1");
+        assertThat(run(cached, "SELECT /*+ CONSISTENT */ b FROM t WHERE n = 20"))
+                .hasLineCount(2);
+    }
+
+    @Test
     void strongReadsAndTransactionsPassBy() throws SQLException {
         assertThat(run(cached, "SELECT /*+ CONSISTENT */ n FROM t WHERE a = 1")).isEqualTo("20");
         cached.setAutoCommit(false);

@@ -309,7 +309,9 @@ public final class PreparedQuery {
         return failure.getCause() instanceof StoreException refusal
                 && (failure.code() == QueryErrorCode.UNKNOWN_TABLE
                         || failure.code() == QueryErrorCode.UNKNOWN_INDEX
-                        || "The provided key element does not match the schema".equals(refusal.getMessage()));
+                        || "The provided key element does not match the schema".equals(refusal.getMessage())
+                        || String.valueOf(refusal.getMessage())
+                                .endsWith("Condition parameter type does not match schema type"));
     }
 
     private Arguments arguments(

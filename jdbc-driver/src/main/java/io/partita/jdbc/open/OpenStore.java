@@ -37,7 +37,7 @@ final class OpenStore {
                 return new QueryEngine(scoped(items, prefix));
             }
             Cache shared = caches.computeIfAbsent(cache, options -> Cache.open(items, options, CacheListener.NONE));
-            return new QueryEngine(scoped(shared.forWrites(), prefix), scoped(shared.store(), prefix));
+            return new QueryEngine(scoped(shared.forWrites(), prefix), scoped(shared.forQueries(), prefix));
         });
     }
 

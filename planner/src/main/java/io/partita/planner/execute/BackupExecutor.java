@@ -156,7 +156,8 @@ record BackupExecutor(ItemStore store, SqlCatalog catalog, Arguments arguments, 
         IdentityColumn identity = IdentityColumn.of(table);
         if (identity != null) {
             table = TableLifecycle.withSequence(
-                    table, catalog.sequences().createUnderFreeName(continued(table.name(), identity)));
+                    table.withSchema(table.schema().withoutIdentityRanges()),
+                    catalog.sequences().createUnderFreeName(continued(table.name(), identity)));
         }
         if (!table.equals(restored.definition())) {
             store.updateTable(new TableUpdate.Alter(
@@ -168,11 +169,11 @@ record BackupExecutor(ItemStore store, SqlCatalog catalog, Arguments arguments, 
         }
     }
 
-    /** It goes on where the source's sequence is now, or after the highest number if that was dropped. */
+    /** It goes on where the source's sequence is now, or after the highest number if that was dropped or other regions have given numbers too. */
     private Sequence continued(String table, IdentityColumn column) {
         String name = (table + "_" + column.name() + "_seq").toLowerCase(Locale.ROOT);
         return catalog.sequences().all().stream()
-                .filter(source -> source.name().equals(column.sequence()))
+                .filter(source -> column.range() == null && source.name().equals(column.sequence()))
                 .findFirst()
                 .map(source -> source.named(name))
                 .orElseGet(() -> new Sequence(name, highest(table, column.name()) + 1, 1, 0));

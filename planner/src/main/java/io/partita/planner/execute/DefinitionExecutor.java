@@ -94,7 +94,7 @@ final class DefinitionExecutor {
             if (column != null) {
                 catalog.sequences()
                         .change(
-                                column.sequence(),
+                                catalog.sequences().of(column),
                                 sequence -> sequence.at(sequence.limits().first(), false));
             }
         }

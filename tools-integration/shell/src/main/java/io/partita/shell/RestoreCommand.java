@@ -1,7 +1,6 @@
 package io.partita.shell;
 
 import io.partita.engine.api.ItemStore;
-import io.partita.engine.api.backup.DriverTables;
 import io.partita.engine.api.backup.Job;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.objects.ObjectStore;
@@ -90,12 +89,10 @@ final class RestoreCommand implements Callable<Integer> {
                     backup == null
                             ? database.at(Objects.requireNonNullElse(at, Instant.MAX))
                             : database.inBackup(backup));
-            source.changing(true, (connection, store) -> {
-                Map<String, Long> highest = new DatabaseRestore(store, Progress.onErrors("restoring")).run(tables);
-                if (tables.stream().noneMatch(each -> DriverTables.DEFINITIONS.contains(each.name()))) {
-                    continueSequences(connection, highest);
-                }
-            });
+            source.changing(
+                    true,
+                    (connection, store) -> continueSequences(
+                            connection, new DatabaseRestore(store, Progress.onErrors("restoring")).run(tables)));
             tables.forEach(
                     each -> source.print(each.name() + ": as at " + each.time().truncatedTo(ChronoUnit.MILLIS)
                             + (each.backup() == null

@@ -123,6 +123,14 @@ final class AcceleratedStore extends ForwardingStore {
         return super.updateTable(update);
     }
 
+    @Override
+    public TableDescription createTable(TableDefinition definition) {
+        if (!definition.settings().policies().isEmpty()) {
+            throw notHere("resource policies");
+        }
+        return super.createTable(definition);
+    }
+
     private static StoreException notHere(String what) {
         return new StoreException(ErrorCode.NOT_SUPPORTED, "A cache has no " + what + "; use the endpoint behind it");
     }

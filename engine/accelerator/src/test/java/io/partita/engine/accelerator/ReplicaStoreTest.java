@@ -41,6 +41,11 @@ final class ReplicaStoreTest extends ItemStoreContract {
         };
     }
 
+    @Override
+    public boolean hasBackups() {
+        return false;
+    }
+
     @Test
     void theOtherNodesFollowWritesAndDroppedTables() throws Exception {
         String table = newName();

@@ -59,7 +59,7 @@ public final class Cache implements AutoCloseable {
         this.outside = new OutsideChanges(parts);
         this.following = new BackgroundLoop(background, outside::round, failure -> OutsideChanges.POLL);
         this.writing = new WritingStore(parts, listener);
-        this.caching = new CachingStore();
+        this.caching = new CachingStore(false);
         this.onClose = onClose;
     }
 
@@ -83,6 +83,11 @@ public final class Cache implements AutoCloseable {
     /** The store through the cache. Strong reads, reads in snapshots and transactions pass by. Closing it does nothing. */
     public ItemStore store() {
         return caching;
+    }
+
+    /** The same for SQL, which reads global indexes strongly without being asked to. Those reads are cached too. */
+    public ItemStore forQueries() {
+        return new CachingStore(true);
     }
 
     /** The same for callers of which all reads pass by. Their writes keep the cache up to date. */
@@ -136,8 +141,11 @@ public final class Cache implements AutoCloseable {
     }
 
     private final class CachingStore extends ForwardingStore {
-        CachingStore() {
+        private final boolean keepsCurrentIndexes;
+
+        CachingStore(boolean keepsCurrentIndexes) {
             super(writing);
+            this.keepsCurrentIndexes = keepsCurrentIndexes;
         }
 
         @Override
@@ -157,12 +165,12 @@ public final class Cache implements AutoCloseable {
 
         @Override
         public Page query(QueryRequest request) {
-            return queries.query(request);
+            return queries.query(request, keepsCurrentIndexes);
         }
 
         @Override
         public Page scan(ScanRequest request) {
-            return queries.scan(request);
+            return queries.scan(request, keepsCurrentIndexes);
         }
     }
 }

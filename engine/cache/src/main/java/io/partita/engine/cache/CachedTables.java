@@ -30,6 +30,9 @@ final class CachedTables {
     /** How long an eventually consistent read may lag, where the store has several replicas. */
     static final long SETTLING_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** How much longer a global index may lag there. */
+    static final long INDEX_LAG_NANOS = TimeUnit.SECONDS.toNanos(30);
+
     private static final int STRIPES = 1 << 13;
 
     /** The tables in which drivers keep locks, sequences and definitions. */

@@ -11,7 +11,13 @@ import org.jspecify.annotations.Nullable;
 record Freshness(boolean needsStrongRead, long expiresAt) {
 
     static Freshness of(CachedTable table, LastChange change, Duration time, long now) {
-        boolean isUnsettled = change.isUnsettled(now) || table.allItems().isUnsettled(now);
+        return of(table, change, time, now, 0);
+    }
+
+    /** @param lagNanos how much later than the table the read may show a change */
+    static Freshness of(CachedTable table, LastChange change, Duration time, long now, long lagNanos) {
+        boolean isUnsettled =
+                change.isUnsettled(now - lagNanos) || table.allItems().isUnsettled(now - lagNanos);
         return new Freshness(
                 isUnsettled && table.settlingNanos() > 0,
                 now + (isUnsettled ? Math.min(time.toNanos(), CachedTables.SETTLING_NANOS) : time.toNanos()));

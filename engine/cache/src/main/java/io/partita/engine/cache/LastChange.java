@@ -6,7 +6,7 @@ final class LastChange {
     private volatile long unsettledUntil;
 
     LastChange(long now) {
-        this.unsettledUntil = now;
+        this.unsettledUntil = now - CachedTables.INDEX_LAG_NANOS;
     }
 
     long tick() {

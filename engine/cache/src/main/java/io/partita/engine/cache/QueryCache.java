@@ -23,8 +23,9 @@ final class QueryCache {
         return lookups;
     }
 
-    Page query(QueryRequest request) {
-        CachedTable table = table(request.table(), request.options());
+    /** @param keepsCurrentIndexes whether a strong read of a global index is cached too */
+    Page query(QueryRequest request, boolean keepsCurrentIndexes) {
+        CachedTable table = table(request.table(), request.index(), request.options(), keepsCurrentIndexes);
         if (table == null) {
             return parts.store().query(request);
         }
@@ -34,26 +35,29 @@ final class QueryCache {
         return page(
                 new PageKey(table, request),
                 request.index(),
+                request.options().consistent(),
                 change,
                 consistent -> parts.store()
                         .query(request.withOptions(request.options().withConsistent(consistent))));
     }
 
-    Page scan(ScanRequest request) {
-        CachedTable table = table(request.table(), request.options());
+    Page scan(ScanRequest request, boolean keepsCurrentIndexes) {
+        CachedTable table = table(request.table(), request.index(), request.options(), keepsCurrentIndexes);
         return table == null
                 ? parts.store().scan(request)
                 : page(
                         new PageKey(table, request),
                         request.index(),
+                        request.options().consistent(),
                         table.anyItem(),
                         consistent -> parts.store()
                                 .scan(request.withOptions(request.options().withConsistent(consistent))));
     }
 
     /** A cached page is one state, so it serves a request for a state of its own. */
-    private @Nullable CachedTable table(String name, ReadOptions options) {
-        if (options.consistent()
+    private @Nullable CachedTable table(
+            String name, @Nullable String index, ReadOptions options, boolean keepsCurrentIndexes) {
+        if ((options.consistent() && !keepsCurrentIndexes)
                 || parts.options().queryTime().isZero()
                 || (options.snapshot() != null && !options.snapshot().equals(Snapshot.OF_REQUEST))) {
             return null;
@@ -61,11 +65,13 @@ final class QueryCache {
             // The filter is hashed before the store sees it.
             ConditionLimits.check(options.filter(), "FilterExpression");
         }
-        return parts.tables().use(name);
+        CachedTable table = parts.tables().use(name);
+        return table != null && options.consistent() && table.isLocal(index) ? null : table;
     }
 
     /** @param read takes whether to read consistently */
-    private Page page(PageKey key, @Nullable String index, LastChange change, Function<Boolean, Page> read) {
+    private Page page(
+            PageKey key, @Nullable String index, boolean isStrong, LastChange change, Function<Boolean, Page> read) {
         Entries.Fill own = new Entries.Fill(parts.tables().tick());
         Entries.Entry found = parts.entries().find(key, change.tick(), () -> own);
         Entries.Held held =
@@ -75,14 +81,17 @@ final class QueryCache {
         }
         lookups.miss();
         try {
+            boolean isLocal = key.table().isLocal(index);
+            long lag = isLocal || isStrong || key.table().settlingNanos() == 0 ? 0 : CachedTables.INDEX_LAG_NANOS;
             Freshness freshness = Freshness.of(
                     key.table(),
                     change,
                     parts.options().queryTime(),
-                    parts.nanoTime().getAsLong());
-            boolean consistent = freshness.needsStrongRead() && key.table().isLocal(index);
+                    parts.nanoTime().getAsLong(),
+                    lag);
+            boolean consistent = isStrong || (freshness.needsStrongRead() && isLocal);
             Page page = read.apply(consistent);
-            double units = page.consumed().readUnits() / (consistent ? 2 : 1);
+            double units = page.consumed().readUnits() / (consistent && isLocal ? 2 : 1);
             parts.entries()
                     .end(
                             key,

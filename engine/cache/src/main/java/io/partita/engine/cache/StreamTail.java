@@ -18,6 +18,9 @@ final class StreamTail {
     /** So many pages of a shard are read in one round, so that a busy shard does not keep the others waiting. */
     private static final int MOST_PAGES = 10;
 
+    /** A smaller page has not ended at the limit of 1 MB. Amazon allows a shard only five requests a second. */
+    private static final int FULL_BYTES = 200_000;
+
     private final Streams streams;
     private final StreamId id;
     private final Set<String> known = new HashSet<>();
@@ -69,7 +72,8 @@ final class StreamTail {
                 return false;
             }
             iterators.put(shard, page.next());
-            if (page.records().isEmpty()) {
+            if (page.records().size() < Streams.MAX_RECORDS
+                    && page.records().stream().mapToInt(StreamRecord::sizeBytes).sum() < FULL_BYTES) {
                 break;
             }
         }

@@ -13,6 +13,8 @@ import static io.partita.engine.cache.SlowStore.query;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.partita.engine.api.Capabilities;
+import io.partita.engine.api.ForwardingStore;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -25,9 +27,12 @@ import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
+import io.partita.engine.api.request.Snapshot;
+import io.partita.engine.api.request.TransactionLimit;
 import io.partita.engine.api.table.StreamView;
 import io.partita.tck.fixtures.Eventually;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -99,6 +104,36 @@ final class CacheTest {
         List<Page> pages = queries.stream().map(store::query).toList();
         assertThat(pages).extracting(Page::count).containsExactly(1, 1, 0);
         assertThat(pages).extracting(page -> page.consumed().saved().hits()).containsExactly(0L, 0L, 1L);
+    }
+
+    @Test
+    void aPageOfAnIndexThatMayLagIsKeptOnlyBriefly() {
+        ItemStore lagging = over(
+                        new ForwardingStore(slow) {
+                            @Override
+                            public Capabilities capabilities() {
+                                return new Capabilities(
+                                        "a cluster",
+                                        true,
+                                        true,
+                                        true,
+                                        true,
+                                        true,
+                                        25,
+                                        TransactionLimit.PARTITA,
+                                        true,
+                                        Snapshot.Support.DISTRIBUTED);
+                            }
+                        },
+                        CacheOptions.DEFAULT)
+                .store();
+        lagging.write(put("a", 1, 1));
+        List<Long> hits = new ArrayList<>();
+        for (int seconds : List.of(10, 10, 20, 20)) {
+            time.addAndGet(TimeUnit.SECONDS.toNanos(seconds));
+            hits.add(lagging.query(query(INDEX, "all")).consumed().saved().hits());
+        }
+        assertThat(hits).containsExactly(0L, 0L, 0L, 1L);
     }
 
     @Test

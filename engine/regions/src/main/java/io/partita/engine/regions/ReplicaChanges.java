@@ -101,7 +101,7 @@ record ReplicaChanges(RegionParts parts) {
     /** The oldest member numbers all new ones, so that two of them never get the same number. */
     private void join(Table table, String region) {
         String id = table.replication().id();
-        SharedDefinition shared = parts.replicas().record(table).shared();
+        SharedDefinition shared = parts.replicas().offered(table).shared();
         String oldest = Collections.min(shared.members().entrySet(), Map.Entry.comparingByValue())
                 .getKey();
         GlobalTable unused = oldest.equals(parts.peers().here())

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.ReadOptions;
@@ -18,10 +19,14 @@ import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.stream.Streams;
+import io.partita.engine.api.table.ColumnDefault;
+import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.TableSchema;
+import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.partitions.backup.EngineParts;
 import io.partita.engine.partitions.catalog.StreamShard;
 import io.partita.engine.partitions.catalog.TableStream;
@@ -239,6 +244,32 @@ final class GlobalTablesTest {
         awaitItems("a", item("pk", "x", "v", 1));
         regions.startEmpty("b");
         awaitItems("b", item("pk", "x", "v", 1));
+    }
+
+    @Test
+    void aRegionThatHasLostItsSequenceJoinsAgainWithANewRange() throws Exception {
+        ColumnDefinition id = new ColumnDefinition("id", AttributeType.N, "BIGINT")
+                .withDefault(new ColumnDefault.Identity(false, "ids"));
+        regions.get("a").updateTable(new TableUpdate.Redefine(TABLE, TABLE, List.of(id), Map.of()));
+        add("a", "b");
+        put("b", "x", 1);
+        awaitItems("a", item("pk", "x", "v", 1));
+        regions.startEmpty("b");
+        Eventually.holds(() -> assertThat(others("a")).isEmpty());
+        add("a", "b");
+        awaitItems("b", item("pk", "x", "v", 1));
+        assertThat(regions.get("b").definition(TABLE).tags()).containsEntry(TableSchema.IDENTITY_RANGE, "2");
+    }
+
+    @Test
+    void aNewReplicaGetsTheUnitsThatTheTableHasNow() throws Exception {
+        add("a", "b");
+        TableSettings.Throughput units = new TableSettings.Throughput(700, 800);
+        regions.get("a")
+                .updateTable(new TableUpdate.Configure(TABLE, TableSettings.DEFAULT.withThroughput(units, Map.of())));
+        add("a", "c");
+        assertThat(regions.get("c").definition(TABLE).settings().throughput().rates())
+                .isEqualTo(units.rates());
     }
 
     @Test

@@ -17,8 +17,10 @@ import io.partita.parser.syntax.Statement.ColumnDeclaration;
 import io.partita.parser.syntax.TypeName;
 import io.partita.planner.bind.definition.TableDraft.Slot;
 import io.partita.planner.bind.expression.ExpressionBinder;
+import io.partita.planner.model.catalog.Sequence;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.TableTraits;
+import io.partita.planner.model.column.IdentityColumn;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.Scalar;
@@ -321,14 +323,19 @@ final class ColumnAlterations {
     }
 
     private void dropIdentity(Slot slot) {
-        if (slot.definition.byDefault() instanceof ColumnDefault.Identity identity) {
+        if (slot.definition.byDefault() instanceof ColumnDefault.Identity) {
             slot.definition = slot.definition.withDefault(null);
             draft.options.remove(TableTraits.AUTO_INCREMENT_TAG);
             if (draft.newSequence == null) {
-                draft.following.add(new Plan.DroppingSequence(identity.sequence(), true));
+                draft.following.add(new Plan.DroppingSequence(storedIdentity().sequence(), true));
             }
             draft.newSequence = null;
         }
+    }
+
+    /** The identity column that the table has before the statement. */
+    private IdentityColumn storedIdentity() {
+        return IdentityColumn.of(draft.before.definition());
     }
 
     private Optional<Slot> identity() {
@@ -340,15 +347,19 @@ final class ColumnAlterations {
     /** Sets the next number of a column, or without one that of the identity column. */
     void restart(Optional<Identifier> column, long next, Position position) {
         Slot slot = column.map(draft::existing).or(this::identity).orElse(null);
-        if (slot == null || !(slot.definition.byDefault() instanceof ColumnDefault.Identity identity)) {
+        if (slot == null || !(slot.definition.byDefault() instanceof ColumnDefault.Identity)) {
             throw Refusal.invalid(
                     "only an identity column has a next number; for a sequence, write ALTER SEQUENCE .. RESTART WITH",
                     position);
         } else if (draft.newSequence != null) {
             draft.newSequence = draft.newSequence.at(next, false);
         } else {
+            Sequence ofRange = Sequence.ofRange(storedIdentity());
+            if (ofRange != null) {
+                draft.following.add(new Plan.CreatingSequence(ofRange, true));
+            }
             draft.following.add(new Plan.ChangingSequence(
-                    identity.sequence(), false, Statement.Numbering.restarting(Optional.of(next), position)));
+                    storedIdentity().sequence(), false, Statement.Numbering.restarting(Optional.of(next), position)));
         }
     }
 

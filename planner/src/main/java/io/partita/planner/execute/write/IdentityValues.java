@@ -40,15 +40,14 @@ public final class IdentityValues implements RowDefaults.Numbering {
 
     @Override
     public long next(IdentityColumn column) {
-        IdentityColumn.Range range = column.range();
+
         try {
             return column.check(next(column.sequence()));
         } catch (QueryException failure) {
-            if (failure.code() != QueryErrorCode.UNKNOWN_TABLE || range == null || range.number() == 0) {
+            if (failure.code() != QueryErrorCode.UNKNOWN_TABLE) {
                 throw failure;
             }
-            sequences.create(new Sequence(column.sequence(), range.first() + 1, 1, 0));
-            return column.check(next(column.sequence()));
+            return column.check(next(sequences.of(column)));
         }
     }
 

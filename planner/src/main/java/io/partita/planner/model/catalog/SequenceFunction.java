@@ -5,6 +5,7 @@ import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
+import io.partita.planner.model.column.IdentityColumn;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
@@ -124,8 +125,8 @@ public record SequenceFunction(Kind kind, SqlCatalog catalog) implements ScalarF
                 .findFirst()
                 .map(Column::byDefault)
                 .orElse(null);
-        if (byDefault instanceof ColumnDefault.Identity identity) {
-            return AttributeValue.of(identity.sequence());
+        if (byDefault instanceof ColumnDefault.Identity) {
+            return AttributeValue.of(catalog.sequences().of(IdentityColumn.of(found.definition())));
         }
         return found.rules().sequences().stream()
                 .filter(name -> byDefault != null

@@ -1,6 +1,7 @@
 package io.partita.shell.backup;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.backup.DriverTables;
 import io.partita.engine.api.backup.SourceTable;
 import io.partita.engine.api.capacity.CapacityChange;
 import io.partita.engine.api.error.ErrorCode;
@@ -45,7 +46,7 @@ public final class DatabaseRestore {
     /**
      * Restores the tables.
      *
-     * @return the highest number in each identity column, by the name of its sequence
+     * @return the highest number in each identity column, by the name of its sequence; none if the sequences are among the tables
      * @throws StoreException RESOURCE_IN_USE if one of them exists; CORRUPTION with the name of a file
      */
     public Map<String, Long> run(List<Restorable> tables) {
@@ -65,6 +66,7 @@ public final class DatabaseRestore {
                             ErrorCode.RESOURCE_IN_USE,
                             "The database has a table " + name + " already; restore into an empty one");
                 });
+        boolean hasSequences = tables.stream().anyMatch(table -> DriverTables.DEFINITIONS.contains(table.name()));
         dropFilled();
         try {
             for (int i = 0; i < tables.size(); i++) {
@@ -80,12 +82,14 @@ public final class DatabaseRestore {
             store.updateTable(new TableUpdate.Alter(
                     filled.name(),
                     tables.get(i).name(),
-                    filled.definition().schema(),
+                    hasSequences
+                            ? filled.definition().schema()
+                            : filled.definition().schema().withoutIdentityRanges(),
                     null,
                     filled.schemaStatus().version()));
         }
         tables.forEach(table -> switchOn(table.name(), table.table()));
-        return highest;
+        return hasSequences ? Map.of() : highest;
     }
 
     private void dropFilled() {

@@ -2,6 +2,7 @@ package io.partita.shell.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.StoreLocation;
@@ -110,6 +111,41 @@ class GlobalTablesOverHttpTest {
         run(eu, "ALTER TABLE notes DROP REPLICA 'us'");
         Eventually.holds(() -> assertThat(run(us, "SHOW TABLES")).doesNotContain("notes"));
         assertThat(run(eu, "INSERT INTO notes (n) VALUES (7) RETURNING id")).containsExactly("100000003");
+    }
+
+    @Test
+    void aLaterRegionMaintainsItsSequenceAndARestoredCopyGoesOnAboveAll() throws Exception {
+        run(us, "CREATE TABLE events (id SERIAL PRIMARY KEY, n INT)", "ALTER TABLE events ADD REPLICA 'eu'");
+        assertThat(run(
+                        eu,
+                        "ALTER TABLE events ALTER COLUMN id RESTART WITH 100000050",
+                        "INSERT INTO events (n) VALUES (1) RETURNING id"))
+                .containsExactly("100000050");
+        assertThat(run(
+                        eu,
+                        "SELECT SETVAL(pg_get_serial_sequence('events', 'id'), 100000060)",
+                        "INSERT INTO events (n) VALUES (2) RETURNING id"))
+                .containsExactly("100000061");
+        assertThat(run(
+                        eu,
+                        "BACKUP TABLE events AS 'one'",
+                        "RESTORE TABLE events AS copied",
+                        "INSERT INTO copied (n) VALUES (3) RETURNING id"))
+                .containsExactly("100000062");
+    }
+
+    @Test
+    void anIndexedColumnChangesItsTypeInBothRegions() throws Exception {
+        run(
+                us,
+                "CREATE TABLE codes (id INT PRIMARY KEY, code INT)",
+                "CREATE INDEX by_code ON codes (code)",
+                "INSERT INTO codes VALUES (1, 7)",
+                "ALTER TABLE codes ADD REPLICA 'eu'",
+                "ALTER TABLE codes ALTER COLUMN code TYPE TEXT");
+        Eventually.holds(
+                () -> assertThat(assertDoesNotThrow(() -> run(eu, "SELECT id FROM codes.by_code WHERE code = '7'")))
+                        .containsExactly("1"));
     }
 
     @Test

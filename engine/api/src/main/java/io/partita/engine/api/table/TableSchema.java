@@ -30,6 +30,9 @@ public record TableSchema(
     /** The option that says which range of numbers the identity column of a global table has in this region. */
     public static final String IDENTITY_RANGE = "partita.identity_range";
 
+    /** The option with the highest range that any region has had. */
+    public static final String LAST_IDENTITY_RANGE = "partita.last_identity_range";
+
     private static final Pattern NEXT_VALUE = Pattern.compile("(?i)\\bNEXTVAL\\s*\\(|\\bNEXT VALUE FOR\\b");
 
     /** That of a table which the protocol has made. */
@@ -109,5 +112,17 @@ public record TableSchema(
                 .map(ColumnDefinition::byDefault)
                 .anyMatch(byDefault -> byDefault != null
                         && NEXT_VALUE.matcher(byDefault.clause()).find());
+    }
+
+    public boolean hasIdentity() {
+        return columns.stream().anyMatch(column -> column.byDefault() instanceof ColumnDefault.Identity);
+    }
+
+    /** Without the options that differ between the regions of a global table. */
+    public TableSchema withoutIdentityRanges() {
+        Map<String, String> others = new HashMap<>(options);
+        others.remove(IDENTITY_RANGE);
+        others.remove(LAST_IDENTITY_RANGE);
+        return withOptions(others);
     }
 }

@@ -1,6 +1,7 @@
 package io.partita.engine.partitions.routing;
 
 import io.partita.engine.api.Pending;
+import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Path;
@@ -30,11 +31,15 @@ import io.partita.engine.partitions.replicaset.ReplicaSets;
 import io.partita.engine.storage.key.KeyEncoding;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -130,19 +135,44 @@ public final class ItemStates {
      */
     public int merge(Table table, List<ItemState> states) {
         states.forEach(state -> check(table, state));
+        Set<ItemState> open = new LinkedHashSet<>(states);
+        AtomicInteger lost = new AtomicInteger();
         return tables.following(() -> {
-            List<Pending<Result>> proposals = new ArrayList<>();
-            bySet(table, states, ItemState::key)
-                    .forEach((id, ofSet) -> proposals.addAll(sets.set(id)
-                            .propose(ofSet.stream()
-                                    .<Command>map(state -> new ItemCommand.MergeItem(
-                                            table.items().keyOf(state.key()), state.item(), state.origin()))
-                                    .toList())));
-            return (int) proposals.stream()
-                    .map(Pending::get)
-                    .filter(Result.Outdated.class::isInstance)
-                    .count();
+            StoreException again = null;
+            for (Map.Entry<ItemState, Pending<Result>> proposal :
+                    propose(table, List.copyOf(open)).entrySet()) {
+                try {
+                    lost.addAndGet(proposal.getValue().get() instanceof Result.Outdated ? 1 : 0);
+                    open.remove(proposal.getKey());
+                } catch (StoreException failure) {
+                    // A transaction holds an item only briefly, so only that item is tried again.
+                    again = failure.code() == ErrorCode.TRANSACTION_CONFLICT
+                            ? new StoreException(ErrorCode.GUARDED, String.valueOf(failure.getMessage()), failure)
+                            : failure;
+                    if (!Tables.isFollowed(again)) {
+                        throw failure;
+                    }
+                }
+            }
+            if (again != null) {
+                throw again;
+            }
+            return lost.get();
         });
+    }
+
+    private Map<ItemState, Pending<Result>> propose(Table table, List<ItemState> states) {
+        Map<ItemState, Pending<Result>> proposals = new LinkedHashMap<>();
+        bySet(table, states, ItemState::key).forEach((id, ofSet) -> {
+            Iterator<ItemState> each = ofSet.iterator();
+            sets.set(id)
+                    .propose(ofSet.stream()
+                            .<Command>map(state -> new ItemCommand.MergeItem(
+                                    table.items().keyOf(state.key()), state.item(), state.origin()))
+                            .toList())
+                    .forEach(proposal -> proposals.put(each.next(), proposal));
+        });
+        return proposals;
     }
 
     /** The keys of indexes are not checked, because the other region may lack an index as yet. */

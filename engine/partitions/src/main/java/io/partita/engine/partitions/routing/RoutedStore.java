@@ -198,6 +198,11 @@ public final class RoutedStore implements ItemStore {
         return tables.create(definition);
     }
 
+    /** Adds a global index, and does not wait until it is filled. */
+    public void beginIndex(TableUpdate.AddIndex add) {
+        tables.beginIndex(add);
+    }
+
     /** Creates the replica of a table in another region. */
     public void createReplica(TableDefinition definition, Replication replication) {
         TableDescription unused = tables.create(definition, replication);

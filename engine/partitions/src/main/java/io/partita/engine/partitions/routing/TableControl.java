@@ -335,16 +335,19 @@ public final class TableControl {
     }
 
     private void addIndex(TableUpdate.AddIndex add) {
-        check(add);
-        changes.make(new CatalogCommand.CreateIndex(add.table(), add.index(), changes.placement()));
+        beginIndex(add);
         CatalogChanges.afterChange(() -> {
-            reconfigure(
-                    add.table(),
-                    table -> CapacityRules.withIndex(
-                            table.definition(), add.index().name(), add.capacity()));
             changes.awaitFilled(add.table(), add.index().name());
             return add;
         });
+    }
+
+    void beginIndex(TableUpdate.AddIndex add) {
+        check(add);
+        changes.make(new CatalogCommand.CreateIndex(add.table(), add.index(), changes.placement()));
+        CatalogChanges.afterChange(() -> reconfigure(
+                add.table(),
+                table -> CapacityRules.withIndex(table.definition(), add.index().name(), add.capacity())));
     }
 
     private void check(TableUpdate.AddIndex add) {

@@ -77,7 +77,7 @@ final class CatalogPlaceTest {
             other[0] = (byte) space.code();
             assertThat(catalog.place(other) != null)
                     .as(space.name())
-                    .isEqualTo(space == Space.ITEMS || space == Space.COLLECTIONS);
+                    .isEqualTo(space == Space.ITEMS || space == Space.COLLECTIONS || space == Space.ORIGINS);
         }
         byte[] unknown = key.clone();
         unknown[4] ^= 0x40;

@@ -1,11 +1,14 @@
 package io.partita.engine.regions.definition;
 
-import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.routing.RoutedStore;
 import io.partita.engine.storage.item.ByteWriter;
 import io.partita.engine.storage.item.ValueEncoding;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,12 +22,12 @@ import org.jspecify.annotations.Nullable;
  * the definition, and what another region has changed goes into the table. For one thread.
  */
 public final class DefinitionSync {
-    private final ItemStore store;
+    private final RoutedStore store;
     private final GlobalTables records;
     private final LocalReplicas replicas;
     private final String here;
 
-    public DefinitionSync(ItemStore store, GlobalTables records, LocalReplicas replicas, String here) {
+    public DefinitionSync(RoutedStore store, GlobalTables records, LocalReplicas replicas, String here) {
         this.store = store;
         this.records = records;
         this.replicas = replicas;
@@ -53,17 +56,46 @@ public final class DefinitionSync {
             Table table = settled(now);
             return table == null ? now : expecting(withLocalChanges(now, table, here), SharedParts.of(table));
         });
-        for (String part : global.seen().keySet()) {
-            Table table = global.seen().get(part).size() > 1 ? settled(global) : null;
-            if (table != null
-                    && global.seen()
-                            .get(part)
-                            .contains(digest(SharedParts.of(table).get(part)))
-                    && !Objects.equals(
-                            SharedParts.of(table).get(part), global.shared().value(part))) {
-                SharedParts.updates(table, part, global.shared().value(part)).forEach(store::updateTable);
-                GlobalTable unused = records.change(name, id, now -> applied(now, global.shared(), List.of(part)));
+        // An index goes before the columns change, and comes afterwards. A part that fails keeps no other waiting.
+        List<String> indexes =
+                global.seen().keySet().stream().filter(SharedParts::isIndex).toList();
+        List<Runnable> steps = new ArrayList<>();
+        indexes.forEach(part -> steps.add(() -> give(global, part, null)));
+        global.seen().keySet().stream()
+                .sorted(Comparator.comparing(SharedParts::isIndex))
+                .forEach(part ->
+                        steps.add(() -> give(global, part, global.shared().value(part))));
+        StoreException first = null;
+        for (Runnable step : steps) {
+            try {
+                step.run();
+            } catch (StoreException failure) {
+                first = first == null ? failure : first;
             }
+        }
+        if (first != null) {
+            throw first;
+        }
+    }
+
+    /** Gives a part of the table a value, unless it has the wanted one, or a client has changed it meanwhile. */
+    private void give(GlobalTable global, String part, @Nullable AttributeValue value) {
+        AttributeValue wanted = global.shared().value(part);
+        Table table = global.seen().get(part).size() > 1 ? settled(global) : null;
+        AttributeValue actual = table == null ? null : SharedParts.of(table).get(part);
+        if (table == null || !global.seen().get(part).contains(digest(actual)) || Objects.equals(actual, wanted)) {
+            return;
+        }
+        for (TableUpdate update : SharedParts.updates(table, part, value)) {
+            if (update instanceof TableUpdate.AddIndex add) {
+                store.beginIndex(add);
+            } else {
+                store.updateTable(update);
+            }
+        }
+        if (Objects.equals(value, wanted)) {
+            GlobalTable unused =
+                    records.change(global.name(), global.id(), now -> applied(now, global.shared(), List.of(part)));
         }
     }
 

@@ -1,6 +1,5 @@
 package io.partita.engine.regions.definition;
 
-import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
 import java.util.HashMap;
@@ -11,7 +10,6 @@ import java.util.Map;
  * stay when the table is no longer global, because its rows keep the numbers of the other regions.
  */
 final class IdentityRanges {
-    private static final String LAST = "partita.last_identity_range";
 
     private IdentityRanges() {}
 
@@ -20,7 +18,7 @@ final class IdentityRanges {
     }
 
     static long last(TableDefinition table) {
-        return number(table, LAST);
+        return number(table, TableSchema.LAST_IDENTITY_RANGE);
     }
 
     private static long number(TableDefinition table, String option) {
@@ -28,18 +26,12 @@ final class IdentityRanges {
         return text.matches("[0-9]{1,9}") ? Long.parseLong(text) : 0;
     }
 
-    static TableSchema without(TableSchema schema) {
-        Map<String, String> options = new HashMap<>(schema.options());
-        options.remove(TableSchema.IDENTITY_RANGE);
-        options.remove(LAST);
-        return schema.withOptions(options);
-    }
-
     static TableSchema with(TableSchema schema, long own, long last) {
-        Map<String, String> options = new HashMap<>(without(schema).options());
-        if (schema.columns().stream().anyMatch(column -> column.byDefault() instanceof ColumnDefault.Identity)) {
+        Map<String, String> options =
+                new HashMap<>(schema.withoutIdentityRanges().options());
+        if (schema.hasIdentity()) {
             options.put(TableSchema.IDENTITY_RANGE, Long.toString(own));
-            options.put(LAST, Long.toString(last));
+            options.put(TableSchema.LAST_IDENTITY_RANGE, Long.toString(last));
         }
         return schema.withOptions(options);
     }

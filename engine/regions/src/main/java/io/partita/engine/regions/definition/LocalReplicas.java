@@ -1,5 +1,6 @@
 package io.partita.engine.regions.definition;
 
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.table.Replication;
 import io.partita.engine.api.table.SchemaAttempts;
 import io.partita.engine.api.table.TableDefinition;
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * notices one that a client has dropped. Every step can be repeated. Safe for any number of threads, on any node.
  */
 public final class LocalReplicas {
+    private static final System.Logger LOG = System.getLogger(LocalReplicas.class.getName());
+
     private final EngineParts engine;
     private final RoutedStore store;
     private final GlobalTables records;
@@ -69,6 +72,7 @@ public final class LocalReplicas {
             long own = IdentityRanges.own(table.definition());
             SharedDefinition shared = SharedDefinition.EMPTY
                     .with(SharedParts.BASE, SharedParts.base(table), here)
+                    .with(SharedParts.held(here), AttributeValue.of(own), here)
                     .withMember(here, own, here)
                     .withMember(
                             table.replication().others().keySet().iterator().next(),
@@ -76,6 +80,15 @@ public final class LocalReplicas {
                             here);
             return DefinitionSync.withLocalChanges(global.with(shared, here).holding(own), table, here);
         });
+    }
+
+    /** The record with the billing and the units that the table has now, for the next region that joins. */
+    public GlobalTable offered(Table table) {
+        return records.change(
+                table.name(),
+                record(table).id(),
+                global ->
+                        global.with(global.shared().withValue(SharedParts.BASE, SharedParts.base(table), here), here));
     }
 
     /** Does what the members of a table ask for here, and returns the replica if there is one afterwards. */
@@ -100,11 +113,18 @@ public final class LocalReplicas {
             return;
         } else if (global.held() == number || global.shared().members().size() == 1) {
             leave(global);
+        } else if (hasLostNumbers(global, number)) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "This region has lost table {0} with the sequence of its identity column, and leaves it; run ALTER TABLE {0} ADD REPLICA ''{1}'' in another region",
+                    global.name(),
+                    here);
+            leave(global);
         } else {
             GlobalTable wanted = records.change(
                     global.name(),
                     global.id(),
-                    now -> DefinitionSync.expecting(now.withSeen(new TreeMap<>()), Map.of()));
+                    now -> DefinitionSync.expecting(announcing(now, number).withSeen(new TreeMap<>()), Map.of()));
             store.createReplica(SharedParts.table(wanted, number), replication(global, Replication.NONE));
             List<String> created = wanted.seen().keySet().stream()
                     .filter(part -> !part.equals(SharedParts.EXPIRY))
@@ -114,6 +134,17 @@ public final class LocalReplicas {
                     global.id(),
                     now -> DefinitionSync.applied(now, wanted.shared(), created).holding(number));
         }
+    }
+
+    private GlobalTable announcing(GlobalTable global, long number) {
+        return global.with(global.shared().withValue(SharedParts.held(here), AttributeValue.of(number), here), here);
+    }
+
+    /** Whether the others know of a table here that the record knows nothing of, and whose range would begin again. */
+    private boolean hasLostNumbers(GlobalTable global, long number) {
+        return global.seen().isEmpty()
+                && AttributeValue.of(number).equals(global.shared().value(SharedParts.held(here)))
+                && SharedParts.table(global, number).schema().hasIdentity();
     }
 
     private void hold(GlobalTable global, long number) {

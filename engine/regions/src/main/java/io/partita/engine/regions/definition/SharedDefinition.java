@@ -49,6 +49,11 @@ public record SharedDefinition(SortedMap<String, Part> parts) {
         return new SharedDefinition(next);
     }
 
+    /** The same, but unchanged if the part has this value. */
+    SharedDefinition withValue(String name, AttributeValue value, String author) {
+        return value.equals(value(name)) ? this : with(name, value, author);
+    }
+
     public SharedDefinition merged(SharedDefinition other) {
         SortedMap<String, Part> next = new TreeMap<>(parts);
         other.parts.forEach((name, part) -> next.merge(name, part, BinaryOperator.maxBy(Part.ORDER)));

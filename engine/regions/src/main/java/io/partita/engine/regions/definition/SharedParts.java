@@ -33,6 +33,11 @@ final class SharedParts {
 
     private SharedParts() {}
 
+    /** The part with the number under which a region has got its table. It tells a region that it has lost its data. */
+    static String held(String region) {
+        return "held/" + region;
+    }
+
     static AttributeValue base(Table table) {
         TableSettings.Throughput units = table.definition().settings().throughput();
         return AttributeValue.of(DefinitionEncoding.encode(TableDefinition.of(table.name(), table.key())
@@ -47,9 +52,7 @@ final class SharedParts {
     /** The parts that can change. */
     static SortedMap<String, AttributeValue> of(Table table) {
         SortedMap<String, AttributeValue> parts = new TreeMap<>();
-        parts.put(
-                SCHEMA,
-                SchemaEncoding.encode(IdentityRanges.without(table.definition().schema())));
+        parts.put(SCHEMA, SchemaEncoding.encode(table.definition().schema().withoutIdentityRanges()));
         if (table.timeToLive().attribute() != null) {
             parts.put(EXPIRY, AttributeValue.of(table.timeToLive().attribute()));
         }
@@ -62,7 +65,11 @@ final class SharedParts {
     }
 
     static boolean canChange(String name) {
-        return name.equals(SCHEMA) || name.equals(EXPIRY) || name.startsWith(INDEX);
+        return name.equals(SCHEMA) || name.equals(EXPIRY) || isIndex(name);
+    }
+
+    static boolean isIndex(String name) {
+        return name.startsWith(INDEX);
     }
 
     /** The table of a new replica, without its expiry. */
@@ -71,7 +78,7 @@ final class SharedParts {
         TableDefinition base = DefinitionEncoding.decodeTable(item(shared.value(BASE)));
         List<IndexDefinition> indexes = new ArrayList<>(base.indexes());
         shared.parts().forEach((name, part) -> {
-            if (name.startsWith(INDEX) && part.value() != null) {
+            if (isIndex(name) && part.value() != null) {
                 indexes.add(DefinitionEncoding.decodeIndex(item(part.value())));
             }
         });

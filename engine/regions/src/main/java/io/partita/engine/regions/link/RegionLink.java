@@ -145,6 +145,8 @@ public final class RegionLink {
 
     /** The copy has every change up to a time, and the stream has those after it. */
     private void beginCopy(Table table) {
+        // After the copy, the catalog says whose changes this region has to pass on.
+        parts.replicas().follow(table.name(), table.replication().id());
         parts.replicas().settle(table);
         ChangedKeys after =
                 new ChangedKeys(parts.store().streams(), table, new StreamPosition(closedTime(table), List.of(), ""));

@@ -21,8 +21,10 @@ import io.partita.engine.remote.error.ServiceErrors;
 import io.partita.engine.remote.probe.EndpointProbe;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -270,17 +272,28 @@ public final class RemoteTableControl {
         return changed(update.table());
     }
 
-    /** @param wanted the status to wait for; null until the replica is gone */
     private void changeReplica(String table, String region, @Nullable Status wanted, ReplicationGroupUpdate update) {
         send(UpdateTableRequest.builder()
                 .tableName(table)
                 .replicaUpdates(update)
                 .build());
-        awaitThat(
-                table,
-                now -> now != null
-                        && now.status() == Status.ACTIVE
-                        && now.definition().settings().replication().others().get(region) == wanted);
+        Set<Status> seen = EnumSet.noneOf(Status.class);
+        awaitThat(table, now -> {
+            Status status = now == null
+                    ? null
+                    : now.definition().settings().replication().others().get(region);
+            if (status != null) {
+                seen.add(status);
+            }
+            return now == null
+                    || (status == null && wanted != null && !seen.isEmpty())
+                    || (now.status() == Status.ACTIVE && status == wanted);
+        });
+        if (wanted != null && !seen.contains(wanted)) {
+            throw new StoreException(
+                    ErrorCode.RESOURCE_NOT_FOUND,
+                    "The replica of table " + table + " in region " + region + " was dropped before it was complete");
+        }
     }
 
     private void addIndex(TableUpdate.AddIndex add) {

@@ -35,7 +35,12 @@ final class ReplicaUpdates {
 
     static final Member<List<Parameters>> UPDATES = Member.of(
             "ReplicaUpdates",
-            ListShape.of(Structure.element("ReplicationGroupUpdate", CREATE, DELETE, Member.unsupported("Update"))));
+            ListShape.of(Structure.element(
+                    "ReplicationGroupUpdate",
+                    CREATE,
+                    DELETE,
+                    Member.unsupported("Update"),
+                    Member.unsupported("Disassociate"))));
     static final Member<String> CONSISTENCY = Member.of("MultiRegionConsistency", Shapes.TEXT);
 
     private ReplicaUpdates() {}

@@ -91,6 +91,12 @@ final class UpdateTable implements Operation {
                     .require(
                             ofReplica instanceof TableUpdate.AddReplica ? "CreateTableReplica" : "DeleteTableReplica",
                             resources.table(table));
+            if (ofReplica instanceof TableUpdate.AddReplica
+                    && !call.isOfDriver()
+                    && store.describeTable(table).definition().schema().hasIdentity()) {
+                throw ServiceException.validation("Table " + table
+                        + " has an identity column, whose sequence only SQL can check; use ALTER TABLE .. ADD REPLICA");
+            }
             return writer.answer("TableDescription", states.update(table, () -> store.updateTable(ofReplica)));
         }
         check(request, indexUpdates);
