@@ -30,7 +30,7 @@ INSERT INTO shop (pk, sk, entity, name, quantity, amount, parent, day) VALUES
 -- An order with its customer and its lines
 SELECT entity, name, amount FROM shop WHERE pk = 'ORDER#1001';
 -- Orders of a customer, latest first
-SELECT pk, day, amount FROM shop WHERE parent = 'CUSTOMER#ada' ORDER BY day DESC;
+SELECT pk, day, amount FROM shop.by_parent WHERE parent = 'CUSTOMER#ada' ORDER BY day DESC;
 -- Sales of a product in a month
 SELECT pk, quantity FROM shop WHERE parent = 'PRODUCT#tea' AND begins_with(day, '2026-02');
 -- One customer
