@@ -1,0 +1,19 @@
+package io.partita.examples.patterns;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** The manual's page, whose tables are the expected access paths, units and results. */
+final class PatternsPage {
+    private PatternsPage() {}
+
+    static void assertShows(CostSheet sheet) throws IOException {
+        String page = Files.readString(Path.of("../docs/patterns.md")).replace("\r", "");
+        assertThat(page.contains(sheet.toString()))
+                .as("docs/patterns.md has the table%n%s", sheet)
+                .isTrue();
+    }
+}
