@@ -37,6 +37,7 @@
     <module>tools-integration/liquibase</module>
     <module>tools-integration/spring</module>
     <module>jdbc-bundle</module>
+    <module>tools-integration/workbench</module>
     <module>tools-integration/shell</module>
     <module>examples</module>
     <module>tck-tests/fixtures</module>
@@ -71,6 +72,8 @@
     <h2.version>2.4.240</h2.version>
     <hikari.version>7.1.0</hikari.version>
     <ion.version>1.11.10</ion.version>
+    <codemirror.version>5.65.16</codemirror.version>
+    <selenium.version>4.53.0</selenium.version>
     <jackson.version>2.22.4</jackson.version>
     <japicmp.version>0.27.0</japicmp.version>
     <javassist.version>3.30.2-GA</javassist.version>
@@ -197,6 +200,11 @@
       <dependency>
         <groupId>io.partita</groupId>
         <artifactId>partita-engine-regions</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.partita</groupId>
+        <artifactId>partita-workbench</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -417,6 +425,16 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>codemirror</artifactId>
+        <version>${codemirror.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.seleniumhq.selenium</groupId>
+        <artifactId>selenium-chrome-driver</artifactId>
+        <version>${selenium.version}</version>
       </dependency>
       <dependency>
         <groupId>de.siegmar</groupId>
@@ -710,6 +728,12 @@
         <module>tools-integration/spark</module>
         <module>examples/frameworks</module>
         <module>examples/spark</module>
+      </modules>
+    </profile>
+    <profile>
+      <id>browser</id>
+      <modules>
+        <module>tck-tests/workbench</module>
       </modules>
     </profile>
     <profile>

@@ -63,6 +63,10 @@ public final class QuickStart {
         output.println("Go on in the shell, on the same data:");
         output.println();
         output.println("   java -jar tools-integration/shell/target/partita.jar sql " + directory);
+        output.println();
+        output.println("Or browse it and design tables in the workbench:");
+        output.println();
+        output.println("   ./partita workbench " + directory);
         output.flush();
     }
 

@@ -94,7 +94,7 @@ final class DefinitionExecutor {
             if (column != null) {
                 catalog.sequences()
                         .change(
-                                catalog.sequences().of(column),
+                                column.sequenceIn(catalog.sequences()),
                                 sequence -> sequence.at(sequence.limits().first(), false));
             }
         }

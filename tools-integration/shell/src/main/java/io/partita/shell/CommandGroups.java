@@ -16,7 +16,7 @@ final class CommandGroups implements IHelpSectionRenderer {
     private record Group(String title, List<String> commands) {}
 
     private static final List<Group> GROUPS = List.of(
-            new Group("Query and change data:", List.of("sql")),
+            new Group("Query and change data:", List.of("sql", "workbench")),
             new Group("Import and export files:", List.of("import", "export")),
             new Group("React to changes:", List.of("trigger")),
             new Group("Back up and restore:", List.of("backup")),

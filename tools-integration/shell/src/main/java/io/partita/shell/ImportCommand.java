@@ -6,6 +6,7 @@ import io.partita.shell.source.ColumnType;
 import io.partita.shell.source.CsvOptions;
 import io.partita.shell.source.CsvRecords;
 import io.partita.shell.source.Destination;
+import io.partita.shell.source.ModelFile;
 import io.partita.shell.source.RecordSource;
 import io.partita.shell.source.Records;
 import io.partita.shell.source.SourceFile;
@@ -141,7 +142,16 @@ final class ImportCommand implements Callable<Integer> {
             Optional<TableKey> found = TableKey.of(connection, table);
             TableKey tableKey = tableKey(found, newTable);
             try (SourceFile source = SourceFile.open(file, System.in);
-                    KeySample records = new KeySample(records(source, tableKey, given))) {
+                    RecordSource all = records(source, tableKey, given);
+                    KeySample records = new KeySample(all)) {
+                if (found.isEmpty() && key == null && all instanceof ModelFile model) {
+                    newTable = new NewTable(
+                            table,
+                            model.key().entrySet().stream()
+                                    .map(column -> new NewTable.KeyColumn(column.getKey(), column.getValue()))
+                                    .toList());
+                    tableKey = newTable.key();
+                }
                 if (found.isEmpty() && newTable != null) {
                     newTable.withTypes(given::type).withTypes(records::choose).create(connection, records);
                 } else {

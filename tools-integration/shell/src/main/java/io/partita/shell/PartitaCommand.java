@@ -27,6 +27,7 @@ import picocli.CommandLine.Spec;
         commandListHeading = "",
         subcommands = {
             SqlCommand.class,
+            WorkbenchCommand.class,
             ImportCommand.class,
             ExportCommand.class,
             TriggerCommand.class,

@@ -132,6 +132,15 @@ class EverydayFilesTest {
         assertThat(select("id")).isEqualTo("1");
     }
 
+    @Test
+    void readsTheItemsOfAModelAndOfItsFacets() throws IOException {
+        load(
+                "{'ModelName':'Shop','DataModel':[{'TableName':'users'},{'TableName':'orders','TableData':[{'id':{'S':'a'}}],"
+                        + "'TableFacets':[{'TableData':[{'id':{'S':'a'}},{'id':{'S':'b'}}]}]}]}",
+                0);
+        assertThat(select("COUNT(*)")).isEqualTo("2");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             {'users':[$U],'carts':[$O]}                            | users and carts

@@ -354,7 +354,7 @@ final class ColumnAlterations {
         } else if (draft.newSequence != null) {
             draft.newSequence = draft.newSequence.at(next, false);
         } else {
-            Sequence ofRange = Sequence.ofRange(storedIdentity());
+            Sequence ofRange = storedIdentity().sequenceOfRange();
             if (ofRange != null) {
                 draft.following.add(new Plan.CreatingSequence(ofRange, true));
             }

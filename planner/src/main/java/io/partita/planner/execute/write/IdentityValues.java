@@ -47,7 +47,7 @@ public final class IdentityValues implements RowDefaults.Numbering {
             if (failure.code() != QueryErrorCode.UNKNOWN_TABLE) {
                 throw failure;
             }
-            return column.check(next(sequences.of(column)));
+            return column.check(next(column.sequenceIn(sequences)));
         }
     }
 

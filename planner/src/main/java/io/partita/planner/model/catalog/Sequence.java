@@ -1,12 +1,10 @@
 package io.partita.planner.model.catalog;
 
 import io.partita.parser.syntax.Statement;
-import io.partita.planner.model.column.IdentityColumn;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import java.math.BigInteger;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The numbers {@code start}, {@code start + increment} and so on.
@@ -30,12 +28,6 @@ public record Sequence(String name, long start, long increment, long taken, Limi
     /** A sequence that is only bound by BIGINT. */
     public Sequence(String name, long start, long increment, long taken) {
         this(name, start, increment, taken, new Limits(start, Long.MIN_VALUE, Long.MAX_VALUE, false));
-    }
-
-    /** The sequence of a column in a region that has joined later, before its first use; null for any other column. */
-    public static @Nullable Sequence ofRange(IdentityColumn column) {
-        IdentityColumn.Range range = column.range();
-        return range == null || range.number() == 0 ? null : new Sequence(column.sequence(), range.first() + 1, 1, 0);
     }
 
     /**

@@ -126,7 +126,7 @@ public record SequenceFunction(Kind kind, SqlCatalog catalog) implements ScalarF
                 .map(Column::byDefault)
                 .orElse(null);
         if (byDefault instanceof ColumnDefault.Identity) {
-            return AttributeValue.of(catalog.sequences().of(IdentityColumn.of(found.definition())));
+            return AttributeValue.of(IdentityColumn.of(found.definition()).sequenceIn(catalog.sequences()));
         }
         return found.rules().sequences().stream()
                 .filter(name -> byDefault != null

@@ -22,7 +22,6 @@ import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDefinition;
-import io.partita.planner.model.column.IdentityColumn;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import java.math.BigInteger;
@@ -89,15 +88,6 @@ public final class Sequences {
             sequence = wanted.named(wanted.name() + suffix);
         }
         return sequence.name();
-    }
-
-    /** The name of the sequence of a column. In a region that has joined later, it creates the sequence if that is missing. */
-    public String of(IdentityColumn column) {
-        Sequence first = Sequence.ofRange(column);
-        if (first != null) {
-            create(first);
-        }
-        return column.sequence();
     }
 
     private static Map<String, AttributeValue> attributes(Sequence sequence) {

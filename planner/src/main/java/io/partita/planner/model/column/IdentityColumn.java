@@ -4,6 +4,8 @@ import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
+import io.partita.planner.model.catalog.Sequence;
+import io.partita.planner.model.catalog.Sequences;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -82,6 +84,20 @@ public record IdentityColumn(
     /** The name of its sequence. In a region that has joined later, the first insert creates that. */
     public String sequence() {
         return range == null || range.number() == 0 ? identity.sequence() : identity.sequence() + "@" + range.number();
+    }
+
+    /** Its sequence in a region that has joined later, before the first use; null anywhere else. */
+    public @Nullable Sequence sequenceOfRange() {
+        return range == null || range.number() == 0 ? null : new Sequence(sequence(), range.first() + 1, 1, 0);
+    }
+
+    /** The name of its sequence, which it creates first if this region has yet to. */
+    public String sequenceIn(Sequences sequences) {
+        Sequence first = sequenceOfRange();
+        if (first != null) {
+            sequences.create(first);
+        }
+        return sequence();
     }
 
     boolean mayGive(long number) {

@@ -57,9 +57,7 @@ final class ForeignFormat {
     }
 
     private static @Nullable String advice(Map<String, Object> object) {
-        if (object.get("DataModel") instanceof List) {
-            return "this is a model of NoSQL Workbench; save the items of its first table with jq '.DataModel[0] | .TableData[]?, .TableFacets[]?.TableData[]?'";
-        } else if (object.containsKey("AWSTemplateFormatVersion") || hasResources(object)) {
+        if (object.containsKey("AWSTemplateFormatVersion") || hasResources(object)) {
             return TEMPLATE;
         } else if ("FeatureCollection".equals(object.get("type"))) {
             return "this is GeoJSON; save its features as records with jq '.features[] | del(.type, .properties) + .properties'";

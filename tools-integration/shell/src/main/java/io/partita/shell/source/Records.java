@@ -38,7 +38,9 @@ public final class Records {
         JsonOutline outline = JsonOutline.of(text);
         JsonLayout layout = JsonLayout.of(outline.first());
         JsonRecordMaker records = new JsonRecordMaker(csv.columns(), csv.types());
-        if (layout.hasTables()) {
+        if (ModelFile.isModel(outline.first())) {
+            return ModelFile.open(text, destination.table(), records);
+        } else if (layout.hasTables()) {
             return BatchFile.open(text, layout, destination.table(), records);
         }
         boolean isBare = layout.equals(JsonLayout.NO_ENVELOPE);

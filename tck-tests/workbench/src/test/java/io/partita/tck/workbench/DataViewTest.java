@@ -1,0 +1,140 @@
+package io.partita.tck.workbench;
+
+import static io.partita.tck.workbench.WorkbenchScene.MARKUP;
+import static io.partita.tck.workbench.WorkbenchScene.numbers;
+import static io.partita.tck.workbench.WorkbenchScene.quoted;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.partita.tck.fixtures.Eventually;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.openqa.selenium.Keys;
+
+/** Browsing, editing, moving and watching items. */
+final class DataViewTest {
+
+    private static final String DIGITS = "12345678901234567890123456789012345678";
+
+    @RegisterExtension
+    private final WorkbenchScene scene = new WorkbenchScene();
+
+    @Test
+    void aFilterShowsItsPathBeforeItRuns() throws Exception {
+        scene.open("Data").shows("This database has no tables");
+        scene.sql(
+                "CREATE TABLE orders (customer STRING PARTITION KEY, id NUMBER SORT KEY, state STRING, total NUMBER, GLOBAL INDEX by_state (state PARTITION KEY) PROJECTION KEYS_ONLY)",
+                "INSERT INTO orders (customer, id, state, total, address) SELECT CASE MOD(n, 3) WHEN 0 THEN 'ada' WHEN 1 THEN 'bob' ELSE 'cem' END, 1000 + n,"
+                        + " CASE MOD(n, 4) WHEN 0 THEN 'open' ELSE 'paid' END, 4.25 * (3 + MOD(7 * n, 23)), {'city': 'Lisbon', 'floor': MOD(n, 5)} FROM ("
+                        + numbers(2) + ") AS t");
+        Browser page = scene.open("Data")
+                .shows("Page 1 · 50 items")
+                .click("Next")
+                .shows("Page 2 · 50 items")
+                .click("Previous")
+                .shows("Page 1");
+        page.type("Value", "ada")
+                .shows("key query")
+                .press(Keys.ENTER)
+                .shows("34 items")
+                .photograph("data");
+        page.choose("Attribute", "total")
+                .shows("is no number")
+                .type("Value", "17")
+                .shows("scan", "CREATE GLOBAL INDEX by_total");
+        page.choose("Table or index", "Index by_state")
+                .type("Value", "open")
+                .shows("index query")
+                .click("Run")
+                .shows("25 items");
+        page.click("Edit").type("Value of total", "1").confirm("Save");
+        assertThat(scene.sql("SELECT address.city FROM orders WHERE total = 1")).isEqualTo("Lisbon");
+    }
+
+    /** {@code -Dworkbench.digits=6} takes a million rows. */
+    @Test
+    void theFirstPageCostsTheSameInALargeTable() throws Exception {
+        scene.sql(
+                "CREATE TABLE small (n INT PRIMARY KEY, filler TEXT)",
+                "INSERT INTO small SELECT n, REPEAT('x', 200) FROM (" + numbers(3) + ") AS t",
+                "CREATE TABLE vast (n INT PRIMARY KEY, filler TEXT)");
+        for (int part = 0; part < Math.pow(10, Integer.getInteger("workbench.digits", 4) - 4); part++) {
+            scene.sql("INSERT INTO vast SELECT " + part + " * 10000 + n, REPEAT('x', 200) FROM (" + numbers(4)
+                    + ") AS t");
+        }
+        Browser page = scene.open("Data").shows("Page 1");
+        String cost = page.texts(".stack .spread").get(0);
+        page.click("vast").shows("vast\nabout", cost);
+    }
+
+    @Test
+    void anEditKeepsTypesDigitsAndText() throws Exception {
+        scene.sql(
+                "CREATE TABLE things (id STRING PARTITION KEY)",
+                "INSERT INTO things VALUE {'id': " + quoted(MARKUP, '\'') + ", " + quoted(MARKUP, '\'')
+                        + ": 1, 'code': 5, '__proto__': 'a\r\nb'," + " 'deep': {'n': " + DIGITS
+                        + ", 'tags': <<'a'>>, 'list': [X'00ff', NULL, TRUE]}, 'large': '" + "x".repeat(399_000) + "'}");
+        Browser page = scene.open("Data")
+                .shows(MARKUP, DIGITS)
+                .click("Edit")
+                .type("Value of n", "1,5")
+                .click("Save")
+                .shows("is no number");
+        page.type("Value of n", "9" + DIGITS.substring(1))
+                .choose("Type of code", "map")
+                .choose("Type of code", "string");
+        page.confirm("Save").shows("9" + DIGITS.substring(1));
+        assertThat(scene.sql("SELECT [code, LENGTH(large), __proto__, deep.list, deep.tags IS LIST] FROM things"))
+                .isEqualTo("[\"5\",399000,\"a\\r\\nb\",[\"AP8=\",null,true],false]");
+        page.type("Value", MARKUP)
+                .shows("key lookup")
+                .click("Run")
+                .shows("1 item")
+                .click("Edit")
+                .confirm("Delete item")
+                .shows("No items");
+    }
+
+    @Test
+    void anItemThatHasChangedIsNotOverwritten() throws Exception {
+        scene.sql("CREATE TABLE notes (id INT GENERATED ALWAYS AS IDENTITY PRIMARY KEY, body TEXT, due DATE)");
+        Browser page = scene.open("Data")
+                .click("Add item")
+                .type("Value of body", "first")
+                .confirm("Save")
+                .shows("first")
+                .click("Edit")
+                .type("Value of body", "mine");
+        scene.sql("UPDATE notes SET due = '2030-01-01' WHERE id = 1");
+        page.click("Save").shows("Another client has changed").confirm("Cancel");
+        assertThat(scene.sql("SELECT body FROM notes")).isEqualTo("first");
+        page.click("Edit").type("Value of body", "mine").confirm("Save").shows("mine", "2030-01-01");
+    }
+
+    @Test
+    void filesGoInAndOut() throws Exception {
+        scene.sql("CREATE TABLE cities (id INT PRIMARY KEY, name TEXT)");
+        Browser page = scene.open("Data")
+                .shows("No items")
+                .upload(scene.file("in.csv", "\uFEFFid;name\r\n1;Köln\r\nx;wrong\r\n2;=1+1\r\n"))
+                .shows("2 items written, 1 line failed", "line 3", "Köln");
+        page.upload(scene.file("in.xml", "<?xml version='1.0'?>" + " ".repeat(3_000_000)))
+                .shows("this is XML");
+        page.click("Export").choose("Format", "CSV").confirm("Export");
+        assertThat(page.download("cities.csv")).content(UTF_8).contains("Köln", "'=1+1");
+    }
+
+    @Test
+    void changesShowAsTheyHappen() throws Exception {
+        scene.sql(
+                "CREATE TABLE events (id INT PRIMARY KEY, n INT) WITH (stream = 'new_and_old')",
+                "CREATE TABLE quiet (id INT PRIMARY KEY)",
+                "INSERT INTO events VALUES (1, 0)");
+        Browser page = scene.open("Data").click("Watch changes");
+        Eventually.holds(() -> {
+            scene.sql("UPDATE events SET n = n + 1 WHERE id = 1");
+            assertThat(page.texts("td")).contains("MODIFY");
+        });
+        page.click("quiet").shows("No items").click("Watch changes").shows("stream");
+    }
+}

@@ -1,0 +1,124 @@
+package io.partita.tck.workbench;
+
+import static io.partita.tck.workbench.WorkbenchScene.MARKUP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.openqa.selenium.Keys;
+
+/** Designing tables, and the files of models. */
+final class ModelViewTest {
+
+    private static final String AMAZON = """
+            {"ModelName": "Shop", "DataModel": [{"TableName": "shop",
+              "KeyAttributes": {"PartitionKey": {"AttributeName": "PK", "AttributeType": "S"}, "SortKey": {"AttributeName": "SK", "AttributeType": "N"}},
+              "GlobalSecondaryIndexes": [{"IndexName": "GSI-1", "KeyAttributes": {"PartitionKey": {"AttributeName": "a b", "AttributeType": "S"}},
+                "Projection": {"ProjectionType": "INCLUDE", "NonKeyAttributes": ["x"]}}],
+              "TableFacets": [{"TableData": [{"PK": {"S": "c#1"}, "SK": {"N": "1"}, "a b": {"S": "<b class=planted>"}, "x": {"SS": ["q"]}, "y": {"B": "AP8="}}]}]}]}
+            """;
+
+    @RegisterExtension
+    private final WorkbenchScene scene = new WorkbenchScene();
+
+    @Test
+    void everyModelOfTheExamplesIsASample() throws IOException {
+        Browser page = scene.open("Model");
+        try (Stream<Path> models = Files.list(Path.of("../../examples/patterns/models"))) {
+            for (Path model : models.sorted().toList()) {
+                String name = model.getFileName().toString().replace(".sql", "").replace('-', ' ');
+                List<String> lines = Files.readAllLines(model);
+                page.click(name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1))
+                        .shows(lines.get(1).substring(3));
+                assertThat(page.texts(".pattern .badge")).as(name).isNotEmpty();
+                assertThat(page.texts(".pattern .error")).as(name).isEmpty();
+            }
+        }
+        page.click("Overloaded index").shows("Overloaded index\nRename").photograph("model");
+    }
+
+    @Test
+    void thePlannerAdvisesAnIndexAndTheTablesAreCreated() throws Exception {
+        Browser page = scene.open("Model")
+                .click("Add table")
+                .type("Name", "people")
+                .type("Partition key", "id", Keys.ENTER)
+                .shows("id (partition key)");
+        page.click("Add item")
+                .type("Value of id", MARKUP)
+                .click("Add attribute")
+                .press("city", Keys.TAB, Keys.TAB, "Oslo")
+                .confirm("Save")
+                .shows(MARKUP, "Oslo");
+        page.click("Add access pattern")
+                .type("Name", "By city")
+                .type("Statement", "SELECT * FROM people WHERE city = 'Oslo'")
+                .confirm("Save")
+                .shows("scan");
+        page.click("Add this index")
+                .shows("index query")
+                .click("by_city")
+                .shows("city (partition key)")
+                .click("Plan and rows")
+                .shows("IndexQuery")
+                .confirm("Close");
+        assertThat(page.click("Save as migration").download("V1__untitled_model.sql"))
+                .content()
+                .contains("id STRING PARTITION KEY", "by_city")
+                .doesNotContain("INSERT");
+        assertThat(scene.sql("SHOW TABLES")).isEmpty();
+        page.click("Create tables")
+                .confirm("Create with sample items")
+                .shows("Created 1 table")
+                .click("Create tables")
+                .shows("Nothing was created");
+        assertThat(scene.sql("SELECT id FROM people.by_city WHERE city = 'Oslo'"))
+                .isEqualTo(MARKUP);
+        Path saved = page.click("Save as SQL").download("untitled_model.sql");
+        page.click("New model").lacks("By city").upload(saved).shows("By city", "index query", MARKUP);
+    }
+
+    @Test
+    void aModelOfAmazonsWorkbenchIsReadAndWritten() throws IOException {
+        Browser page = scene.open("Model")
+                .upload(scene.file("given.json", "\uFEFF" + AMAZON))
+                .shows("<b class=planted>", "<<'q'>>", "AP8=");
+        Path written = page.click("Save for NoSQL Workbench").download("shop.json");
+        page.click("New model")
+                .lacks("GSI-1")
+                .upload(written)
+                .shows("AP8=")
+                .click("GSI-1")
+                .shows("a b (partition key)", "<<'q'>>")
+                .lacks("AP8=");
+    }
+
+    @Test
+    void aBrokenFileLeavesTheModelAsItIs() throws IOException {
+        Browser page =
+                scene.open("Model").upload(scene.file("sound.json", AMAZON)).shows("GSI-1");
+        Map<String, String> causes = Map.of(
+                AMAZON.substring(0, 200),
+                "is no model of NoSQL Workbench",
+                "[]",
+                "no list DataModel",
+                AMAZON.replace("\"N\"}}", "\"X\"}}"),
+                "the SortKey of shop",
+                AMAZON.replace("\"1\"", "\"1}; DROP\""),
+                "is no number",
+                AMAZON.replace("{\"N\": \"1\"}", "1"),
+                "no value of DynamoDB JSON",
+                "CREATE TABEL t",
+                "does not load");
+        for (Map.Entry<String, String> cause : causes.entrySet()) {
+            page.upload(scene.file("broken.txt", cause.getKey())).shows(cause.getValue(), "GSI-1");
+        }
+    }
+}

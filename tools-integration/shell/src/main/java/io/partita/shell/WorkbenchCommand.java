@@ -1,0 +1,97 @@
+package io.partita.shell;
+
+import io.partita.shell.cluster.ClusterStatusSource;
+import io.partita.shell.session.DatabaseAddress;
+import io.partita.workbench.Workbench;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.BindException;
+import java.security.SecureRandom;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code partita workbench}: a page for a database, until the process ends. */
+@Command(
+        name = "workbench",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        customSynopsis = "partita workbench [DATABASE] [OPTIONS]",
+        description = "Serves a page to browse data, run SQL, design tables and watch a database.",
+        footer = {
+            "",
+            "Examples:",
+            "  partita workbench ./data",
+            "  partita workbench //10.0.0.1:8000 -P profile=shop --at 10.0.0.1:7100",
+            "",
+            "It listens on this machine only. Open the printed address: it has the token.",
+            "The page shows the nodes of a cluster only if --at is given.",
+            "",
+            "Exit codes: 1 failed, 2 wrong usage, 3 no connection."
+        })
+final class WorkbenchCommand implements Callable<Integer> {
+
+    @Spec
+    private CommandSpec specification;
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "DATABASE",
+            description = "The path of a directory, //HOST:PORT of a server, or a JDBC URL. Default: in memory.")
+    private String url = DatabaseOptions.DEFAULT_URL;
+
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            defaultValue = "8400",
+            description = "The port of the page; 0 takes a free one. Default: ${DEFAULT-VALUE}")
+    private int port;
+
+    @Mixin
+    private DatabaseOptions database;
+
+    @Mixin
+    private ClusterStatusSource nodes;
+
+    @Override
+    public Integer call() throws ConnectionFailedException, IOException, SQLException, InterruptedException {
+        if (port < 0 || port > 65_535) {
+            throw new ParameterException(specification.commandLine(), "--port must be from 0 to 65535, not " + port);
+        }
+        boolean hasNodes = specification.commandLine().getParseResult().hasMatchedOption("--at");
+        if (!hasNodes
+                && specification.commandLine().getParseResult().matchedOptions().stream()
+                        .anyMatch(option -> option.longestName().startsWith("--cluster"))) {
+            throw new ParameterException(specification.commandLine(), "the options of a cluster need --at");
+        }
+        DatabaseAddress written = database.address(url);
+        // The page has several connections, and a database in memory without a name has only one.
+        DatabaseAddress address = new DatabaseAddress(
+                written.url().replaceFirst("^(jdbc:partita:mem:)(?=$|\\?)", "$1workbench"), written.properties());
+        // Without Nagle's algorithm, a small answer does not wait 40 ms after its headers.
+        System.setProperty("sun.net.httpserver.nodelay", "true");
+        try (Connection held = database.open(address);
+                Workbench workbench = Workbench.open(
+                        new AddressedDatabase(address, hasNodes ? nodes : null), port, new SecureRandom())) {
+            PrintWriter output = specification.commandLine().getOut();
+            output.println("The workbench of " + held.getMetaData().getDatabaseProductName()
+                    + " is ready; Ctrl-C ends it. Open");
+            output.println("  " + workbench.address());
+            output.flush();
+            new CountDownLatch(1).await();
+            return ExitCode.OK;
+        } catch (BindException taken) {
+            throw new IOException(
+                    "cannot listen on port " + port + ": " + taken.getMessage() + "; choose another with --port",
+                    taken);
+        }
+    }
+}

@@ -1,0 +1,193 @@
+package io.partita.workbench;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpExchange;
+import io.partita.engine.api.error.StoreException;
+import io.partita.jdbc.PartitaConnection;
+import io.partita.jdbc.open.ConnectionProperty;
+import java.io.BufferedWriter;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.net.URLDecoder;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * What the page can ask for. Names of tasks and sessions, and other short arguments, are in the query of the address. A statement runs on a connection of its own, or in a session.
+ * Safe for any number of threads.
+ */
+final class PageRoutes {
+
+    static final String PREFIX = "/api/";
+
+    private static final int MOST_ROWS = 1_000;
+
+    private final WorkbenchDatabase database;
+    private final KeptOpen<Connection> sessions = new KeptOpen<>();
+    private final KeptOpen<PageStatement> statements = new KeptOpen<>();
+    private final Map<String, PageProgress> running = new ConcurrentHashMap<>();
+
+    PageRoutes(WorkbenchDatabase database) {
+        this.database = database;
+    }
+
+    void answer(String route, HttpExchange exchange, PageReply reply) throws IOException {
+        try {
+            Map<String, String> query = query(exchange);
+            String task = query.getOrDefault("task", "");
+            switch (route) {
+                case "about" -> reply.json(Map.of("url", database.url().replaceFirst("(?s)[?;].*", "")));
+                case "cluster" -> reply.json(Objects.requireNonNullElse(database.cluster(), Map.of()));
+                case "more" -> reply.json(page(task, query));
+                case "progress" ->
+                    reply.json(running.getOrDefault(task, new PageProgress()).document());
+                case "run", "import", "export" -> work(route, query, exchange, reply);
+                case "open", "cancel", "close" -> {
+                    manage(route, task, query);
+                    reply.json(Map.of());
+                }
+                default -> reply.failure(404, "the workbench has no such route", "");
+            }
+        } catch (SQLException failure) {
+            reply.failure(
+                    400, String.valueOf(failure.getMessage()), Objects.requireNonNullElse(failure.getSQLState(), ""));
+        } catch (IOException | IllegalArgumentException | StoreException failure) {
+            reply.failure(400, String.valueOf(failure.getMessage()), "");
+        } catch (InterruptedException closing) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static Map<String, String> query(HttpExchange exchange) {
+        Map<String, String> query = new HashMap<>();
+        for (String pair : Objects.requireNonNullElse(exchange.getRequestURI().getRawQuery(), "")
+                .split("&", -1)) {
+            String[] parts = pair.split("=", 2);
+            query.put(parts[0], parts.length == 2 ? URLDecoder.decode(parts[1], UTF_8) : "");
+        }
+        return query;
+    }
+
+    private static String required(Map<?, ?> arguments, String name) {
+        if (arguments.get(name) instanceof String value) {
+            return value;
+        }
+        throw new IllegalArgumentException("the request needs " + name);
+    }
+
+    private void manage(String route, String task, Map<String, String> query) throws SQLException {
+        PageStatement statement = statements.find(task);
+        if (route.equals("open")) {
+            sessions.put(required(query, "session"), connect(required(query, "kind")));
+        } else if (route.equals("close")) {
+            statements.close(task);
+            sessions.close(query.getOrDefault("session", ""));
+        } else if (statement != null) {
+            statement.cancel();
+        }
+    }
+
+    /** A model is tried out in an empty database in memory, which ends with its connection. */
+    private Connection connect(String kind) throws SQLException {
+        Connection connection =
+                kind.equals("model") ? DriverManager.getConnection("jdbc:partita:mem:") : database.connect();
+        if (kind.equals("partiql")) {
+            connection.unwrap(PartitaConnection.class).setProperty(ConnectionProperty.DIALECT, kind);
+        }
+        return connection;
+    }
+
+    private void work(String route, Map<String, String> query, HttpExchange exchange, PageReply reply)
+            throws SQLException, IOException, InterruptedException {
+        String task = required(query, "task");
+        PageProgress progress = new PageProgress();
+        running.put(task, progress);
+        try {
+            switch (route) {
+                case "run" -> reply.json(run(task, query, PlainJson.read(exchange.getRequestBody()), progress));
+                case "import" -> reply.json(importFile(query, exchange.getRequestBody(), progress));
+                default -> export(query, reply, progress);
+            }
+        } finally {
+            running.remove(task);
+        }
+    }
+
+    private Map<String, Object> run(String task, Map<String, String> query, Map<?, ?> body, PageProgress progress)
+            throws SQLException, IOException {
+        String sql = required(body, "sql");
+        String session = query.get("session");
+        PageStatement statement = PageStatement.prepare(
+                session == null ? database.connect() : sessions.get(session), session == null, sql);
+        statements.put(task, statement);
+        try {
+            statement.execute(
+                    body.get("parameters") instanceof List<?> given ? given : List.of(),
+                    body.get("fetchSize") instanceof Integer size ? size : 0,
+                    progress);
+        } catch (SQLException | RuntimeException failure) {
+            statements.close(task);
+            throw failure;
+        }
+        return page(task, query);
+    }
+
+    /** Closes the statement after its last row, or a failure. */
+    private Map<String, Object> page(String task, Map<String, String> query) throws SQLException, IOException {
+        boolean hasMore = false;
+        try {
+            Map<String, Object> page =
+                    statements.get(task).page(Math.min(MOST_ROWS, Integer.parseInt(required(query, "rows"))));
+            hasMore = page.get("hasMore").equals(true);
+            return page;
+        } finally {
+            if (!hasMore) {
+                statements.close(task);
+            }
+        }
+    }
+
+    private Map<String, Object> importFile(Map<String, String> query, InputStream body, PageProgress progress)
+            throws SQLException, IOException, InterruptedException {
+        InputStream unclosed = new FilterInputStream(body) {
+            @Override
+            public void close() {}
+        };
+        try {
+            String summary = database.importFile(
+                    required(query, "table"),
+                    required(query, "name"),
+                    unclosed,
+                    Long.parseLong(required(query, "size")),
+                    progress);
+            return Map.of("summary", summary, "progress", progress.document());
+        } finally {
+            // A browser reads no answer before it has sent its whole file.
+            body.transferTo(OutputStream.nullOutputStream());
+        }
+    }
+
+    /** The answer begins with the first bytes, so that an early refusal still has its message. */
+    private void export(Map<String, String> query, PageReply reply, PageProgress progress)
+            throws SQLException, IOException {
+        Writer output = new BufferedWriter(new OutputStreamWriter(reply.download(), UTF_8));
+        database.export(required(query, "table"), required(query, "format"), output, progress);
+        output.flush();
+    }
+
+    void close() {
+        statements.closeAll();
+        sessions.closeAll();
+    }
+}

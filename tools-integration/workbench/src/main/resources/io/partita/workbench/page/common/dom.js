@@ -1,0 +1,157 @@
+/** Elements, messages and dialogs. Text only ever becomes a text node, so no name or value is read as markup. */
+
+/** @typedef {Node | string | null | undefined | false} Child */
+/** @typedef {{element: HTMLElement, show: () => Promise<void>}} View */
+
+/**
+ * @template {keyof HTMLElementTagNameMap} T
+ * @param {T} tag
+ * @param {string | Partial<HTMLElementTagNameMap[T]>} properties or only its classes
+ * @param {(Child | Child[])[]} children
+ * @returns {HTMLElementTagNameMap[T]}
+ */
+export function el(tag, properties = {}, ...children) {
+  const element = Object.assign(document.createElement(tag), typeof properties === "string" ? { className: properties } : properties);
+  fill(element, ...children);
+  return element;
+}
+
+/** @param {Element} parent @param {(Child | Child[])[]} children */
+export function fill(parent, ...children) {
+  parent.replaceChildren(...children.flat().filter((child) => child !== null && child !== undefined && child !== false));
+}
+
+/** @param {string} selector */
+export function find(selector) {
+  return /** @type {HTMLElement} */ (document.querySelector(selector));
+}
+
+/** @param {"error" | "warning" | "done"} kind @param {string} text */
+export function message(kind, text) {
+  return el("div", { className: `message ${kind}`, role: kind === "error" ? "alert" : "status" }, text);
+}
+
+/** @param {unknown} failure */
+export function reason(failure) {
+  return failure instanceof Error ? failure.message : String(failure);
+}
+
+/** Does some work, and shows its failure at the top of the page. @param {() => unknown} work */
+export async function attempt(work) {
+  const problem = find("#problem");
+  problem.hidden = true;
+  try {
+    await work();
+  } catch (failure) {
+    problem.textContent = reason(failure);
+    problem.hidden = false;
+  }
+}
+
+/** @param {string} text @param {() => unknown} action */
+export function button(text, action, className = "") {
+  return el("button", { type: "button", className, onclick: () => attempt(action) }, text);
+}
+
+/** An entry of the list at the side. @param {string} text @param {boolean} isChosen @param {() => unknown} action */
+export function entry(text, isChosen, action) {
+  return Object.assign(button(text, action), { ariaPressed: String(isChosen), title: text });
+}
+
+/** @param {string} name for screen readers @param {(string | [string, string])[]} options values, or values with their texts */
+export function choice(name, options) {
+  return el(
+    "select",
+    { ariaLabel: name },
+    options.map((option) => (typeof option === "string" ? new Option(option, option) : new Option(option[1], option[0]))),
+  );
+}
+
+/** @param {string} text @param {HTMLElement} control */
+export function field(text, control) {
+  control.ariaLabel = text;
+  return el("label", {}, text, control);
+}
+
+/** @param {string} text @param {string} accept @param {(file: File) => unknown} action */
+export function fileButton(text, accept, action) {
+  const input = el("input", { type: "file", accept, hidden: true });
+  input.onchange = async () => {
+    const file = input.files?.[0];
+    await attempt(() => file && action(file));
+    input.value = "";
+  };
+  return [button(text, () => input.click()), input];
+}
+
+/** @param {string} title @param {string} text @param {Child[]} actions */
+export function empty(title, text, ...actions) {
+  return el("div", "card empty", el("h2", {}, title), el("p", "faint", text), el("div", "row", actions));
+}
+
+/**
+ * A modal dialog. It stays open while its action fails, and shows why.
+ *
+ * @param {string} title
+ * @param {Child[]} content
+ * @param {[string, () => unknown][]} actions Enter takes the last one
+ * @returns {Promise<boolean>} whether an action has succeeded
+ */
+export function dialog(title, content, ...actions) {
+  const problem = el("div", "stack");
+  const form = el("form", "stack");
+  const box = el("dialog", { ariaLabel: title }, form);
+  const buttons = actions.map(([text, action], position) =>
+    el(
+      "button",
+      {
+        className: position === actions.length - 1 ? "primary" : "",
+        type: position === actions.length - 1 ? "submit" : "button",
+        onclick: async (event) => {
+          event.preventDefault();
+          buttons.forEach((each) => (each.disabled = true));
+          try {
+            await action();
+            box.close("done");
+          } catch (failure) {
+            fill(problem, message("error", reason(failure)));
+          }
+          buttons.forEach((each) => (each.disabled = false));
+        },
+      },
+      text,
+    ),
+  );
+  fill(
+    form,
+    el("h2", {}, title),
+    el("div", "stack scrolling", content),
+    problem,
+    el(
+      "div",
+      "row buttons",
+      button(actions.length ? "Cancel" : "Close", () => box.close()),
+      buttons,
+    ),
+  );
+  document.body.append(box);
+  box.showModal();
+  return new Promise((resolve) =>
+    box.addEventListener("close", () => {
+      box.remove();
+      resolve(box.returnValue === "done");
+    }),
+  );
+}
+
+/** @param {string} name @param {Blob} content */
+export function download(name, content) {
+  const href = URL.createObjectURL(content);
+  el("a", { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+}
+
+/** @param {number} count @param {string} noun */
+export function counted(count, noun) {
+  return `${count.toLocaleString("en")} ${noun}${count === 1 ? "" : "s"}`;
+}

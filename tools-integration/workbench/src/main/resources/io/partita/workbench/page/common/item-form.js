@@ -1,0 +1,165 @@
+/** A form for the typed and nested attributes of an item. */
+import { button, choice, el, fill } from "./dom.js";
+import { literal, parts, typed } from "./values.js";
+
+/** @typedef {import("./values.js").Value} Value */
+/** @typedef {{element: HTMLElement, read: () => any}} Part */
+
+/** @type {[string, string][]} */
+const TYPES = [
+  ["S", "string"],
+  ["N", "number"],
+  ["BOOL", "boolean"],
+  ["NULL", "null"],
+  ["B", "binary"],
+  ["M", "map"],
+  ["L", "list"],
+  ["SS", "string set"],
+  ["NS", "number set"],
+  ["BS", "binary set"],
+];
+
+/** The first value of a type. @param {string} type */
+export function blank(type) {
+  return typed(type, type === "M" ? {} : /^(L|.S)$/.test(type) ? [] : type === "BOOL" ? false : type === "NULL" || "");
+}
+
+/**
+ * @param {import("./values.js").Item} item
+ * @param {string[]} key the attributes that come first
+ * @param {boolean} isKeyFixed
+ * @returns {{element: HTMLElement, read: (keeps?: (name: string, value: Value) => boolean) => import("./values.js").Item}}
+ */
+export function itemForm(item, key, isKeyFixed) {
+  const rank = (/** @type {string} */ name) => (key.includes(name) ? key.indexOf(name) : key.length);
+  const form = map(
+    Object.entries(item).sort(([a], [b]) => rank(a) - rank(b)),
+    isKeyFixed ? key : [],
+  );
+  return {
+    element: form.element,
+    read(keeps = () => true) {
+      const edited = Object.fromEntries(Object.entries(form.read()).filter(([name, value]) => keeps(name, value)));
+      // It refuses a malformed number or binary.
+      literal({ M: edited });
+      return edited;
+    },
+  };
+}
+
+/** Rows that can be added and removed. @param {Part[]} first @param {string} text of the button @param {() => Part} make @returns {Part} */
+function rows(first, text, make) {
+  const all = [...first];
+  const add = button(
+    text,
+    () => {
+      const row = make();
+      all.push(row);
+      add.before(row.element);
+      row.element.querySelector("textarea")?.focus();
+    },
+    "small",
+  );
+  const element = el(
+    "div",
+    "attributes",
+    all.map((row) => row.element),
+    add,
+  );
+  return { element, read: () => all.filter((row) => row.element.parentNode).map((row) => row.read()) };
+}
+
+/** @param {[string, Value][]} entries @param {string[]} fixed @returns {Part} */
+function map(entries, fixed = []) {
+  const list = rows(
+    entries.map(([name, value]) => member(name, value, fixed.includes(name))),
+    "Add attribute",
+    () => member("", blank("S")),
+  );
+  return {
+    element: list.element,
+    read() {
+      const read = list.read();
+      const result = Object.fromEntries(read);
+      if (Object.keys(result).length < read.length) {
+        throw new Error("Two attributes have the same name; rename or remove one.");
+      }
+      return result;
+    },
+  };
+}
+
+/** A browser changes line breaks in a field, so text that was not edited is taken as it was. @param {string} name @param {string} text @returns {Part} */
+function textField(name, text, readOnly = false) {
+  const element = el("textarea", { ariaLabel: name, value: text, rows: 1, spellcheck: false, readOnly });
+  const shown = element.value;
+  return { element, read: () => (element.value === shown ? text : element.value) };
+}
+
+/** @param {string | null} name null in a list @param {Value} value @returns {Part} */
+function member(name, value, isFixed = false) {
+  const label = name || "new";
+  const nameField = textField(`Name of ${label}`, name ?? "", isFixed);
+  const type = Object.assign(choice(`Type of ${label}`, TYPES), { value: parts(value)[0], disabled: isFixed });
+  const element = el("div", "attribute");
+  const remove = Object.assign(
+    button("Remove", () => element.remove(), "small"),
+    { disabled: isFixed },
+  );
+  let content = contentOf(label, value, isFixed);
+  const lay = () => {
+    const isNested = content.element.classList.contains("attributes");
+    fill(
+      element,
+      name === null ? el("span", "faint", "element") : nameField.element,
+      type,
+      isNested ? el("span") : content.element,
+      remove,
+      isNested && el("div", "nested", content.element),
+    );
+  };
+  // The arrow keys pass through other types, which must not lose what was there.
+  const kind = () => type.value.replace(/^[SNB]$/, "text");
+  const earlier = new Map([[kind(), content]]);
+  type.onchange = () => {
+    content = earlier.get(kind()) ?? contentOf(label, blank(type.value), false);
+    earlier.set(kind(), content);
+    lay();
+    type.focus();
+  };
+  lay();
+  const read = () => typed(type.value, type.value === "N" ? content.read().trim() : content.read());
+  return { element, read: () => (name === null ? read() : [nameField.read(), read()]) };
+}
+
+/** @param {string} label @param {Value} value @param {boolean} isFixed @returns {Part} */
+function contentOf(label, value, isFixed) {
+  const [type, content] = parts(value);
+  if (type === "M") {
+    return map(Object.entries(content));
+  } else if (type === "L") {
+    return rows(
+      content.map((/** @type {Value} */ each) => member(null, each)),
+      "Add element",
+      () => member(null, blank("S")),
+    );
+  } else if (Array.isArray(content)) {
+    return rows(content.map(setElement), "Add element", () => setElement(""));
+  } else if (type === "BOOL") {
+    const element = Object.assign(choice(`Value of ${label}`, ["true", "false"]), { value: String(content), disabled: isFixed });
+    return { element, read: () => element.value === "true" };
+  }
+  return type === "NULL" ? { element: el("span"), read: () => true } : textField(`Value of ${label}`, content, isFixed);
+}
+
+/** @param {string} text @returns {Part} */
+function setElement(text) {
+  const input = textField("Element", text);
+  const element = el("div", "attribute element");
+  fill(
+    element,
+    input.element,
+    button("Remove", () => element.remove(), "small"),
+  );
+  return { element, read: input.read };
+}

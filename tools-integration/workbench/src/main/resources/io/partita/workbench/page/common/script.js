@@ -1,0 +1,37 @@
+/** Splits SQL into its words and statements, without parsing it. */
+
+const TOKEN = /--[^\n]*|\/\*[^]*?(?:\*\/|$)|'[^']*(?:'|$)|"[^"]*(?:"|$)|[\p{L}\p{N}_$]+|\S/gu;
+
+/** @typedef {{text: string, start: number, comments: string[]}} ScriptStatement with the lines of comment before it */
+
+/** @param {string} script @returns {ScriptStatement[]} */
+export function statementsOf(script) {
+  const statements = [];
+  let start = -1;
+  let comments = [];
+  for (const { 0: token, index } of script.matchAll(TOKEN)) {
+    if (token === ";" && start >= 0) {
+      statements.push({ text: script.slice(start, index), start, comments });
+      start = -1;
+      comments = [];
+    } else if (start < 0 && token.startsWith("--")) {
+      comments.push(token.slice(2).trim());
+    } else if (start < 0 && token !== ";" && !token.startsWith("/*")) {
+      start = index;
+    }
+  }
+  return start < 0 ? statements : [...statements, { text: script.slice(start).trimEnd(), start, comments }];
+}
+
+/** The tokens outside of parentheses, brackets and comments, in capitals. @param {string} sql */
+export function outerWords(sql) {
+  const words = [];
+  let depth = 0;
+  for (const { 0: token, index } of sql.matchAll(TOKEN)) {
+    depth += "([{".includes(token) ? 1 : ")]}".includes(token) ? -1 : 0;
+    if (depth === 0 && !/^(--|\/\*)/.test(token)) {
+      words.push({ word: token.toUpperCase(), start: index, end: index + token.length });
+    }
+  }
+  return words;
+}

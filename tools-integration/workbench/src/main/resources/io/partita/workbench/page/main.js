@@ -1,0 +1,47 @@
+/** Chooses the view and the theme. A view keeps its state while another one shows. */
+import { post, takeToken } from "./common/api.js";
+import { attempt, find } from "./common/dom.js";
+import { dataView } from "./data/view.js";
+import { modelView } from "./model/view.js";
+import { operationsView } from "./operations/view.js";
+import { sqlView } from "./sql/view.js";
+
+/** @type {Map<string, () => import("./common/dom.js").View>} */
+const MAKERS = new Map([
+  ["#data", dataView],
+  ["#sql", sqlView],
+  ["#model", modelView],
+  ["#operations", operationsView],
+]);
+
+/** @type {Map<string, import("./common/dom.js").View>} */
+const views = new Map();
+
+async function show() {
+  takeToken();
+  const name = MAKERS.has(location.hash) ? location.hash : "#data";
+  find("#database").textContent = (await post("about")).url;
+  const view = views.get(name) ?? (MAKERS.get(name) ?? dataView)();
+  if (!views.has(name)) {
+    views.set(name, view);
+    find("main").append(view.element);
+  }
+  views.forEach((each) => (each.element.hidden = each !== view));
+  document.querySelectorAll("nav a").forEach((link) => (link.ariaCurrent = link.getAttribute("href") === name ? "page" : null));
+  await view.show();
+}
+
+/** @param {string} theme */
+function useTheme(theme) {
+  document.documentElement.dataset.theme = theme;
+  find("#theme").textContent = theme === "dark" ? "Light" : "Dark";
+}
+
+useTheme(localStorage.getItem("theme") ?? (matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light"));
+find("#theme").addEventListener("click", () => {
+  const theme = document.documentElement.dataset.theme === "dark" ? "light" : "dark";
+  localStorage.setItem("theme", theme);
+  useTheme(theme);
+});
+addEventListener("hashchange", () => attempt(show));
+attempt(show);

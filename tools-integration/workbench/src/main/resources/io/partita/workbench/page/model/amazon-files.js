@@ -1,0 +1,128 @@
+/** The model files of NoSQL Workbench for Amazon DynamoDB. */
+import { valueType } from "../common/catalog.js";
+import { reason } from "../common/dom.js";
+import { parts, quotedName } from "../common/values.js";
+import { insertion } from "./script-files.js";
+
+/** @typedef {{AttributeName: string, AttributeType: string}} Attribute */
+/** @typedef {{PartitionKey: Attribute, SortKey?: Attribute}} Keys */
+/** @typedef {{IndexName: string, KeyAttributes: Keys, Projection?: {ProjectionType: string, NonKeyAttributes?: string[]}}} Index */
+/** @typedef {{TableData?: import("../common/values.js").Item[]}} Items */
+/** @typedef {Items & {TableName: string, KeyAttributes: Keys, GlobalSecondaryIndexes?: Index[], TableFacets?: Items[]}} Table */
+
+const KEY_TYPES = new Map([
+  ["S", "STRING"],
+  ["N", "NUMBER"],
+  ["B", "BINARY"],
+]);
+
+/** @param {Keys} keys @param {string} owner */
+function keyColumns(keys, owner) {
+  const given = [keys?.PartitionKey, ...(keys?.SortKey?.AttributeName ? [keys.SortKey] : [])];
+  return given
+    .map((key, i) => {
+      const type = KEY_TYPES.get(key?.AttributeType);
+      if (!type || typeof key.AttributeName !== "string") {
+        throw new Error(`the ${i ? "SortKey" : "PartitionKey"} of ${owner} needs an AttributeName, and the AttributeType S, N or B`);
+      }
+      return `${quotedName(key.AttributeName)} ${type} ${i ? "SORT" : "PARTITION"} KEY`;
+    })
+    .join(", ");
+}
+
+/** @param {Index["Projection"]} projection */
+function projected(projection) {
+  const names = projection?.NonKeyAttributes ?? [];
+  const type = projection?.ProjectionType ?? "ALL";
+  return type === "ALL" ? "ALL" : type === "INCLUDE" && names.length ? `INCLUDE (${names.map(quotedName).join(", ")})` : "KEYS_ONLY";
+}
+
+/** Facets may repeat an item, and the last one stays. @param {Table} table */
+function statements(table) {
+  if (typeof table?.TableName !== "string") {
+    throw new Error("a table of DataModel has no TableName");
+  }
+  const name = quotedName(table.TableName);
+  const indexes = (table.GlobalSecondaryIndexes ?? []).map(
+    (index) =>
+      `CREATE GLOBAL INDEX ${quotedName(index.IndexName)} ON ${name} (${keyColumns(index.KeyAttributes, index.IndexName)}) PROJECTION ${projected(index.Projection)}`,
+  );
+  const items = [table, ...(table.TableFacets ?? [])].flatMap((part) => part.TableData ?? []);
+  return [
+    `CREATE TABLE ${name} (${keyColumns(table.KeyAttributes, table.TableName)})`,
+    ...indexes,
+    ...items.map((item) => insertion(table.TableName, item).replace("INSERT", "UPSERT")),
+  ];
+}
+
+/** @param {string} text @param {string} name for a model without one @returns {import("./script-files.js").Model} */
+export function readAmazonModel(text, name) {
+  try {
+    const file = JSON.parse(text);
+    if (!Array.isArray(file.DataModel)) {
+      throw new Error("it has no list DataModel");
+    }
+    return {
+      name: String(file.ModelName || name),
+      description: String(file.ModelMetadata?.Description ?? ""),
+      statements: file.DataModel.flatMap(statements),
+      patterns: [],
+    };
+  } catch (cause) {
+    throw new Error(`${name} is no model of NoSQL Workbench: ${reason(cause)}`, { cause });
+  }
+}
+
+/** @param {import("./draft.js").DraftTable} table */
+function amazonTable(table) {
+  /** @param {import("../common/catalog.js").Keys} keys */
+  function keyAttributes({ name, partition, sort }) {
+    const [PartitionKey, SortKey] = [...partition, ...sort].map((key) => ({
+      AttributeName: key,
+      AttributeType: valueType(table.columns.find((column) => column.name === key)),
+    }));
+    if (partition.length !== 1 || sort.length > 1 || !KEY_TYPES.has(PartitionKey.AttributeType)) {
+      throw new Error(
+        `NoSQL Workbench takes one partition key and at most one sort key, which ${name || table.name} does not have; save the model as SQL.`,
+      );
+    }
+    return { PartitionKey, SortKey };
+  }
+
+  const types = new Map(table.columns.filter((column) => column.isDeclared).map((column) => [column.name, valueType(column)]));
+  table.items.flatMap(Object.entries).forEach(([name, value]) => types.set(name, types.get(name) ?? parts(value)[0]));
+  if (table.indexes.some((index) => index.scope !== "global")) {
+    throw new Error(`NoSQL Workbench has no local indexes, and ${table.name} has one; save the model as SQL.`);
+  }
+  return {
+    TableName: table.name,
+    KeyAttributes: keyAttributes(table.paths[0]),
+    NonKeyAttributes: [...types]
+      .filter(([name]) => !table.key.includes(name))
+      .map(([AttributeName, AttributeType]) => ({ AttributeName, AttributeType })),
+    GlobalSecondaryIndexes: table.indexes.map(({ index_name, projection }, i) => {
+      const included = /\((.*)\)/s.exec(projection)?.[1].split(", ");
+      const Projection = included
+        ? { ProjectionType: "INCLUDE", NonKeyAttributes: included }
+        : { ProjectionType: projection === "all" ? "ALL" : "KEYS_ONLY" };
+      return { IndexName: index_name, KeyAttributes: keyAttributes(table.paths[i + 1]), Projection };
+    }),
+    TableData: table.items,
+    DataAccess: { MySql: {} },
+    BillingMode: "PAY_PER_REQUEST",
+  };
+}
+
+/** @param {import("./script-files.js").Model} model @param {import("./draft.js").DraftTable[]} tables */
+export function writeAmazonModel(model, tables) {
+  const now = new Date().toISOString();
+  const ModelMetadata = {
+    Author: "",
+    DateCreated: now,
+    DateLastModified: now,
+    Description: model.description,
+    AWSService: "Amazon DynamoDB",
+    Version: "3.0",
+  };
+  return JSON.stringify({ ModelName: model.name, ModelMetadata, DataModel: tables.map(amazonTable) }, null, 2);
+}

@@ -1,0 +1,46 @@
+/** A model as a SQL script: its title in a comment, its tables and items, and then its access patterns, each under its name. */
+import { statementsOf } from "../common/script.js";
+import { literal, quotedName } from "../common/values.js";
+
+/** @typedef {{name: string, sql: string}} Pattern */
+/** @typedef {{name: string, description: string, statements: string[], patterns: Pattern[]}} Model */
+
+const HEADING = "Access patterns";
+
+/** @param {string} script @param {string} name for a script without a title @returns {Model} */
+export function readScript(script, name) {
+  const all = statementsOf(script);
+  const heading = all.findIndex(({ comments }) => comments.includes(HEADING));
+  const end = heading < 0 ? all.length : heading;
+  const [title, ...description] = all[0]?.comments.filter((line) => line !== HEADING) ?? [];
+  return {
+    name: title ?? name,
+    description: description.join(" "),
+    statements: all.slice(0, end).map(({ text }) => text),
+    patterns: all.slice(end).map(({ text, comments }) => ({ name: comments.at(-1) ?? "", sql: text })),
+  };
+}
+
+/** @param {string} text */
+function comment(text) {
+  return `-- ${text.replace(/\s+/g, " ")}\n`;
+}
+
+/** A statement that ends in a comment gets its semicolon on the next line. @param {string} sql */
+function ended(sql) {
+  return /--[^\n]*$/.test(sql) ? `${sql}\n;\n` : `${sql};\n`;
+}
+
+/** @param {Model} model */
+export function writeScript({ name, description, statements, patterns }) {
+  const head = comment(name) + (description ? comment(description) : "");
+  const tail = patterns.length
+    ? `\n${comment(HEADING)}${patterns.map((pattern) => comment(pattern.name) + ended(pattern.sql)).join("")}`
+    : "";
+  return head + statements.map(ended).join("") + tail;
+}
+
+/** @param {string} table @param {import("../common/values.js").Item} item */
+export function insertion(table, item) {
+  return `INSERT INTO ${quotedName(table)} VALUE ${literal({ M: item })}`;
+}

@@ -1,0 +1,48 @@
+/** Backups, histories, and their restores. */
+import { listing, run } from "../common/api.js";
+import { tables } from "../common/catalog.js";
+import { button, choice, dialog, el, field } from "../common/dom.js";
+import { grid } from "../common/grid.js";
+import { quotedName, quotedText } from "../common/values.js";
+
+async function backUp() {
+  const table = choice(
+    "",
+    (await tables()).map((row) => row.table_name),
+  );
+  return dialog("Back up a table", [field("Table", table)], ["Back up", () => run(`BACKUP TABLE ${quotedName(table.value)}`)]);
+}
+
+/** @param {Record<string, string>} backup a row of SHOW BACKUPS */
+function restore(backup) {
+  const target = el("input", { value: `${backup.table_name}_restored` });
+  const time = el("input", { value: backup.latest });
+  const isHistory = backup.earliest !== backup.latest || backup.id === "";
+  const source = () => (isHistory ? `AT TIMESTAMP ${quotedText(time.value)}` : `FROM BACKUP ${quotedText(backup.id)}`);
+  return dialog(
+    `Restore ${backup.table_name}`,
+    [field("New table", target), isHistory && field(`Time, from ${backup.earliest} on`, time)],
+    ["Restore", () => run(`RESTORE TABLE ${quotedName(backup.table_name)} AS ${quotedName(target.value)} ${source()}`)],
+  );
+}
+
+/** @param {() => unknown} onChange */
+export async function backups(onChange) {
+  const rows = (await listing("SHOW BACKUPS")).map((row) => [
+    row.table_name,
+    row.name,
+    row.kind,
+    row.earliest === row.latest ? row.latest : `${row.earliest} to ${row.latest}`,
+    row.status,
+    row.bytes,
+    button("Restore", async () => (await restore(row)) && onChange(), "small"),
+  ]);
+  return [
+    rows.length ? grid(["Table", "Name", "Kind", "Time", "Status", "Bytes", ""], rows) : el("p", "faint", "There are no backups yet."),
+    el(
+      "div",
+      "row",
+      button("Back up a table", async () => (await backUp()) && onChange()),
+    ),
+  ];
+}

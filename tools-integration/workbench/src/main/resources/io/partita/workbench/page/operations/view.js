@@ -1,0 +1,121 @@
+/** The view Operations. It asks again every few seconds while it shows; a section that fails leaves the others as they are. */
+import { listing } from "../common/api.js";
+import { el, entry, fill, message, reason } from "../common/dom.js";
+import { grid } from "../common/grid.js";
+import { backups } from "./backups.js";
+import { HeatMap } from "./heat.js";
+import { nodes } from "./nodes.js";
+
+const PAUSE = 3000;
+
+/** @param {Record<string, string>} row */
+const place = (row) => (row.index_name ? `${row.table_name}.${row.index_name}` : row.table_name);
+
+async function capacity() {
+  const use = (/** @type {Record<string, string>} */ row) => {
+    const most = Number(row.units || row.max_units || row.warm_units);
+    return el(
+      "span",
+      {},
+      el("meter", { max: most, high: most * 0.8, optimum: 0, value: Number(row.used_per_second), ariaLabel: "Use" }),
+      row.used_per_second,
+    );
+  };
+  const rows = (await listing("SHOW CAPACITY")).map((row) => [
+    place(row),
+    row.direction,
+    row.units || "on demand",
+    use(row),
+    row.peak_per_second,
+    Number(row.throttled) > 0 ? el("span", "badge error", row.throttled) : row.throttled,
+  ]);
+  return rows.length
+    ? [grid(["Table or index", "Direction", "Provisioned", "Units a second, last minute", "Peak", "Throttled"], rows)]
+    : [el("p", "faint", "There are no tables yet.")];
+}
+
+/** @param {HeatMap} heat */
+async function hotKeys(heat) {
+  const keys = await listing("SHOW HOT KEYS");
+  heat.add(new Map(keys.map((row) => [`${place(row)} ${row.direction} ${row.partition_key}`, Number(row.units)])));
+  const throttled = keys
+    .filter((row) => Number(row.throttled) > 0)
+    .map((row) => [place(row), row.direction, row.partition_key, row.throttled]);
+  return [
+    heat.element("units in the last one to two minutes") ?? el("p", "faint", "The partition keys that are used most appear here."),
+    throttled.length > 0 && grid(["Table or index", "Direction", "Partition key", "Throttled"], throttled),
+  ];
+}
+
+async function regions() {
+  const rows = (await listing("SHOW REPLICAS")).map((row) => [
+    row.table_name,
+    row.region,
+    el("span", `badge ${row.state === "stalled" ? "error" : "done"}`, row.state),
+    row.lag_seconds,
+    row.conflicts,
+    row.problem,
+  ]);
+  return [
+    rows.length
+      ? grid(["Table", "Region", "State", "Lag in seconds", "Conflicts", "Problem"], rows)
+      : el("p", "faint", "No table has a replica in another region."),
+  ];
+}
+
+/** @param {string} title @param {() => Promise<import("../common/dom.js").Child[]>} read */
+function section(title, read) {
+  const body = el("div", "stack");
+  let isReading = false;
+  return {
+    title,
+    element: el("div", "card", el("h2", {}, title), body),
+    async refresh() {
+      if (isReading) {
+        return;
+      }
+      isReading = true;
+      const next = el("div", "stack", await read().catch((failure) => message("error", reason(failure))));
+      isReading = false;
+      // What has not changed stays, and so keeps the focus.
+      if (!next.isEqualNode(body)) {
+        fill(body, [...next.childNodes]);
+      }
+    },
+  };
+}
+
+/** @returns {import("../common/dom.js").View} */
+export function operationsView() {
+  const heat = new HeatMap();
+  const sections = [
+    section("Hot keys over time", () => hotKeys(heat)),
+    section("Capacity", capacity),
+    section("Nodes", nodes),
+    section("Backups", () => backups(refresh)),
+    section("Regions", regions),
+  ];
+  const side = el(
+    "aside",
+    {},
+    el("h2", {}, "Sections"),
+    sections.map((each) => entry(each.title, false, () => each.element.scrollIntoView())),
+  );
+  const element = el(
+    "div",
+    "view",
+    side,
+    el(
+      "section",
+      "content",
+      sections.map((each) => each.element),
+    ),
+  );
+
+  async function refresh() {
+    await Promise.all(sections.map((each) => each.refresh()));
+  }
+
+  setInterval(() => element.hidden || document.hidden || refresh(), PAUSE);
+  return { element, show: refresh };
+}

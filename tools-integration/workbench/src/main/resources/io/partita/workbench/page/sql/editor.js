@@ -1,0 +1,76 @@
+/** The editor of statements, with completion and the marks of errors. */
+import { listing } from "../common/api.js";
+import { tables } from "../common/catalog.js";
+import { el } from "../common/dom.js";
+import { statementsOf } from "../common/script.js";
+import { quotedName } from "../common/values.js";
+
+const POSITION = /^line (\d+), column (\d+)/;
+
+/** @param {() => void} onRun */
+export function editor(onRun) {
+  const element = el("div");
+  /** The columns by table; they are read when a statement first names the table. @type {Map<string, string[] | null>} */
+  let names = new Map();
+  const input = CodeMirror(element, {
+    mode: "text/x-sql",
+    lineNumbers: true,
+    screenReaderLabel: "SQL",
+    // Tab leaves the editor, as it leaves any other field.
+    extraKeys: { "Ctrl-Enter": onRun, "Cmd-Enter": onRun, "Ctrl-Space": () => void complete(), Tab: false, "Shift-Tab": false },
+  });
+
+  async function complete() {
+    const used = [...names.keys()].filter((table) => input.getValue().toLowerCase().includes(table.toLowerCase()));
+    for (const table of used.filter((each) => !names.get(each))) {
+      const columns = await listing(`DESCRIBE ${quotedName(table)}`).catch(() => []);
+      names.set(
+        table,
+        columns.map((column) => column.column_name),
+      );
+    }
+    const known = Object.fromEntries([...names].map(([table, columns]) => [table, columns ?? []]));
+    input.showHint(/** @type {CodeMirror.ShowHintOptions} */ ({ tables: known, defaultTable: used[0], completeSingle: false }));
+  }
+
+  async function learnNames() {
+    names = new Map((await tables()).map((row) => [row.table_name, null]));
+  }
+
+  return {
+    element,
+    learnNames,
+    async show() {
+      input.refresh();
+      input.focus();
+      await learnNames();
+    },
+    /** @param {string} text */
+    set(text) {
+      input.setValue(text);
+      input.focus();
+    },
+    /** Those of the selection, or else all. */
+    statements() {
+      input.getAllMarks().forEach((mark) => mark.clear());
+      const offset = input.somethingSelected() ? input.indexFromPos(input.getCursor("from")) : 0;
+      return statementsOf(input.getSelection() || input.getValue()).map((statement) => ({ ...statement, start: statement.start + offset }));
+    },
+    /**
+     * Marks the place of an error, and returns its message with the position in the editor.
+     *
+     * @param {import("../common/script.js").ScriptStatement} statement
+     * @param {string} text
+     * @param {number} linesBefore that were sent before the statement
+     */
+    mark(statement, text, linesBefore) {
+      const begin = input.posFromIndex(statement.start);
+      const found = POSITION.exec(text);
+      const [line, column] = found ? [Number(found[1]) - 1 - linesBefore, Number(found[2]) - 1] : [0, 0];
+      const at = { line: begin.line + line, ch: column + (line === 0 ? begin.ch : 0) };
+      input.markText(at, input.findWordAt(at).head, { className: "fault" });
+      input.scrollIntoView(at);
+      return text.replace(POSITION, `line ${at.line + 1}, column ${at.ch + 1}`);
+    },
+  };
+}

@@ -1,0 +1,147 @@
+/** The view SQL: an editor, its history, and the results of a script. */
+import { Cursor, cost, openSession, withProgress } from "../common/api.js";
+import { button, counted, el, empty, entry, fill, message, reason } from "../common/dom.js";
+import { grid } from "../common/grid.js";
+import { explain, picture, verdict } from "../common/plan.js";
+import { editor } from "./editor.js";
+import { showCode } from "./snippets.js";
+import { confirmWrite } from "./wide-writes.js";
+
+/** @typedef {import("../common/script.js").ScriptStatement} ScriptStatement */
+
+const PAGE = 200;
+const HISTORY = 50;
+const LONGEST_IN_HISTORY = 20_000;
+
+/** @returns {import("../common/dom.js").View} */
+export function sqlView() {
+  const side = el("aside");
+  const progress = el("span", "row");
+  const results = el(
+    "div",
+    "stack",
+    empty("Write a statement", "Ctrl+Enter runs the selection, or else everything. Ctrl+Space completes names."),
+  );
+  const runButton = button("Run", () => each(execute), "primary");
+  const cancel = Object.assign(
+    button("Cancel", () => stop()),
+    { disabled: true },
+  );
+  const input = editor(() => runButton.click());
+  /** @type {Awaited<ReturnType<typeof openSession>> | undefined} */
+  let session;
+  let cursor = new Cursor();
+  let isStopped = false;
+
+  /** @returns {string[]} */
+  const history = () => JSON.parse(localStorage.getItem("history") ?? "[]");
+
+  function showHistory() {
+    fill(
+      side,
+      el("h2", {}, "History"),
+      history().map((sql) => entry(sql, false, () => input.set(sql))),
+      history().length ? button("Clear history", () => keep([]), "faint") : el("p", "faint", "Statements that you run appear here."),
+    );
+  }
+
+  /** @param {string[]} scripts */
+  function keep(scripts) {
+    localStorage.setItem(
+      "history",
+      JSON.stringify([...new Set(scripts)].filter((sql) => sql.length <= LONGEST_IN_HISTORY).slice(0, HISTORY)),
+    );
+    showHistory();
+  }
+
+  function stop() {
+    isStopped = true;
+    return cursor.cancel();
+  }
+
+  /** Stops at the first statement that fails. @param {(statement: ScriptStatement) => Promise<HTMLElement>} work @param {number} linesBefore that the work adds */
+  async function each(work, linesBefore = 0) {
+    const statements = input.statements();
+    if (statements.length === 0 || runButton.disabled) {
+      return;
+    }
+    keep([statements.map((statement) => statement.text).join(";\n"), ...history()]);
+    session ??= await openSession("sql");
+    fill(results);
+    [runButton.disabled, cancel.disabled, isStopped] = [true, false, false];
+    for (const statement of statements) {
+      try {
+        results.append(isStopped ? message("warning", "Cancelled; the remaining statements did not run.") : await work(statement));
+      } catch (failure) {
+        results.append(message("error", input.mark(statement, reason(failure), linesBefore)));
+        isStopped = true;
+      }
+      if (isStopped) {
+        break;
+      }
+    }
+    [runButton.disabled, cancel.disabled] = [false, true];
+    await input.learnNames().catch(() => null);
+  }
+
+  /** @param {ScriptStatement} statement */
+  async function execute({ text }) {
+    cursor.close();
+    if (!(await confirmWrite(text, { ...session }))) {
+      isStopped = true;
+      return message("warning", "The statement did not run.");
+    }
+    const own = (cursor = new Cursor());
+    const begin = performance.now();
+    const page = await withProgress(progress, own.task, own.run(text, PAGE, session));
+    const element = el("div", "stack");
+    const time = `${Math.round(performance.now() - begin)} ms`;
+
+    function show() {
+      const outcome =
+        page.columns.length || page.count < 0
+          ? counted(page.rows.length, "row")
+          : page.count
+            ? `${counted(page.count, "row")} written`
+            : "OK";
+      const more = button(
+        "More rows",
+        async () => {
+          const next = await withProgress(progress, own.task, own.more(PAGE));
+          Object.assign(page, next, { rows: page.rows.concat(next.rows), warnings: page.warnings.concat(next.warnings) });
+          show();
+        },
+        "small",
+      );
+      fill(
+        element,
+        el("div", "row", el("strong", {}, outcome), el("span", "faint", `${cost(page)} · ${time}`), page.hasMore && more),
+        page.warnings.map((warning) => message("warning", warning)),
+        page.columns.length > 0 && grid(page.columns, page.rows),
+      );
+    }
+
+    show();
+    return element;
+  }
+
+  /** @param {ScriptStatement} statement */
+  async function showPlan({ text }) {
+    const plan = await explain(text, session);
+    return el("div", "stack", verdict(plan), el("div", "plan", picture(plan)));
+  }
+
+  const actions = el(
+    "div",
+    "row",
+    runButton,
+    button("Plan", () => each(showPlan, 1)),
+    cancel,
+    progress,
+    el("span", "spread"),
+    button("Copy as JDBC", () => showCode("jdbc", input.statements())),
+    button("Copy as AWS CLI", () => showCode("aws", input.statements())),
+  );
+  showHistory();
+  return { element: el("div", "view", side, el("section", "content", input.element, actions, results)), show: input.show };
+}
