@@ -14,7 +14,7 @@
 
   <properties>
     <module.name>io.partita.examples</module.name>
-    <excluded.postgresql>**/RelationalSyncTest.java</excluded.postgresql>
+    <excluded.postgresql>postgresql</excluded.postgresql>
   </properties>
 
   <dependencies>
@@ -61,6 +61,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.gaul</groupId>
       <artifactId>s3proxy</artifactId>
       <scope>test</scope>
@@ -102,11 +107,9 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
+        <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <testExcludes>
-            <testExclude>${excluded.postgresql}</testExclude>
-          </testExcludes>
+          <excludedGroups>${excluded.postgresql}</excludedGroups>
         </configuration>
       </plugin>
     </plugins>
@@ -114,23 +117,11 @@
 
   <profiles>
     <profile>
-      <!-- Needs Debian's package postgresql. Its dependencies are here so that the quick start does not build them. -->
+      <!-- Needs Debian's package postgresql. -->
       <id>postgresql</id>
       <properties>
         <excluded.postgresql>none</excluded.postgresql>
       </properties>
-      <dependencies>
-        <dependency>
-          <groupId>io.partita</groupId>
-          <artifactId>partita-tck-sql</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.postgresql</groupId>
-          <artifactId>postgresql</artifactId>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
     </profile>
   </profiles>
 </project>

@@ -4,14 +4,16 @@ import static io.partita.examples.patterns.CostSheet.execute;
 import static io.partita.examples.patterns.PatternsPage.assertShows;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.partita.tck.sql.postgresql.PostgreSqlServer;
+import io.partita.tck.fixtures.PostgreSqlServer;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Needs PostgreSQL, so only the profile {@code postgresql} compiles and runs it. */
+@Tag("postgresql")
 class RelationalSyncTest {
     private static final String ALL = "SELECT id, name, version, origin FROM customers WHERE NOT deleted ORDER BY id";
 

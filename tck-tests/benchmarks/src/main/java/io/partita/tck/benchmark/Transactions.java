@@ -1,6 +1,6 @@
 package io.partita.tck.benchmark;
 
-import io.partita.tck.sql.postgresql.PostgreSqlServer;
+import io.partita.tck.fixtures.PostgreSqlServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;

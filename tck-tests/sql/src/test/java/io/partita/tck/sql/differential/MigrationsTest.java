@@ -2,8 +2,8 @@ package io.partita.tck.sql.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.partita.tck.fixtures.PostgreSqlServer;
 import io.partita.tck.fixtures.Seeds;
-import io.partita.tck.sql.postgresql.PostgreSqlServer;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.DriverManager;

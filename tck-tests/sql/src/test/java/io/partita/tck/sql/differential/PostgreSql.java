@@ -1,6 +1,6 @@
 package io.partita.tck.sql.differential;
 
-import io.partita.tck.sql.postgresql.PostgreSqlServer;
+import io.partita.tck.fixtures.PostgreSqlServer;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;

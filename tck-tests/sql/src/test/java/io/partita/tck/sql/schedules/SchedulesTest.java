@@ -3,11 +3,11 @@ package io.partita.tck.sql.schedules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.partita.tck.fixtures.PostgreSqlServer;
 import io.partita.tck.fixtures.Seeds;
 import io.partita.tck.sql.golden.ClusterHome;
 import io.partita.tck.sql.golden.Home;
 import io.partita.tck.sql.golden.ServerHome;
-import io.partita.tck.sql.postgresql.PostgreSqlServer;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
