@@ -109,7 +109,11 @@ final class SqlViewTest {
                 .click("Run")
                 .click("Cancel")
                 .shows("57014");
-        page.write(numbers(3)).click("Run").shows("200 rows").click("More rows").shows("400 rows");
+        page.write(numbers(3) + "; SELECT 1")
+                .click("Run")
+                .shows("200 rows")
+                .click("More rows")
+                .shows("400 rows");
     }
 
     @Test

@@ -18,7 +18,11 @@ const MAKERS = new Map([
 const views = new Map();
 
 async function show() {
-  takeToken();
+  if (takeToken() && views.size > 0) {
+    // Another workbench answers at this port now, and has none of the views' connections.
+    location.reload();
+    return;
+  }
   const name = MAKERS.has(location.hash) ? location.hash : "#data";
   find("#database").textContent = (await post("about")).url;
   const view = views.get(name) ?? (MAKERS.get(name) ?? dataView)();

@@ -32,12 +32,14 @@ export class Refusal extends Error {
 const opened = new Map();
 addEventListener("pagehide", () => opened.forEach((query) => send("close", query, { keepalive: true })));
 
-/** Moves the token out of the address, so that it stays out of bookmarks and screenshots. */
+/** Moves the token out of the address, so that it stays out of bookmarks and screenshots. Returns whether there was one. */
 export function takeToken() {
-  if (location.hash.startsWith("#token=")) {
+  const hasToken = location.hash.startsWith("#token=");
+  if (hasToken) {
     sessionStorage.setItem("token", location.hash.slice("#token=".length));
     history.replaceState(null, "", "#data");
   }
+  return hasToken;
 }
 
 /** @param {string} route @param {Record<string, string>} query @param {RequestInit} request */

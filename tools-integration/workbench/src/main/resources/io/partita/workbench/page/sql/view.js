@@ -30,7 +30,8 @@ export function sqlView() {
   const input = editor(() => runButton.click());
   /** @type {Awaited<ReturnType<typeof openSession>> | undefined} */
   let session;
-  let cursor = new Cursor();
+  /** Those of the results that show. @type {Cursor[]} */
+  const cursors = [];
   let isStopped = false;
 
   /** @returns {string[]} */
@@ -56,7 +57,7 @@ export function sqlView() {
 
   function stop() {
     isStopped = true;
-    return cursor.cancel();
+    return cursors.at(-1)?.cancel();
   }
 
   /** Stops at the first statement that fails. @param {(statement: ScriptStatement) => Promise<HTMLElement>} work @param {number} linesBefore that the work adds */
@@ -67,6 +68,7 @@ export function sqlView() {
     }
     keep([statements.map((statement) => statement.text).join(";\n"), ...history()]);
     session ??= await openSession("sql");
+    cursors.splice(0).forEach((cursor) => cursor.close());
     fill(results);
     [runButton.disabled, cancel.disabled, isStopped] = [true, false, false];
     for (const statement of statements) {
@@ -86,12 +88,12 @@ export function sqlView() {
 
   /** @param {ScriptStatement} statement */
   async function execute({ text }) {
-    cursor.close();
     if (!(await confirmWrite(text, { ...session }))) {
       isStopped = true;
       return message("warning", "The statement did not run.");
     }
-    const own = (cursor = new Cursor());
+    const own = new Cursor();
+    cursors.push(own);
     const begin = performance.now();
     const page = await withProgress(progress, own.task, own.run(text, PAGE, session));
     const element = el("div", "stack");
