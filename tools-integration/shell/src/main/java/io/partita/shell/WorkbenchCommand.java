@@ -30,6 +30,7 @@ import picocli.CommandLine.Spec;
             "",
             "Examples:",
             "  partita workbench ./data",
+            "  partita workbench dynamodb://eu-central-1 -P readOnly=true --port 8500",
             "  partita workbench //10.0.0.1:8000 -P profile=shop --at 10.0.0.1:7100",
             "",
             "It listens on this machine only. Open the printed address: it has the token.",

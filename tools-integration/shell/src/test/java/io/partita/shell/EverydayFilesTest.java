@@ -138,7 +138,7 @@ class EverydayFilesTest {
                 "{'ModelName':'Shop','DataModel':[{'TableName':'users'},{'TableName':'orders','TableData':[{'id':{'S':'a'}}],"
                         + "'TableFacets':[{'TableData':[{'id':{'S':'a'}},{'id':{'S':'b'}}]}]}]}",
                 0);
-        assertThat(select("COUNT(*)")).isEqualTo("2");
+        assertThat(select("id")).isEqualTo("\"a\" \"b\"");
     }
 
     @ParameterizedTest
