@@ -5,7 +5,6 @@ import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
-import io.partita.planner.model.column.IdentityColumn;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
@@ -125,8 +124,9 @@ public record SequenceFunction(Kind kind, SqlCatalog catalog) implements ScalarF
                 .findFirst()
                 .map(Column::byDefault)
                 .orElse(null);
-        if (byDefault instanceof ColumnDefault.Identity) {
-            return AttributeValue.of(IdentityColumn.of(found.definition()).sequenceIn(catalog.sequences()));
+        if (byDefault instanceof ColumnDefault.Identity identity) {
+            return AttributeValue.of(
+                    Sequences.nameInRange(identity.sequence(), TableTraits.identityRange(found.definition())));
         }
         return found.rules().sequences().stream()
                 .filter(name -> byDefault != null

@@ -66,6 +66,11 @@ public final class Sequences {
         this.store = store;
     }
 
+    /** The name of the sequence of an identity column in the region with a range. */
+    public static String nameInRange(String sequence, long range) {
+        return range <= 0 ? sequence : sequence + "@" + range;
+    }
+
     /** All sequences, by name. */
     public List<Sequence> all() {
         return ask(() -> SystemTables.read(store, TABLE)).stream()

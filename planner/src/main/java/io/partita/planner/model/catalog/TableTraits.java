@@ -1,4 +1,5 @@
 package io.partita.planner.model.catalog;
+import io.partita.engine.api.table.TableSchema;
 
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.TableDefinition;
@@ -46,5 +47,11 @@ public final class TableTraits {
                 .map(ColumnDefinition::name)
                 .anyMatch(column -> table.key().contains(column)
                         || Hidden.isName(table.key().partition().name()));
+    }
+
+    /** The number of this region's range for the identity column, or -1 if the table never was a global one. */
+    public static long identityRange(TableDefinition table) {
+        String range = table.tags().getOrDefault(TableSchema.IDENTITY_RANGE, "");
+        return range.matches("[0-9]{1,4}") ? Long.parseLong(range) : -1;
     }
 }

@@ -3,7 +3,6 @@ package io.partita.planner.model.column;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.TableDefinition;
-import io.partita.engine.api.table.TableSchema;
 import io.partita.planner.model.catalog.Sequence;
 import io.partita.planner.model.catalog.Sequences;
 import io.partita.planner.model.catalog.TableTraits;
@@ -46,8 +45,8 @@ public record IdentityColumn(
             if (column.byDefault() instanceof ColumnDefault.Identity identity) {
                 IdentityColumn found = new IdentityColumn(
                         column.name(), identity, table.tags().containsKey(TableTraits.AUTO_INCREMENT_TAG), null);
-                String range = table.tags().getOrDefault(TableSchema.IDENTITY_RANGE, "");
-                return range.matches("[0-9]{1,4}") ? found.inRange(table, Long.parseLong(range)) : found;
+                long range = TableTraits.identityRange(table);
+                return range < 0 ? found : found.inRange(table, range);
             }
         }
         return null;
@@ -83,7 +82,7 @@ public record IdentityColumn(
 
     /** The name of its sequence. In a region that has joined later, the first insert creates that. */
     public String sequence() {
-        return range == null || range.number() == 0 ? identity.sequence() : identity.sequence() + "@" + range.number();
+        return Sequences.nameInRange(identity.sequence(), range == null ? 0 : range.number());
     }
 
     /** Its sequence in a region that has joined later, before the first use; null anywhere else. */

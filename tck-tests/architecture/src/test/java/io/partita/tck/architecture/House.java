@@ -33,6 +33,7 @@ record House(String root) {
         REGIONS("engine/regions", "engine.regions"),
         PLANNER("planner", "planner"),
         DRIVER("jdbc-driver", "jdbc"),
+        WORKBENCH("tools-integration/workbench", "workbench"),
         SHELL("tools-integration/shell", "shell"),
         ADAPTERS("tools-integration", "tools"),
         EXAMPLES("examples", "examples");
@@ -60,8 +61,20 @@ record House(String root) {
                 case CLUSTER -> Set.of(API, STORAGE, PARTITIONS, MESSAGING, CONSENSUS);
                 case PLANNER -> Set.of(PARSER, API);
                 case DRIVER -> Set.of(PLANNER, CACHE, API);
+                case WORKBENCH -> Set.of(DRIVER, API);
                 case SHELL ->
-                    Set.of(DRIVER, SERVER, CLUSTER, CACHE, ACCELERATOR, REGIONS, CONSENSUS, MESSAGING, PARTITIONS, API);
+                    Set.of(
+                            DRIVER,
+                            WORKBENCH,
+                            SERVER,
+                            CLUSTER,
+                            CACHE,
+                            ACCELERATOR,
+                            REGIONS,
+                            CONSENSUS,
+                            MESSAGING,
+                            PARTITIONS,
+                            API);
                 case EXAMPLES -> Set.of(DRIVER, SHELL);
             };
         }

@@ -116,6 +116,7 @@ final class HouseRules {
                         "java.sql",
                         "java.sql..",
                         house.packages(Module.DRIVER),
+                        house.packages(Module.WORKBENCH),
                         house.packages(Module.SHELL),
                         house.packages(Module.ADAPTERS),
                         house.packages(Module.EXAMPLES)),
