@@ -1,8 +1,8 @@
 package io.partita.planner.model.catalog;
-import io.partita.engine.api.table.TableSchema;
 
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableSchema;
 import io.partita.planner.model.expression.Hidden;
 
 /**
