@@ -26,6 +26,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class GoldenTest {
     private static final Path FILES = Path.of("src/test/resources/golden");
     private static final List<Integer> CLUSTER_PARTITIONS = List.of(1, 16);
+    /** While files take turns, one in so many runs on a cluster, where it takes twenty times as long as in memory. */
+    private static final int CLUSTER_TURNS = 6;
+
     /** UTC, and zones west and east of it, where a moment may belong to another day. */
     private static final List<String> ZONES = List.of("UTC", "America/Los_Angeles", "Asia/Kolkata");
 
@@ -34,7 +37,7 @@ class GoldenTest {
 
     private static final boolean RECORD = Boolean.getBoolean("golden.record");
 
-    /** Whether a file runs either on disk or over HTTP, which saves a third of the time. The profile cluster runs each on both. */
+    /** Whether a file runs either on disk or over HTTP, and only some on a cluster. The profile cluster runs each on all. */
     private static final boolean TAKES_TURNS = Boolean.getBoolean("golden.turns");
 
     @TempDir
@@ -52,7 +55,7 @@ class GoldenTest {
     @TestFactory
     List<DynamicContainer> onDisk() throws IOException {
         return compared(
-                turn(0),
+                turn(0, 2),
                 file -> new GoldenFile(
                         file,
                         Home.at("jdbc:partita:file:" + directory.resolve(GoldenFile.name(file))),
@@ -81,7 +84,7 @@ class GoldenTest {
     @TestFactory
     List<DynamicContainer> overHttp() throws IOException {
         Differences differences = Differences.in(Path.of("src/test/resources/differences-server.txt"));
-        return compared(turn(1), file -> new GoldenFile(file, new ServerHome(), differences));
+        return compared(turn(1, 2), file -> new GoldenFile(file, new ServerHome(), differences));
     }
 
     @TestFactory
@@ -116,7 +119,7 @@ class GoldenTest {
         int clusterCount = CLUSTER_PARTITIONS.size();
         for (int turn = 0; turn < clusterCount; turn++) {
             int partitions = CLUSTER_PARTITIONS.get(turn);
-            List<Path> files = chosen();
+            List<Path> files = turn(0, CLUSTER_TURNS);
             ClusterHome cluster = new ClusterHome(directory.resolve("cluster-" + partitions), partitions);
             List<DynamicNode> nodes = new ArrayList<>();
             for (int i = turn; i < files.size(); i += clusterCount) {
@@ -162,10 +165,10 @@ class GoldenTest {
         return RECORD ? List.of() : containers(opening, files, false);
     }
 
-    private static List<Path> turn(int parity) throws IOException {
+    private static List<Path> turn(int turn, int turns) throws IOException {
         List<Path> files = chosen();
         return IntStream.range(0, files.size())
-                .filter(i -> !TAKES_TURNS || files.size() == 1 || i % 2 == parity)
+                .filter(i -> !TAKES_TURNS || files.size() == 1 || i % turns == turn)
                 .mapToObj(files::get)
                 .toList();
     }
