@@ -49,6 +49,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -157,6 +158,39 @@ final class GlobalTablesTest {
         assertThat(tombstones("a")).containsExactly(key("deleted"));
         regions.away.clear();
         awaitItems("a b", item("pk", "of a", "v", 1), item("pk", "of b", "v", 1));
+        Eventually.holds(() -> {
+            sweep("a");
+            assertThat(tombstones("a")).isEmpty();
+        });
+    }
+
+    @Test
+    void whileARegionIsAwayOnlyTombstonesAreKeptForIt() throws Exception {
+        int items = 100;
+        regions.hurries = true;
+        add("a", "b");
+        cutOff("b", "a");
+        long empty = regions.storedBytes("a");
+        String text = "x".repeat(1_000);
+        for (int day = 1; day <= 7; day++) {
+            for (int i = 0; i < items; i++) {
+                for (int version = 0; version < 5; version++) {
+                    put("a", "kept " + i, text + day + version);
+                }
+                put("a", "deleted " + day + "-" + i, text);
+                delete("a", "deleted " + day + "-" + i);
+            }
+            long bound = empty + items * (text.length() + 150L) + day * items * 70L;
+            assertThat(regions.storedBytes("a")).isGreaterThan(5 * bound);
+            LocalRegions.NAMES.forEach(region -> regions.moveDate(region, Duration.ofHours(25)));
+            Eventually.holds(() -> assertThat(regions.storedBytes("a")).isLessThan(bound));
+        }
+        regions.away.clear();
+        awaitItems(
+                "b",
+                IntStream.range(0, items)
+                        .mapToObj(i -> item("pk", "kept " + i, "v", text + "74"))
+                        .toArray(Item[]::new));
         Eventually.holds(() -> {
             sweep("a");
             assertThat(tombstones("a")).isEmpty();

@@ -8,6 +8,7 @@ import io.partita.engine.partitions.embedded.EmbeddedStore;
 import io.partita.engine.regions.link.RegionParts;
 import io.partita.engine.regions.message.Peer;
 import io.partita.engine.regions.message.Peers;
+import io.partita.engine.storage.OrderedStore;
 import io.partita.engine.storage.open.OrderedStores;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,15 +17,22 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 
 /** The regions a, b and c in this process, each in memory. They can be cut off, and their date can be moved on. */
 final class LocalRegions implements AutoCloseable {
     static final List<String> NAMES = List.of("a", "b", "c");
 
     final Set<String> away = ConcurrentHashMap.newKeySet();
+    /** Whether upkeep that would wait for minutes comes at once. */
+    volatile boolean hurries;
+
     private final Map<String, RegionalStore> stores = new ConcurrentHashMap<>();
     private final Map<String, RegionParts> parts = new ConcurrentHashMap<>();
+    private final Map<String, OrderedStore> disks = new ConcurrentHashMap<>();
     private final Map<String, Duration> skews = new ConcurrentHashMap<>();
 
     LocalRegions() {
@@ -41,11 +49,12 @@ final class LocalRegions implements AutoCloseable {
                     }
                     return get(other).exchange(table, message);
                 }));
+        disks.put(name, OrderedStores.inMemory());
         BackedUpStore engine = EmbeddedStore.open(
-                OrderedStores.inMemory(),
+                disks.get(name),
                 EmbeddedOptions.DEFAULT,
                 () -> Instant.now().plus(skews.getOrDefault(name, Duration.ZERO)),
-                Executors.newSingleThreadScheduledExecutor(),
+                background(),
                 Runnable::run);
         parts.put(name, RegionParts.of(engine.engine(), new Peers(name, peers)));
         RegionalStore old =
@@ -53,6 +62,28 @@ final class LocalRegions implements AutoCloseable {
         if (old != null) {
             old.close();
         }
+    }
+
+    private ScheduledExecutorService background() {
+        return new ScheduledThreadPoolExecutor(1) {
+            @Override
+            public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
+                return hurries && unit.toMinutes(delay) > 0
+                        ? super.schedule(task, 50, TimeUnit.MILLISECONDS)
+                        : super.schedule(task, delay, unit);
+            }
+        };
+    }
+
+    /** The size of all keys and values that a region stores. */
+    long storedBytes(String name) {
+        long bytes = 0;
+        try (OrderedStore.Entries rows = disks.get(name).range(new byte[0], new byte[0], false)) {
+            while (rows.next()) {
+                bytes += rows.key().length + rows.value().length;
+            }
+        }
+        return bytes;
     }
 
     RegionalStore get(String name) {
