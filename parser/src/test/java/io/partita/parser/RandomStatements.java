@@ -132,7 +132,7 @@ final class RandomStatements {
                 dice.chance(50)
                         ? new Statement.ShowBackups(dice.maybe(50, dice::name), NONE)
                         : new Statement.ShowReport(
-                                List.of(Statement.TableReport.values()).get(dice.number(4)),
+                                List.of(Statement.TableReport.values()).get(dice.number(5)),
                                 dice.maybe(50, dice::name),
                                 NONE);
             case 3 ->

@@ -175,6 +175,10 @@ final class StatementBuilder {
             return new Statement.ShowReport(Statement.TableReport.HOT_KEYS, table, position);
         } else if (context.REPLICAS() != null) {
             return new Statement.ShowReport(Statement.TableReport.REPLICAS, table, position);
+        } else if (context.PARTITIONS() != null) {
+            return new Statement.ShowReport(Statement.TableReport.PARTITIONS, table, position);
+        } else if (context.NODES() != null) {
+            return new Statement.ShowReport(Statement.TableReport.NODES, table, position);
         } else if (context.SCALING() != null) {
             return new Statement.ShowReport(Statement.TableReport.SCALING, table, position);
         }

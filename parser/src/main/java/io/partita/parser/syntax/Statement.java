@@ -520,7 +520,7 @@ public sealed interface Statement extends Node {
     /** {@code SHOW BACKUPS FROM table}. */
     record ShowBackups(Optional<Identifier> table, Position position) implements Statement {}
 
-    /** {@code SHOW CAPACITY}, {@code SHOW HOT KEYS}, {@code SHOW SCALING} or {@code SHOW REPLICAS}; without a table, of all. */
+    /** {@code SHOW CAPACITY} and the other reports; without a table, of all. {@code SHOW NODES} has none. */
     record ShowReport(TableReport view, Optional<Identifier> table, Position position) implements Statement {}
 
     /** What {@link ShowReport} shows; the names are its words. */
@@ -528,7 +528,9 @@ public sealed interface Statement extends Node {
         CAPACITY,
         HOT_KEYS,
         SCALING,
-        REPLICAS
+        REPLICAS,
+        PARTITIONS,
+        NODES
     }
 
     /** {@code BACKUP TABLE t AS 'name'}, or without a table {@code BACKUP DATABASE}. */

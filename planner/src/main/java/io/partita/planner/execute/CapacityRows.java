@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of SHOW CAPACITY, SHOW HOT KEYS and SHOW SCALING.
+ * The rows of SHOW CAPACITY, SHOW HOT KEYS, SHOW PARTITIONS and SHOW SCALING.
  *
  * @param table null for all that the user may see
  */
@@ -89,6 +89,19 @@ record CapacityRows(
                 name -> store.capacity().hotKeys(name).stream()
                         .map(hot ->
                                 row(name, hot.dimension(), keyText(hot.key()), rounded(hot.units()), hot.throttled())));
+    }
+
+    RowCursor partitions() {
+        return rows(
+                List.of(number("partition_id"), text("hashes"), number("replica_set"), decimal("used_per_second")),
+                name -> store.capacity().partitions(name).stream()
+                        .map(use -> row(
+                                name,
+                                use.dimension(),
+                                use.partition(),
+                                String.format(Locale.ROOT, "%016x-%016x", use.firstHash(), use.lastHash()),
+                                use.replicaSet(),
+                                rounded(use.unitsPerSecond()))));
     }
 
     private static String keyText(AttributeValue key) {

@@ -3,6 +3,7 @@ package io.partita.planner.execute;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.backup.Backup;
 import io.partita.engine.api.backup.RecoveryWindow;
+import io.partita.engine.api.capacity.NodeReport;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
@@ -42,6 +43,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of SHOW and DESCRIBE. */
@@ -66,6 +68,8 @@ final class ShownRows {
             case BACKUPS -> shown.backups(argument);
             case CAPACITY -> new CapacityRows(catalog, store, argument).capacity();
             case HOT_KEYS -> new CapacityRows(catalog, store, argument).hotKeys();
+            case PARTITIONS -> new CapacityRows(catalog, store, argument).partitions();
+            case NODES -> shown.nodes();
             case SCALING -> new CapacityRows(catalog, store, argument).scaling();
             case REPLICAS -> ReplicaRows.of(argument, catalog, store);
             case VIEWS -> shown.views(argument);
@@ -257,6 +261,32 @@ final class ShownRows {
                         time("expires"),
                         text("id")),
                 rows);
+    }
+
+    private RowCursor nodes() {
+        try {
+            for (NodeReport node : store.capacity().nodes()) {
+                add(
+                        node.name(),
+                        node.zone(),
+                        node.state(),
+                        node.address(),
+                        commaList(node.leads()),
+                        commaList(node.follows()),
+                        node.problem().isEmpty() ? null : node.problem());
+            }
+        } catch (StoreException failure) {
+            throw QueryException.of(failure);
+        }
+        return new ListedRows(
+                Stream.of("node", "zone", "state", "address", "leads", "follows", "problem")
+                        .map(ShownRows::text)
+                        .toList(),
+                rows);
+    }
+
+    private static String commaList(List<Integer> replicaSets) {
+        return replicaSets.stream().map(String::valueOf).collect(Collectors.joining(", "));
     }
 
     private RowCursor views(@Nullable String pattern) {

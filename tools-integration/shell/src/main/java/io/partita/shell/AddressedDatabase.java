@@ -1,6 +1,5 @@
 package io.partita.shell;
 
-import io.partita.shell.cluster.ClusterStatusSource;
 import io.partita.shell.progress.Progress;
 import io.partita.shell.session.DatabaseAddress;
 import io.partita.shell.source.ColumnType;
@@ -26,11 +25,9 @@ import java.io.Writer;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** The database of a workbench, with the import and the export of the shell. */
-record AddressedDatabase(DatabaseAddress address, @Nullable ClusterStatusSource nodes) implements WorkbenchDatabase {
+record AddressedDatabase(DatabaseAddress address) implements WorkbenchDatabase {
 
     private static final int MOST_FAILURES = 100;
 
@@ -107,10 +104,5 @@ record AddressedDatabase(DatabaseAddress address, @Nullable ClusterStatusSource 
                 progress.at(1, rows);
             }
         };
-    }
-
-    @Override
-    public @Nullable Map<String, Object> cluster() throws IOException {
-        return nodes == null ? null : nodes.read();
     }
 }

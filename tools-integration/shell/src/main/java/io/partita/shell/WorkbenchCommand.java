@@ -1,6 +1,5 @@
 package io.partita.shell;
 
-import io.partita.shell.cluster.ClusterStatusSource;
 import io.partita.shell.session.DatabaseAddress;
 import io.partita.workbench.Workbench;
 import java.io.IOException;
@@ -31,10 +30,9 @@ import picocli.CommandLine.Spec;
             "Examples:",
             "  partita workbench ./data",
             "  partita workbench dynamodb://eu-central-1 -P readOnly=true --port 8500",
-            "  partita workbench //10.0.0.1:8000 -P profile=shop --at 10.0.0.1:7100",
+            "  partita workbench //10.0.0.1:8000 -P profile=shop",
             "",
             "It listens on this machine only. Open the printed address: it has the token.",
-            "The page shows the nodes of a cluster only if --at is given.",
             "",
             "Exit codes: 1 failed, 2 wrong usage, 3 no connection."
         })
@@ -59,19 +57,10 @@ final class WorkbenchCommand implements Callable<Integer> {
     @Mixin
     private DatabaseOptions database;
 
-    @Mixin
-    private ClusterStatusSource nodes;
-
     @Override
     public Integer call() throws ConnectionFailedException, IOException, SQLException, InterruptedException {
         if (port < 0 || port > 65_535) {
             throw new ParameterException(specification.commandLine(), "--port must be from 0 to 65535, not " + port);
-        }
-        boolean hasNodes = specification.commandLine().getParseResult().hasMatchedOption("--at");
-        if (!hasNodes
-                && specification.commandLine().getParseResult().matchedOptions().stream()
-                        .anyMatch(option -> option.longestName().startsWith("--cluster"))) {
-            throw new ParameterException(specification.commandLine(), "the options of a cluster need --at");
         }
         DatabaseAddress written = database.address(url);
         // The page has several connections, and a database in memory without a name has only one.
@@ -80,8 +69,7 @@ final class WorkbenchCommand implements Callable<Integer> {
         // Without Nagle's algorithm, a small answer does not wait 40 ms after its headers.
         System.setProperty("sun.net.httpserver.nodelay", "true");
         try (Connection held = database.open(address);
-                Workbench workbench = Workbench.open(
-                        new AddressedDatabase(address, hasNodes ? nodes : null), port, new SecureRandom())) {
+                Workbench workbench = Workbench.open(new AddressedDatabase(address), port, new SecureRandom())) {
             PrintWriter output = specification.commandLine().getOut();
             output.println("The workbench of " + held.getMetaData().getDatabaseProductName()
                     + " is ready; Ctrl-C ends it. Open");

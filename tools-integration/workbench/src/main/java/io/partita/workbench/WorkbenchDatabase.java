@@ -5,8 +5,6 @@ import java.io.InputStream;
 import java.io.Writer;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** What the workbench needs of its database. Safe for any number of threads. */
 public interface WorkbenchDatabase {
@@ -27,8 +25,4 @@ public interface WorkbenchDatabase {
 
     /** Writes all items of a table, in a format of {@code partita export}. */
     void export(String table, String format, Writer output, PageProgress progress) throws SQLException, IOException;
-
-    /** The document of {@code partita cluster status}, or null if no node is known. */
-    @Nullable
-    Map<String, Object> cluster() throws IOException;
 }

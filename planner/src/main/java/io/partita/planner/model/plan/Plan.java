@@ -278,6 +278,8 @@ public sealed interface Plan {
         BACKUPS,
         CAPACITY,
         HOT_KEYS,
+        PARTITIONS,
+        NODES,
         REPLICAS,
         SCALING,
         COLUMNS,

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.capacity.NodeReport;
 import io.partita.engine.api.contract.Samples;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -32,6 +33,7 @@ import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.metadata.NodeRegistration.Role;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
+import io.partita.tck.fixtures.Eventually;
 import io.partita.tck.fixtures.Futures;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -111,6 +113,19 @@ class NodeLifeTest {
             checkItems(joined.store(), ITEMS);
             write(joined.store(), ITEMS);
             checkItems(cluster.node(0).store(), ITEMS + 1);
+        }
+    }
+
+    @Test
+    void aNodeReportsWhoLeadsAndWhoDoesNotAnswer() throws Exception {
+        try (LocalNodes cluster = LocalNodes.start(directory, LocalNodes.OPTIONS)) {
+            cluster.stop(2);
+            Eventually.holds(() -> {
+                List<NodeReport> nodes = cluster.node(0).store().capacity().nodes();
+                assertThat(nodes).extracting(NodeReport::problem).containsExactly("", "", "does not answer");
+                assertThat(nodes).flatExtracting(NodeReport::leads).containsExactlyInAnyOrder(0, 1, 2, 3);
+                assertThat(nodes.get(2).follows()).containsExactly(0, 1, 2, 3);
+            });
         }
     }
 

@@ -3,10 +3,16 @@ package io.partita.tck.workbench;
 import static io.partita.tck.workbench.WorkbenchScene.MARKUP;
 import static io.partita.tck.workbench.WorkbenchScene.quoted;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.partita.tck.fixtures.Eventually;
 import io.partita.tck.fixtures.FreePorts;
 import io.partita.tck.fixtures.ServingProcess;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -19,18 +25,77 @@ final class OperationsViewTest {
     private final WorkbenchScene scene = new WorkbenchScene();
 
     @Test
-    void itShowsUnitsAndHotKeysAndRestoresABackup() throws Exception {
+    void itShowsPartitionsAndHotKeysAndRestoresABackup() throws Exception {
         scene.sql(
                 "CREATE TABLE votes (id TEXT PRIMARY KEY, n INT) WITH (read_units = 20, write_units = 10)",
                 "INSERT INTO votes VALUES (" + quoted(MARKUP, '\'') + ", 1)");
-        Browser page =
-                scene.open("Operations").shows("votes write " + MARKUP, "No table has a replica", "--at HOST:PORT");
+        Browser page = scene.open("Operations");
+        Eventually.holds(() -> {
+            scene.sql("UPDATE votes SET n = n + 1 WHERE id = " + quoted(MARKUP, '\''));
+            assertThat(page.texts(".heat .group")).contains("votes write");
+        });
+        page.shows(MARKUP, "No table has a replica", "one process");
         page.click("Back up a table")
                 .confirm("Back up")
                 .click("Restore")
                 .confirm("Restore")
                 .shows("votes_restored");
         assertThat(scene.sql("SELECT id FROM votes_restored")).isEqualTo(MARKUP);
+    }
+
+    @Test
+    void aTableIsRestoredToATime() throws Exception {
+        scene.sql(
+                "CREATE TABLE notes (id INT PRIMARY KEY) WITH (pitr = 1)",
+                "INSERT INTO notes VALUES (1)",
+                "RESTORE TABLE notes AS begun");
+        String time = scene.sql("SELECT NOW()");
+        scene.sql("DROP TABLE begun", "DELETE FROM notes WHERE id = 1");
+        Browser page = scene.open("Operations").click("Restore");
+        page.type("Time", "1999-01-01 00:00").click("Restore").shows("must be within");
+        page.type("Time", time).confirm("Restore").shows("notes_restored");
+        assertThat(scene.sql("SELECT id FROM notes_restored")).isEqualTo("1");
+    }
+
+    @Test
+    @SuppressWarnings("try") // The test kills a region early.
+    void itShowsThrottledKeysAndARegionThatIsAway(@TempDir Path directory) throws Exception {
+        int port = FreePorts.consecutive(2);
+        try (ServingProcess us = region(directory, "us", port, "eu=http://127.0.0.1:" + (port + 1));
+                ServingProcess eu = region(directory, "eu", port + 1, "us=http://127.0.0.1:" + port);
+                WorkbenchProcess workbench =
+                        new WorkbenchProcess(us.awaitReady().url());
+                Connection connection = DriverManager.getConnection(us.url() + "?retries=0");
+                Statement statement = connection.createStatement()) {
+            eu.awaitReady();
+            statement.execute(
+                    "CREATE TABLE votes (id TEXT PRIMARY KEY, v TEXT) WITH (read_units = 100, write_units = 1)");
+            statement.execute("ALTER TABLE votes ADD REPLICA 'eu'");
+            assertThatThrownBy(() -> {
+                        for (char c = 'a'; c < 'z'; c++) {
+                            statement.execute("UPSERT INTO votes VALUES ('ada', REPEAT('" + c + "', 300000))");
+                        }
+                    })
+                    .hasMessageContaining("throughput");
+            Browser page = scene.browser();
+            page.open(workbench.address());
+            page.shows(us.url()).view("Operations");
+            page.shows("ada", "active");
+            assertThat(page.texts(".badge.error")).containsExactly("1", "1");
+            eu.close();
+            page.shows("stalled");
+        }
+    }
+
+    private static ServingProcess region(Path directory, String name, int port, String peer) throws IOException {
+        List<String> options = List.of(
+                "server",
+                "--no-auth",
+                "--throttle",
+                "--data=" + directory.resolve(name),
+                "--region=" + name,
+                "--peer-region=" + peer);
+        return new ServingProcess(port, directory.resolve(name + ".log"), options).start("-XX:TieredStopAtLevel=1");
     }
 
     @Test
@@ -48,7 +113,7 @@ final class OperationsViewTest {
         try (ServingProcess node = new ServingProcess(FreePorts.one(), directory.resolve("log"), options)
                         .start("-XX:TieredStopAtLevel=1")
                         .awaitReady();
-                WorkbenchProcess workbench = new WorkbenchProcess(node.url(), "--at=127.0.0.1:" + nodes)) {
+                WorkbenchProcess workbench = new WorkbenchProcess(node.url())) {
             page.open(workbench.address());
             page.shows("no tables").view("Operations");
             page.shows("solo leads");

@@ -5,6 +5,8 @@ import io.partita.engine.api.capacity.CapacitySettings;
 import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.capacity.Direction;
 import io.partita.engine.api.capacity.HotKey;
+import io.partita.engine.api.capacity.NodeReport;
+import io.partita.engine.api.capacity.PartitionUse;
 import io.partita.engine.api.capacity.ScalingActivity;
 import io.partita.engine.api.capacity.ScalingPolicy;
 import io.partita.engine.api.capacity.ScalingTarget;
@@ -185,6 +187,83 @@ public final class CapacityEncoding {
         return document.documents("keys").stream()
                 .map(each -> new HotKey(
                         dimension(each), each.value("key"), each.fraction("units"), each.number("throttled")))
+                .toList();
+    }
+
+    public static Item encodePartitions(List<PartitionUse> partitions) {
+        return Item.of(Map.of(
+                "partitions",
+                list(
+                        partitions.stream(),
+                        use -> document(
+                                use.dimension(),
+                                Map.of(
+                                        "id",
+                                        AttributeValue.of(use.partition()),
+                                        "first",
+                                        AttributeValue.of(use.firstHash()),
+                                        "last",
+                                        AttributeValue.of(use.lastHash()),
+                                        "set",
+                                        AttributeValue.of(use.replicaSet()),
+                                        "units",
+                                        number(use.unitsPerSecond()))))));
+    }
+
+    public static List<PartitionUse> partitions(StoredMap document) {
+        return document.documents("partitions").stream()
+                .map(each -> new PartitionUse(
+                        dimension(each),
+                        Math.toIntExact(each.number("id")),
+                        each.number("first"),
+                        each.number("last"),
+                        Math.toIntExact(each.number("set")),
+                        each.fraction("units")))
+                .toList();
+    }
+
+    public static Item encodeNodes(List<NodeReport> nodes) {
+        return Item.of(Map.of(
+                "nodes",
+                list(
+                        nodes.stream(),
+                        node -> document(Map.of(
+                                "name",
+                                AttributeValue.of(node.name()),
+                                "zone",
+                                AttributeValue.of(node.zone()),
+                                "state",
+                                AttributeValue.of(node.state()),
+                                "address",
+                                AttributeValue.of(node.address()),
+                                "leads",
+                                sets(node.leads()),
+                                "follows",
+                                sets(node.follows()),
+                                "problem",
+                                AttributeValue.of(node.problem()))))));
+    }
+
+    public static List<NodeReport> nodes(StoredMap document) {
+        return document.documents("nodes").stream()
+                .map(each -> new NodeReport(
+                        each.text("name"),
+                        each.text("zone"),
+                        each.text("state"),
+                        each.text("address"),
+                        sets(each, "leads"),
+                        sets(each, "follows"),
+                        each.text("problem")))
+                .toList();
+    }
+
+    private static AttributeValue sets(List<Integer> ids) {
+        return list(ids.stream(), id -> document(Map.of("set", AttributeValue.of(id))));
+    }
+
+    private static List<Integer> sets(StoredMap document, String name) {
+        return document.documents(name).stream()
+                .map(each -> Math.toIntExact(each.number("set")))
                 .toList();
     }
 

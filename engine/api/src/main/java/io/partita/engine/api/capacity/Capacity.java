@@ -12,6 +12,12 @@ public interface Capacity {
     /** The most used partition keys of a table and of its global indexes, the hottest first. */
     List<HotKey> hotKeys(String table);
 
+    /** The partitions of a table and of its global indexes in the order of their hashes, once for each direction. */
+    List<PartitionUse> partitions(String table);
+
+    /** The nodes that serve the tables; none if the store is one process. */
+    List<NodeReport> nodes();
+
     /** Only an engine in this process has them. */
     default CapacityTotals totals() {
         throw new StoreException(ErrorCode.NOT_SUPPORTED, "An endpoint reports its totals as metrics");

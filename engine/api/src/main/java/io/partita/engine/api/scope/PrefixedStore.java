@@ -7,6 +7,8 @@ import io.partita.engine.api.backup.Backups;
 import io.partita.engine.api.capacity.Capacity;
 import io.partita.engine.api.capacity.CapacityReport;
 import io.partita.engine.api.capacity.HotKey;
+import io.partita.engine.api.capacity.NodeReport;
+import io.partita.engine.api.capacity.PartitionUse;
 import io.partita.engine.api.region.RegionReplica;
 import io.partita.engine.api.region.Regions;
 import io.partita.engine.api.request.BatchGetRequest;
@@ -206,6 +208,16 @@ public final class PrefixedStore implements ItemStore {
             @Override
             public List<HotKey> hotKeys(String table) {
                 return capacity.hotKeys(prefix.stored(table));
+            }
+
+            @Override
+            public List<PartitionUse> partitions(String table) {
+                return capacity.partitions(prefix.stored(table));
+            }
+
+            @Override
+            public List<NodeReport> nodes() {
+                return capacity.nodes();
             }
         };
     }

@@ -138,7 +138,8 @@ public final class NodeProcess implements AutoCloseable {
                         sets,
                         clock,
                         nanoTime,
-                        environment.random().samples()),
+                        environment.random().samples(),
+                        new NodeSurvey(this::state, network, identity.name())::reports),
                 () -> {});
         MoveRate rate = new MoveRate(options.network().moveBytesPerSecond(), nanoTime);
         BoundedClock bounded = new BoundedClock(environment.clock());

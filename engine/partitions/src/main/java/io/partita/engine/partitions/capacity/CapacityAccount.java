@@ -12,15 +12,22 @@ final class CapacityAccount {
     final Keyspace keyspace;
     final Dimension dimension;
     final UsageMeter meter;
+    final PartitionHeat heat;
     final @Nullable Throttle throttle;
     private volatile long version;
 
     CapacityAccount(
-            Table table, Keyspace keyspace, Dimension dimension, UsageMeter meter, @Nullable Throttle throttle) {
+            Table table,
+            Keyspace keyspace,
+            Dimension dimension,
+            UsageMeter meter,
+            PartitionHeat heat,
+            @Nullable Throttle throttle) {
         this.table = table.id();
         this.keyspace = keyspace;
         this.dimension = dimension;
         this.meter = meter;
+        this.heat = heat;
         this.throttle = throttle;
         this.version = table.version();
     }
@@ -37,11 +44,19 @@ final class CapacityAccount {
         }
     }
 
-    /** Null if the clients of this process have done nothing in the round. */
+    /**
+     * Returns null if the clients of this process have done nothing in the round.
+     *
+     * @param now null if the table has been dropped
+     */
     @Nullable
-    UsageReport endRound(long second) {
+    UsageReport endRound(long second, @Nullable Table now) {
         UsageMeter.Round round = meter.endRound(second);
-        Map<Long, Double> partitions = throttle == null ? Map.of() : throttle.endRound();
+        Map<Long, Double> partitions = throttle != null
+                ? throttle.endRound()
+                : now == null ? Map.of() : round.byPartition(now.partitionsOf(dimension.index()));
+        heat.advance(second);
+        heat.add(partitions);
         return round.units() == 0 && round.refusals() == 0 && partitions.isEmpty()
                 ? null
                 : new UsageReport(
@@ -57,6 +72,7 @@ final class CapacityAccount {
     /** Adds what the clients of another node have used. */
     void add(UsageReport report) {
         meter.add(report.units(), report.refusals(), report.keys());
+        heat.add(report.partitions());
         if (throttle != null) {
             throttle.refill();
             report.partitions().forEach(throttle::debit);

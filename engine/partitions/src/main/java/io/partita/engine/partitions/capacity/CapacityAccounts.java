@@ -60,7 +60,13 @@ final class CapacityAccounts {
         Throttle throttle = context.options().throttles()
                 ? new Throttle(table, dimension, context.nanoTime(), idleNanos(table, dimension))
                 : null;
-        return new CapacityAccount(table, keyspace, dimension, new UsageMeter(context.chance(), seconds()), throttle);
+        return new CapacityAccount(
+                table,
+                keyspace,
+                dimension,
+                new UsageMeter(context.chance(), seconds()),
+                new PartitionHeat(seconds()),
+                throttle);
     }
 
     /** A dimension without an account has not been used since it got its units, or since this process started. */
@@ -92,8 +98,8 @@ final class CapacityAccounts {
         List<UsageReport> reports = new ArrayList<>();
         for (Map<Integer, CapacityAccount> ofDirection : accounts.values()) {
             for (CapacityAccount account : List.copyOf(ofDirection.values())) {
-                UsageReport report = account.endRound(second);
                 Table table = catalog.table(account.table);
+                UsageReport report = account.endRound(second, table);
                 if (report != null) {
                     used.get(report.direction()).add(report.units());
                     reports.add(report);

@@ -12,9 +12,7 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.partitions.catalog.Catalog;
-import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Partition;
-import io.partita.engine.partitions.catalog.PartitionMap;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.CatalogCommand;
 import java.time.Duration;
@@ -152,11 +150,6 @@ final class CapacityControl {
         return Math.min(ServiceQuotas.TABLE_UNITS, Math.round(2 * peak));
     }
 
-    private static PartitionMap partitions(Table table, String index) {
-        Index global = table.index(index);
-        return global == null ? table.partitions() : global.partitions();
-    }
-
     /** The widest partition, if with evenly spread keys it would reach its limit before the table reaches its warm throughput. */
     private static @Nullable Partition tooWide(Table table, String index) {
         UnitRates warm = table.definition().settings().warmOf(index);
@@ -166,7 +159,7 @@ final class CapacityControl {
                 .max()
                 .orElse(0);
         Partition widest = Collections.max(
-                partitions(table, index).partitions(), Comparator.comparingLong(CapacityControl::halfWidth));
+                table.partitionsOf(index).partitions(), Comparator.comparingLong(CapacityControl::halfWidth));
         return needed * halfWidth(widest) / Long.MAX_VALUE > 1.001 ? widest : null;
     }
 
@@ -182,7 +175,7 @@ final class CapacityControl {
         for (int i = 0; i < MOST_SPLITS; i++) {
             Table table = context.catalog().catalog().table(tableId);
             CatalogCommand.SplitPartition split =
-                    table == null || partitions(table, index).partitions().size() >= MAX_PARTITIONS
+                    table == null || table.partitionsOf(index).partitions().size() >= MAX_PARTITIONS
                             ? null
                             : nextSplit(table, index);
             if (split == null) {

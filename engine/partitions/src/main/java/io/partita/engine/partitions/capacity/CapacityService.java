@@ -6,13 +6,18 @@ import io.partita.engine.api.capacity.CapacityTotals;
 import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.capacity.Direction;
 import io.partita.engine.api.capacity.HotKey;
+import io.partita.engine.api.capacity.NodeReport;
+import io.partita.engine.api.capacity.PartitionUse;
 import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.partitions.catalog.Partition;
+import io.partita.engine.partitions.catalog.PartitionMap;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The capacity of the tables of one process. Its host calls {@link #endRound} at least once a second while it {@link #isNeeded}. Safe for any number of threads. */
@@ -106,6 +111,35 @@ public final class CapacityService implements Capacity {
                 .sorted(Comparator.comparingDouble(key -> -key.units() - key.throttled()))
                 .limit(HOT_KEYS)
                 .toList();
+    }
+
+    @Override
+    public List<PartitionUse> partitions(String name) {
+        Table table = table(name);
+        return dimensions(table)
+                .flatMap(dimension -> {
+                    PartitionMap map = table.partitionsOf(dimension.index());
+                    CapacityAccount account = accounts.find(table, dimension);
+                    double[] rates =
+                            account == null ? new double[map.partitions().size()] : account.heat.rates(map);
+                    return IntStream.range(0, rates.length).mapToObj(i -> {
+                        Partition partition = map.partitions().get(i);
+                        // A refund can arrive when its charge is no longer counted.
+                        return new PartitionUse(
+                                dimension,
+                                partition.id(),
+                                partition.range().first(),
+                                partition.range().last(),
+                                partition.replicaSetId(),
+                                Math.max(0, rates[i]));
+                    });
+                })
+                .toList();
+    }
+
+    @Override
+    public List<NodeReport> nodes() {
+        return context.nodes().get();
     }
 
     @Override

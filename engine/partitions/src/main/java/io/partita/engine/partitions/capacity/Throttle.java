@@ -5,7 +5,6 @@ import io.partita.engine.api.capacity.Direction;
 import io.partita.engine.api.capacity.ServiceQuotas;
 import io.partita.engine.api.error.Throttling;
 import io.partita.engine.api.table.TableSettings;
-import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.catalog.PartitionMap;
 import io.partita.engine.partitions.catalog.Table;
@@ -49,15 +48,10 @@ final class Throttle {
         this.dimension = dimension;
         this.nanoTime = nanoTime;
         this.table = table;
-        this.partitions = partitions(table);
+        this.partitions = table.partitionsOf(dimension.index());
         this.windowBegin = nanoTime.getAsLong();
         this.buckets = new TokenBuckets(rates(), windowBegin - idleNanos);
         countAfresh();
-    }
-
-    private PartitionMap partitions(Table of) {
-        Index index = of.index(dimension.index());
-        return index == null ? of.partitions() : index.partitions();
     }
 
     private void countAfresh() {
@@ -98,7 +92,7 @@ final class Throttle {
     synchronized void follow(Table later) {
         table = later;
         PartitionMap before = partitions;
-        partitions = partitions(later);
+        partitions = later.partitionsOf(dimension.index());
         buckets = buckets.with(rates(), nanoTime.getAsLong());
         if (before.partitions().size() != partitions.partitions().size()) {
             countAfresh();

@@ -5,6 +5,9 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.ItemSize;
 import io.partita.engine.api.validation.KeyValidation;
 import io.partita.engine.api.validation.TableValidation;
+import io.partita.engine.partitions.catalog.PartitionMap;
+import io.partita.engine.storage.key.KeyEncoding;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,17 +26,43 @@ final class UsageMeter {
 
     private final IntUnaryOperator chance;
     private final DoubleAdder units = new DoubleAdder();
+    private final DoubleAdder withoutKey = new DoubleAdder();
     private final LongAdder refusals = new LongAdder();
     private final UsageHistory history;
     private volatile int stride = 1;
     private int samples;
+    private Map<Long, Double> sampled = new HashMap<>();
     private KeySketch fresh = new KeySketch();
     private KeySketch thisMinute = new KeySketch();
     private KeySketch lastMinute = new KeySketch();
     private long minute;
 
-    /** What the clients of this process have used in one round. */
-    record Round(double units, long refusals, List<KeySketch.Use> keys) {}
+    /**
+     * What the clients of this process have used in one round.
+     *
+     * @param sampled units by the hash of their partition key
+     * @param withoutKey the units of requests that may concern any partition
+     */
+    record Round(double units, long refusals, List<KeySketch.Use> keys, Map<Long, Double> sampled, double withoutKey) {
+
+        /** The units by the first hash of their partition. The samples tell only how the units of keys are divided. */
+        Map<Long, Double> byPartition(PartitionMap partitions) {
+            Map<Long, Double> divided = new HashMap<>();
+            double scale = (units - withoutKey)
+                    / sampled.values().stream().mapToDouble(Double::doubleValue).sum();
+            sampled.forEach((hash, amount) ->
+                    divided.merge(partitions.owner(hash).range().first(), amount * scale, Double::sum));
+            if (withoutKey > 0) {
+                partitions
+                        .partitions()
+                        .forEach(partition -> divided.merge(
+                                partition.range().first(),
+                                withoutKey / partitions.partitions().size(),
+                                Double::sum));
+            }
+            return divided;
+        }
+    }
 
     /** @param second since the process started */
     UsageMeter(IntUnaryOperator chance, long second) {
@@ -45,6 +74,9 @@ final class UsageMeter {
     /** @param key null if the request has none, or many */
     void used(@Nullable AttributeValue key, double amount) {
         units.add(amount);
+        if (key == null) {
+            withoutKey.add(amount);
+        }
         sample(key, amount, 0);
     }
 
@@ -60,6 +92,9 @@ final class UsageMeter {
                 && ItemSize.of(key) <= KeyValidation.MAX_PARTITION_KEY_BYTES * TableValidation.MAX_KEY_PARTS) {
             synchronized (this) {
                 fresh.add(key, amount * weight, (long) refused * weight);
+                if (amount > 0) {
+                    sampled.merge(KeyEncoding.hash(key), amount * weight, Double::sum);
+                }
                 if (++samples % SAMPLES_A_STRIDE == 0 && stride < Integer.MAX_VALUE / 2) {
                     stride = 2 * stride;
                 }
@@ -69,6 +104,10 @@ final class UsageMeter {
 
     /** Ends a round, which counts for the second in which the round before it has ended. */
     synchronized Round endRound(long second) {
+        double spread = withoutKey.sum();
+        withoutKey.add(-spread);
+        Map<Long, Double> byHash = sampled;
+        sampled = new HashMap<>();
         double used = units.sum();
         long refused = refusals.sum();
         units.add(-used);
@@ -86,7 +125,7 @@ final class UsageMeter {
             thisMinute = new KeySketch();
             minute = second / 60;
         }
-        return new Round(used, refused, keys.subList(0, Math.min(REPORTED_KEYS, keys.size())));
+        return new Round(used, refused, keys.subList(0, Math.min(REPORTED_KEYS, keys.size())), byHash, spread);
     }
 
     /** Adds the use of any node. */

@@ -14,7 +14,7 @@ import java.util.Map;
  * has the balance of the whole cluster, a moment late. A lost report admits that much more.
  *
  * @param keyspace the id of the table or global index
- * @param partitions the units of {@code units} by a hash within their partition; empty if the node does not throttle
+ * @param partitions the units of {@code units} by a hash within their partition; estimates if the node does not throttle
  */
 record UsageReport(
         int table,

@@ -266,4 +266,10 @@ public final class Table {
     private Table withIndexes(List<Index> newIndexes, long newVersion) {
         return new Table(id(), definition, revision(newVersion), partitions, newIndexes);
     }
+
+    /** The partitions of a global index, or those of the table if it has no index of that name. */
+    public PartitionMap partitionsOf(String indexName) {
+        Index index = index(indexName);
+        return index == null ? partitions : index.partitions();
+    }
 }

@@ -121,7 +121,8 @@ public final class EmbeddedStore implements CatalogChanges {
         TableControl tables = new TableControl(published, this, id -> set, clock, options.partitionsPerTable());
         this.metering = new BackgroundLoop(background, () -> meter(!readOnly), failure -> TENDING);
         this.capacity = new CapacityService(
-                new CapacityContext(options.capacity(), published, tables, this, id -> set, clock, nanoTime, chance),
+                new CapacityContext(
+                        options.capacity(), published, tables, this, id -> set, clock, nanoTime, chance, List::of),
                 () -> metering.wakeAfter(TENDING));
         maintenance.resume();
         upkeep.forEach(loop -> loop.wakeAfter(Duration.ZERO));

@@ -98,7 +98,15 @@ final class CapacityBench implements AutoCloseable {
         for (int i = 0; i < count; i++) {
             services.add(new CapacityService(
                     new CapacityContext(
-                            options, replica::catalog, tables, changes, id -> set, () -> date, () -> nanos, chance),
+                            options,
+                            replica::catalog,
+                            tables,
+                            changes,
+                            id -> set,
+                            () -> date,
+                            () -> nanos,
+                            chance,
+                            List::of),
                     () -> {}));
             nodes.add(new CapacityStore(store, services.get(i)));
         }

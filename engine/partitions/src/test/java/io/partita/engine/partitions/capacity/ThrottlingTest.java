@@ -18,6 +18,7 @@ import io.partita.engine.api.capacity.CapacityReport;
 import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.capacity.Direction;
 import io.partita.engine.api.capacity.HotKey;
+import io.partita.engine.api.capacity.PartitionUse;
 import io.partita.engine.api.capacity.ServiceQuotas;
 import io.partita.engine.api.capacity.UnitRates;
 import io.partita.engine.api.contract.Samples;
@@ -36,6 +37,7 @@ import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.RequestToken;
+import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteOptions;
@@ -292,6 +294,31 @@ final class ThrottlingTest {
         assertThat(keys.get(0).units()).isCloseTo(10_000, withinPercentage(10));
         bench.idle(Duration.ofMinutes(2));
         assertThat(bench.store().capacity().hotKeys(TABLE)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theUseOfEachPartitionIsKnownToAllNodes(boolean throttles) {
+        useNodes(2, throttles ? CapacityOptions.THROTTLING : CapacityOptions.OFF);
+        bench.create(CapacityChange.NONE);
+        List<String> hot = bench.keysIn(2, 50);
+        List<String> warm = bench.keysIn(0, 50);
+        bench.run(Duration.ofSeconds(12), CapacityBench.ROUND, () -> {
+            bench.write(1, 150, i -> hot.get(i % 50));
+            bench.write(0, 20, warm::get);
+            bench.store().scan(new ScanRequest(TABLE, null, 0, 1, ReadOptions.DEFAULT.withLimit(1)));
+        });
+        assertThat(rates(Direction.WRITE)).usingComparatorWithPrecision(80.0).containsExactly(100, 0, 750, 0);
+        assertThat(rates(Direction.READ)).usingComparatorWithPrecision(0.1).containsExactly(0.6, 0.6, 0.6, 0.6);
+        bench.idle(Duration.ofSeconds(11));
+        assertThat(rates(Direction.WRITE)).containsOnly(0);
+    }
+
+    private double[] rates(Direction direction) {
+        return bench.store().capacity().partitions(TABLE).stream()
+                .filter(use -> use.dimension().direction() == direction)
+                .mapToDouble(PartitionUse::unitsPerSecond)
+                .toArray();
     }
 
     @Test

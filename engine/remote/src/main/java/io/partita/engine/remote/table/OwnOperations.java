@@ -102,8 +102,8 @@ final class OwnOperations {
                         .overrideConfiguration(OtherTarget.own("AlterSchema"))));
     }
 
-    /** Asks for a document about a table, in the shape of GetItem. */
-    static <T> T ask(Nodes nodes, String operation, String table, Function<StoredMap, T> read) {
+    /** Asks for a document about a table or about the whole store, in the shape of GetItem. */
+    static <T> T ask(Nodes nodes, String operation, @Nullable String table, Function<StoredMap, T> read) {
         Item item = EngineValues.item(nodes.call(
                         CallEffect.READ,
                         client -> client.getItem(

@@ -5,6 +5,8 @@ import io.partita.engine.api.capacity.Capacity;
 import io.partita.engine.api.capacity.CapacityReport;
 import io.partita.engine.api.capacity.CapacitySettings;
 import io.partita.engine.api.capacity.HotKey;
+import io.partita.engine.api.capacity.NodeReport;
+import io.partita.engine.api.capacity.PartitionUse;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
@@ -50,6 +52,18 @@ public final class RemoteCapacity implements Capacity {
     public List<HotKey> hotKeys(String table) {
         requirePartita("reports no hot keys; at Amazon, use CloudWatch Contributor Insights");
         return OwnOperations.ask(nodes, "DescribeHotKeys", table, CapacityEncoding::hotKeys);
+    }
+
+    @Override
+    public List<PartitionUse> partitions(String table) {
+        requirePartita("does not show its partitions");
+        return OwnOperations.ask(nodes, "DescribePartitions", table, CapacityEncoding::partitions);
+    }
+
+    @Override
+    public List<NodeReport> nodes() {
+        requirePartita("does not show its nodes");
+        return OwnOperations.ask(nodes, "DescribeNodes", null, CapacityEncoding::nodes);
     }
 
     /** @throws StoreException NOT_SUPPORTED */

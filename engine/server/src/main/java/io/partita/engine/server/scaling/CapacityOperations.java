@@ -40,6 +40,7 @@ record CapacityOperations(ItemStore store, Resources resources) {
     private static final Member<Attributes> ITEM =
             Member.of("Item", AttributesShape.MEMBER).notNull();
     private static final Structure DESCRIBE = Structure.of("DescribeCapacityInput", TABLE);
+    private static final Structure NODES = Structure.of("DescribeNodesInput");
     private static final Structure SCALE = Structure.of("ScaleTableInput", TABLE, ITEM);
 
     /** A target with the most and longest tags is smaller. */
@@ -53,6 +54,16 @@ record CapacityOperations(ItemStore store, Resources resources) {
 
     Answer describe(Call call) throws IOException {
         return Answer.of(CapacityEncoding.encode(store.capacity().describe(describable(call))));
+    }
+
+    Answer partitions(Call call) throws IOException {
+        return Answer.of(CapacityEncoding.encodePartitions(store.capacity().partitions(describable(call))));
+    }
+
+    Answer nodes(Call call) throws IOException {
+        call.read(NODES);
+        call.permission().require("DescribeLimits", resources.all());
+        return Answer.of(CapacityEncoding.encodeNodes(store.capacity().nodes()));
     }
 
     /** Shows only the keys that the caller may read. */

@@ -44,6 +44,8 @@ public final class ScalingOperations {
         return List.of(
                 new NamedOperation("DescribeCapacity", capacity::describe),
                 new NamedOperation("DescribeHotKeys", capacity::hotKeys),
+                new NamedOperation("DescribePartitions", capacity::partitions),
+                new NamedOperation("DescribeNodes", capacity::nodes),
                 new NamedOperation("ScaleTable", capacity::scale));
     }
 }

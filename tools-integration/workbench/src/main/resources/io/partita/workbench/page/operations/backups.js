@@ -21,7 +21,11 @@ function restore(backup) {
   const source = () => (isHistory ? `AT TIMESTAMP ${quotedText(time.value)}` : `FROM BACKUP ${quotedText(backup.id)}`);
   return dialog(
     `Restore ${backup.table_name}`,
-    [field("New table", target), isHistory && field(`Time, from ${backup.earliest} on`, time)],
+    [
+      field("New table", target),
+      isHistory && field("Time", time),
+      isHistory && el("p", "faint", `The history begins at ${backup.earliest}.`),
+    ],
     ["Restore", () => run(`RESTORE TABLE ${quotedName(backup.table_name)} AS ${quotedName(target.value)} ${source()}`)],
   );
 }

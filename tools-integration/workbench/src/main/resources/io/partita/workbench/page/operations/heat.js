@@ -1,43 +1,46 @@
-/** A heat map: a row for each thing, time from left to right, and the colour for its share of the highest figure. */
+/** A heat map: a row for each part of a group, time from left to right, and the colour for its share of the highest figure. */
 import { el } from "../common/dom.js";
 
 const SAMPLES = 60;
+const GROUPS = 6;
 const ROWS = 16;
 
+/** @typedef {{group: string, part: string, figure: number}} Reading */
+
 export class HeatMap {
-  /** @type {{time: string, figures: Map<string, number>}[]} */
+  /** @type {{time: string, groups: Map<string, Map<string, number>>}[]} */
   #samples = [];
 
-  /** @param {Map<string, number>} figures */
-  add(figures) {
-    this.#samples = [...this.#samples, { time: new Date().toLocaleTimeString(), figures }].slice(-SAMPLES);
+  /** @param {Reading[]} readings */
+  add(readings) {
+    /** @type {Map<string, Map<string, number>>} */
+    const groups = new Map();
+    readings.forEach(({ group, part, figure }) => groups.set(group, (groups.get(group) ?? new Map()).set(part, figure)));
+    this.#samples = [...this.#samples, { time: new Date().toLocaleTimeString(), groups }].slice(-SAMPLES);
   }
 
-  /** The hottest rows; null while all are cold. @param {string} unit */
+  /** @param {string} group @param {string[]} parts */
+  #figures(group, parts) {
+    return this.#samples.map(({ groups }) => Math.max(...parts.map((part) => groups.get(group)?.get(part) ?? 0)));
+  }
+
+  /** The hottest groups with all their parts, also the cold ones; null while all are cold. @param {string} unit */
   element(unit) {
-    /** @type {Map<string, number>} */
-    const peaks = new Map();
-    this.#samples.forEach(({ figures }) => figures.forEach((figure, name) => peaks.set(name, Math.max(figure, peaks.get(name) ?? 0))));
-    const hottest = [...peaks]
-      .filter(([, peak]) => peak > 0)
-      .sort((a, b) => b[1] - a[1])
-      .slice(0, ROWS);
+    const hottest = [...(this.#samples.at(-1)?.groups ?? [])]
+      .map(([group, parts]) => ({ group, parts: [...parts.keys()], peak: Math.max(...this.#figures(group, [...parts.keys()])) }))
+      .filter(({ peak }) => peak > 0)
+      .sort((a, b) => b.peak - a.peak)
+      .slice(0, GROUPS);
     if (hottest.length === 0) {
       return null;
     }
-    const top = hottest[0][1];
-    const cells = (/** @type {string} */ name) =>
-      Array.from({ length: SAMPLES }, (_, i) => {
-        const sample = this.#samples[i - SAMPLES + this.#samples.length];
-        const figure = sample?.figures.get(name) ?? 0;
-        const cell = el("span", { title: sample ? `${sample.time}: ${figure.toLocaleString("en")} ${unit}` : "" });
-        cell.style.setProperty("--heat", String(Math.sqrt(figure / top)));
-        return cell;
-      });
-    const rows = hottest.flatMap(([name, peak]) => [
-      el("code", { title: name }, name),
-      el("div", { className: "cells", role: "img", ariaLabel: `at most ${peak} ${unit}` }, cells(name)),
-    ]);
+    const top = hottest[0].peak;
+    const rows = hottest
+      .sort((a, b) => a.group.localeCompare(b.group))
+      .flatMap(({ group, parts }) => [
+        el("code", { className: "group", title: group }, group),
+        ...neighbours(parts).flatMap((some) => this.#row(group, some, top, unit)),
+      ]);
     return el(
       "div",
       "heat",
@@ -46,4 +49,26 @@ export class HeatMap {
       el("div", "row faint", el("span", "spread", `The strongest colour is ${top.toLocaleString("en")} ${unit}`), "now"),
     );
   }
+
+  /** @param {string} group @param {string[]} parts @param {number} top @param {string} unit */
+  #row(group, parts, top, unit) {
+    const figures = this.#figures(group, parts);
+    const name = parts.length === 1 ? parts[0] : `${parts[0]} and ${parts.length - 1} more`;
+    const cells = Array.from({ length: SAMPLES }, (_, i) => {
+      const at = i - SAMPLES + figures.length;
+      const cell = el("span", { title: at < 0 ? "" : `${this.#samples[at].time}: ${figures[at].toLocaleString("en")} ${unit}` });
+      cell.style.setProperty("--heat", String(Math.sqrt((figures[at] ?? 0) / top)));
+      return cell;
+    });
+    return [
+      el("span", "faint", name),
+      el("div", { className: "cells", role: "img", ariaLabel: `${name}: at most ${Math.max(...figures)} ${unit}` }, cells),
+    ];
+  }
+}
+
+/** Neighbours share a row if a group has many parts, and the row shows the hottest of them. @param {string[]} parts */
+function neighbours(parts) {
+  const size = Math.ceil(parts.length / ROWS);
+  return Array.from({ length: Math.ceil(parts.length / size) }, (_, i) => parts.slice(i * size, (i + 1) * size));
 }

@@ -1,40 +1,39 @@
 /** The nodes of a cluster, and the replicas and the leader of each replica set. */
-import { post } from "../common/api.js";
-import { el, message } from "../common/dom.js";
+import { listing } from "../common/api.js";
+import { el } from "../common/dom.js";
 import { grid } from "../common/grid.js";
 
-/** @typedef {{node: string, zone: string, state: string, address: string, answers: boolean, leads: number[]}} ClusterNode */
-/** @typedef {{set: number, state: string, leader: string, partitions: unknown, members: {node: string, failure?: string}[]}} ReplicaSet */
+/** @param {string} list */
+const ids = (list) => (list ? list.split(", ").map(Number) : []);
 
 export async function nodes() {
-  /** @type {{nodes?: ClusterNode[], sets: ReplicaSet[], warnings: string[]}} */
-  const cluster = await post("cluster");
-  if (!cluster.nodes) {
-    return [el("p", "faint", "For the nodes of a cluster, start partita workbench with --at HOST:PORT, as for partita cluster status.")];
+  const all = await listing("SHOW NODES");
+  if (all.length === 0) {
+    return [el("p", "faint", "This database is one process. A cluster shows its nodes, replicas and leaders here.")];
   }
-  const state = (/** @type {ClusterNode} */ node) =>
-    el("span", `badge ${node.answers ? "done" : "error"}`, node.answers ? node.state : `${node.state}, does not answer`);
-  const replicas = (/** @type {ReplicaSet} */ set) =>
-    el(
+  const state = (/** @type {Record<string, string>} */ node) =>
+    el("span", `badge ${node.problem ? "error" : "done"}`, node.problem ? `${node.state}, ${node.problem}` : node.state);
+  const replicas = (/** @type {number} */ set) => {
+    const leaders = all.filter((node) => ids(node.leads).includes(set));
+    return el(
       "span",
       "row",
-      set.members.map(({ node, failure }) =>
-        el(
-          "span",
-          `badge ${failure ? "error" : node === set.leader ? "query" : "faint"}`,
-          node + (failure ? `: ${failure}` : node === set.leader ? " leads" : ""),
-        ),
-      ),
+      leaders.length === 0 && el("span", "badge error", "no leader"),
+      leaders.map((node) => el("span", "badge query", `${node.node} leads`)),
+      all
+        .filter((node) => ids(node.follows).includes(set))
+        .map((node) => el("span", `badge ${node.problem ? "error" : "faint"}`, node.node)),
     );
+  };
+  const sets = [...new Set(all.flatMap((node) => [...ids(node.leads), ...ids(node.follows)]))].sort((a, b) => a - b);
   return [
-    ...cluster.warnings.map((warning) => message("warning", warning)),
     grid(
       ["Node", "Zone", "State", "Address", "Leads sets"],
-      cluster.nodes.map((node) => [node.node, node.zone, state(node), node.address, node.leads.join(", ")]),
+      all.map((node) => [node.node, node.zone, state(node), node.address, node.leads]),
     ),
     grid(
-      ["Replica set", "State", "Replicas", "Partitions"],
-      cluster.sets.map((set) => [String(set.set), set.state, replicas(set), String(set.partitions)]),
+      ["Replica set", "Replicas"],
+      sets.map((set) => [String(set), replicas(set)]),
     ),
   ];
 }

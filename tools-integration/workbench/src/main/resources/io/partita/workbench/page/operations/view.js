@@ -7,9 +7,13 @@ import { HeatMap } from "./heat.js";
 import { nodes } from "./nodes.js";
 
 const PAUSE = 3000;
+const HOT_KEYS = 10;
 
 /** @param {Record<string, string>} row */
 const place = (row) => (row.index_name ? `${row.table_name}.${row.index_name}` : row.table_name);
+
+/** @param {Record<string, string>} row */
+const throttled = (row) => (Number(row.throttled) > 0 ? el("span", "badge error", row.throttled) : row.throttled);
 
 async function capacity() {
   const use = (/** @type {Record<string, string>} */ row) => {
@@ -27,7 +31,7 @@ async function capacity() {
     row.units || "on demand",
     use(row),
     row.peak_per_second,
-    Number(row.throttled) > 0 ? el("span", "badge error", row.throttled) : row.throttled,
+    throttled(row),
   ]);
   return rows.length
     ? [grid(["Table or index", "Direction", "Provisioned", "Units a second, last minute", "Peak", "Throttled"], rows)]
@@ -35,16 +39,26 @@ async function capacity() {
 }
 
 /** @param {HeatMap} heat */
-async function hotKeys(heat) {
-  const keys = await listing("SHOW HOT KEYS");
-  heat.add(new Map(keys.map((row) => [`${place(row)} ${row.direction} ${row.partition_key}`, Number(row.units)])));
-  const throttled = keys
-    .filter((row) => Number(row.throttled) > 0)
-    .map((row) => [place(row), row.direction, row.partition_key, row.throttled]);
-  return [
-    heat.element("units in the last one to two minutes") ?? el("p", "faint", "The partition keys that are used most appear here."),
-    throttled.length > 0 && grid(["Table or index", "Direction", "Partition key", "Throttled"], throttled),
-  ];
+async function partitions(heat) {
+  const rows = await listing("SHOW PARTITIONS");
+  heat.add(
+    rows.map((row) => ({
+      group: `${place(row)} ${row.direction}`,
+      part: `partition ${row.partition_id}`,
+      figure: Number(row.used_per_second),
+    })),
+  );
+  return [heat.element("units a second") ?? el("p", "faint", "When tables are read or written, the use of each partition appears here.")];
+}
+
+async function hotKeys() {
+  const rows = (await listing("SHOW HOT KEYS"))
+    .sort((a, b) => Number(b.units) + Number(b.throttled) - Number(a.units) - Number(a.throttled))
+    .slice(0, HOT_KEYS)
+    .map((row) => [place(row), row.direction, row.partition_key, row.units, throttled(row)]);
+  return rows.length
+    ? [grid(["Table or index", "Direction", "Partition key", "Units, last one to two minutes", "Throttled"], rows)]
+    : [el("p", "faint", "The partition keys that are used most appear here.")];
 }
 
 async function regions() {
@@ -89,7 +103,8 @@ function section(title, read) {
 export function operationsView() {
   const heat = new HeatMap();
   const sections = [
-    section("Hot keys over time", () => hotKeys(heat)),
+    section("Partitions over time", () => partitions(heat)),
+    section("Hot keys", hotKeys),
     section("Capacity", capacity),
     section("Nodes", nodes),
     section("Backups", () => backups(refresh)),
