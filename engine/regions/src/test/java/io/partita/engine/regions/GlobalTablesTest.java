@@ -180,7 +180,7 @@ final class GlobalTablesTest {
                 put("a", "deleted " + day + "-" + i, text);
                 delete("a", "deleted " + day + "-" + i);
             }
-            long bound = empty + items * (text.length() + 150L) + day * items * 70L;
+            long bound = empty + items * (text.length() + 150L) + 70L * day * items;
             assertThat(regions.storedBytes("a")).isGreaterThan(5 * bound);
             LocalRegions.NAMES.forEach(region -> regions.moveDate(region, Duration.ofHours(25)));
             Eventually.holds(() -> assertThat(regions.storedBytes("a")).isLessThan(bound));
