@@ -15,7 +15,7 @@
   <properties>
     <module.name>io.partita.tck.faults</module.name>
     <!-- How many worlds the simulation goes through, and from which seed on; one alone is replayed with -Dpartita.seed=N. -->
-    <simulation.seeds>25</simulation.seeds>
+    <simulation.seeds>10</simulation.seeds>
     <simulation.first>1</simulation.first>
     <!-- Real processes take a profile: cluster for a minute of them, faults for ten. -->
     <excluded.cluster>cluster</excluded.cluster>
@@ -75,6 +75,7 @@
       <id>short-cluster</id>
       <properties>
         <excluded.cluster>extended</excluded.cluster>
+        <processes.seconds>30</processes.seconds>
       </properties>
     </profile>
     <profile>

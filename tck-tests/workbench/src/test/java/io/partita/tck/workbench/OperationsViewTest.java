@@ -46,15 +46,15 @@ final class OperationsViewTest {
     @Test
     void aTableIsRestoredToATime() throws Exception {
         scene.sql(
-                "CREATE TABLE notes (id INT PRIMARY KEY) WITH (pitr = 1)",
-                "INSERT INTO notes VALUES (1)",
-                "RESTORE TABLE notes AS begun");
+                "CREATE TABLE drafts (id INT PRIMARY KEY) WITH (pitr = 1)",
+                "INSERT INTO drafts VALUES (1)",
+                "RESTORE TABLE drafts AS begun");
         String time = scene.sql("SELECT NOW()");
-        scene.sql("DROP TABLE begun", "DELETE FROM notes WHERE id = 1");
+        scene.sql("DROP TABLE begun", "DELETE FROM drafts WHERE id = 1");
         Browser page = scene.open("Operations").click("Restore");
         page.type("Time", "1999-01-01 00:00").click("Restore").shows("must be within");
-        page.type("Time", time).confirm("Restore").shows("notes_restored");
-        assertThat(scene.sql("SELECT id FROM notes_restored")).isEqualTo("1");
+        page.type("Time", time).confirm("Restore").shows("drafts_restored");
+        assertThat(scene.sql("SELECT id FROM drafts_restored")).isEqualTo("1");
     }
 
     @Test

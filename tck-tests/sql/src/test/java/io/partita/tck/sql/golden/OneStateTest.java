@@ -47,6 +47,7 @@ class OneStateTest {
     /** The tests share the nodes, and so run one after the other. */
     @Nested
     @Tag("cluster")
+    @Tag("extended")
     @Execution(ExecutionMode.SAME_THREAD)
     class InACluster extends Reads {
         private static ClusterHome cluster;

@@ -51,6 +51,7 @@ class RacesTest {
     /** The tests share the nodes, and so run one after the other. */
     @Nested
     @Tag("cluster")
+    @Tag("extended")
     @Execution(ExecutionMode.SAME_THREAD)
     class InACluster extends Races {
         private static ClusterHome cluster;
