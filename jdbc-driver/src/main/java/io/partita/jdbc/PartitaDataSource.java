@@ -267,6 +267,22 @@ public class PartitaDataSource extends Unwrappable implements DataSource {
         return Long.parseLong(get(ConnectionProperty.MAX_INTERMEDIATE_BYTES));
     }
 
+    public void setMaxSpillBytes(long value) {
+        put(properties, ConnectionProperty.MAX_SPILL_BYTES, String.valueOf(value));
+    }
+
+    public long getMaxSpillBytes() {
+        return Long.parseLong(get(ConnectionProperty.MAX_SPILL_BYTES));
+    }
+
+    public void setMaxRecursionDepth(int value) {
+        put(properties, ConnectionProperty.MAX_RECURSION_DEPTH, String.valueOf(value));
+    }
+
+    public int getMaxRecursionDepth() {
+        return Integer.parseInt(get(ConnectionProperty.MAX_RECURSION_DEPTH));
+    }
+
     public void setFetchSize(int value) {
         put(properties, ConnectionProperty.FETCH_SIZE, String.valueOf(value));
     }

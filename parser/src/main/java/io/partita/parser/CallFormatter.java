@@ -23,8 +23,7 @@ import java.util.regex.Pattern;
 /** Calls, their windows, and what has a grammar of its own behind a parenthesis. */
 final class CallFormatter {
     /** Unquoted they begin something else than a call. */
-    private static final Set<String> CONSTRUCTS =
-            ignoringCase("CAST", "CUBE", "EXTRACT", "ROLLUP", "TRIM", "TRY_CAST", "UNNEST");
+    private static final Set<String> CONSTRUCTS = ignoringCase("CAST", "CUBE", "EXTRACT", "ROLLUP", "TRIM", "TRY_CAST");
 
     private static final Pattern SIDE = Pattern.compile("(?i)(both|leading|trailing)\\b");
     private static final Pattern KEY = Pattern.compile("(?i)key\\b");
@@ -63,6 +62,7 @@ final class CallFormatter {
             expression(filter);
             sql.add(")");
         });
+        sql.addIf(call.ignoresNulls(), " IGNORE NULLS");
         call.over().ifPresent(this::over);
     }
 

@@ -72,7 +72,16 @@ final class QueryFormatter {
                 && query.limit().get() instanceof Parameter limit
                 && query.offset().get() instanceof Parameter offset
                 && offset.index() < limit.index();
-        if (offsetFirst) {
+        if (query.withTies()) {
+            query.offset()
+                    .filter(offset -> offsetFirst || !(offset instanceof Parameter))
+                    .ifPresent(offset -> clause(" OFFSET ", offset));
+            clause(" FETCH FIRST ", query.limit().orElseThrow());
+            sql.add(" ROWS WITH TIES");
+            query.offset()
+                    .filter(offset -> !offsetFirst && offset instanceof Parameter)
+                    .ifPresent(offset -> clause(" OFFSET ", offset));
+        } else if (offsetFirst) {
             sql.add(" OFFSET ? LIMIT ?");
         } else {
             query.limit().ifPresent(limit -> clause(" LIMIT ", limit));
@@ -81,7 +90,9 @@ final class QueryFormatter {
     }
 
     void commonTable(CommonTable table) {
-        sql.name(table.name()).columns(table.columns()).add(" AS (");
+        sql.name(table.name()).columns(table.columns()).add(" AS ");
+        table.materialized().ifPresent(is -> sql.add(is ? "MATERIALIZED " : "NOT MATERIALIZED "));
+        sql.add("(");
         query(table.query());
         sql.add(")");
     }
@@ -128,6 +139,9 @@ final class QueryFormatter {
         sql.add("SELECT ");
         hints(select.hints());
         sql.addIf(select.distinct(), "DISTINCT ");
+        if (!select.distinctOn().isEmpty()) {
+            sql.add("DISTINCT ON (").list(select.distinctOn(), this::expression).add(") ");
+        }
         select.value().ifPresentOrElse(this::selectValue, () -> items(select.items()));
         select.from().ifPresent(from -> {
             sql.add(" FROM ");
@@ -144,11 +158,14 @@ final class QueryFormatter {
                 formatters.calls().window(window.window());
             });
         }
+        select.qualify().ifPresent(condition -> clause(" QUALIFY ", condition));
     }
 
     private void groupItem(GroupItem item) {
         if (item instanceof GroupKeys keys && keys.keys().size() == 1) {
             expression(keys.keys().get(0));
+        } else if (item instanceof Query.AllKeys) {
+            sql.add("ALL");
         } else {
             groupingSet(item);
         }

@@ -1,7 +1,9 @@
 package io.partita.parser;
 
+import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.NameStep;
 import io.partita.parser.syntax.Expression.PathExpression;
+import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Relation;
 import io.partita.parser.syntax.Relation.Derived;
 import io.partita.parser.syntax.Relation.Join;
@@ -21,6 +23,9 @@ final class RelationFormatter {
             .on(Derived.class, RelationFormatter::derived)
             .on(Unnested.class, RelationFormatter::unnested)
             .on(Relation.Changes.class, RelationFormatter::changes)
+            .on(Relation.TableFunction.class, RelationFormatter::function)
+            .on(Relation.Pivot.class, RelationFormatter::pivot)
+            .on(Relation.Unpivot.class, RelationFormatter::unpivot)
             .on(Join.class, RelationFormatter::join)
             .complete();
 
@@ -63,8 +68,49 @@ final class RelationFormatter {
         changes.alias().ifPresent(alias -> sql.add(" AS ").name(alias));
     }
 
+    private void function(Relation.TableFunction function) {
+        formatters.calls().call(function.call());
+        sql.addIf(function.ordinality(), " WITH ORDINALITY");
+        function.alias().ifPresent(alias -> sql.add(" AS ").name(alias));
+        sql.columns(function.columns());
+    }
+
+    private void pivot(Relation.Pivot pivot) {
+        relation(pivot.input());
+        sql.add(" PIVOT (").list(pivot.aggregates(), this::pivotItem).add(" FOR ");
+        operand(pivot.column());
+        sql.add(" IN (").list(pivot.cases(), this::pivotItem).add(")");
+        sql.addIf(!pivot.keys().isEmpty(), " GROUP BY ")
+                .list(pivot.keys(), formatters.expressions()::expression)
+                .add(")");
+        pivot.alias().ifPresent(alias -> sql.add(" AS ").name(alias));
+    }
+
+    private void unpivot(Relation.Unpivot unpivot) {
+        relation(unpivot.input());
+        sql.add(" UNPIVOT ")
+                .addIf(unpivot.includesNulls(), "INCLUDE NULLS ")
+                .add("(")
+                .name(unpivot.value());
+        sql.add(" FOR ")
+                .name(unpivot.name())
+                .add(" IN (")
+                .list(unpivot.columns(), this::pivotItem)
+                .add("))");
+        unpivot.alias().ifPresent(alias -> sql.add(" AS ").name(alias));
+    }
+
+    private void pivotItem(Query.Output item) {
+        operand(item.expression());
+        item.alias().ifPresent(alias -> sql.add(" AS ").anyName(alias));
+    }
+
+    private void operand(Expression expression) {
+        formatters.expressions().expression(expression, Strength.SIGN);
+    }
+
     private void derived(Derived derived) {
-        sql.add("(");
+        sql.addIf(derived.lateral(), "LATERAL ").add("(");
         formatters.queries().query(derived.query());
         sql.add(")");
         derived.alias().ifPresent(alias -> sql.add(" AS ").name(alias));
@@ -89,7 +135,9 @@ final class RelationFormatter {
         sql.addIf(natural, " NATURAL")
                 .addIf(join.kind() != JoinKind.INNER, " " + join.kind())
                 .add(" JOIN ");
-        boolean nested = join.right() instanceof Join;
+        boolean nested = join.right() instanceof Join
+                || join.right() instanceof Relation.Pivot
+                || join.right() instanceof Relation.Unpivot;
         sql.addIf(nested, "(");
         relation(join.right());
         sql.addIf(nested, ")");

@@ -272,6 +272,7 @@ final class RandomExpressions {
 
     private FunctionCall call(int depth) {
         FunctionCall call = plainCall(depth);
+        boolean hasWindow = dice.chance(40);
         return new FunctionCall(
                 call.name(),
                 call.distinct(),
@@ -279,7 +280,8 @@ final class RandomExpressions {
                 call.arguments(),
                 dice.chance(20) ? dice.list(1, 2, () -> sortItem(depth)) : List.of(),
                 dice.maybe(20, () -> expression(depth)),
-                dice.maybe(40, () -> window(depth)),
+                hasWindow ? Optional.of(window(depth)) : Optional.empty(),
+                hasWindow && dice.chance(20),
                 NONE);
     }
 

@@ -5,6 +5,7 @@ import static io.partita.parser.syntax.Position.NONE;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.RowValue;
 import io.partita.parser.syntax.Hint;
+import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Query.AllColumns;
 import io.partita.parser.syntax.Query.CommonTable;
@@ -56,18 +57,22 @@ final class RandomQueries {
     Query query(int depth) {
         boolean plain = dice.chance(50);
         List<CommonTable> with = plain || depth <= 0 ? List.of() : dice.list(0, 2, () -> commonTable(depth - 1));
+        boolean recursive = !with.isEmpty() && dice.chance(30);
+        boolean isLimited = !plain && dice.chance(40);
         return new Query(
                 with,
-                !with.isEmpty() && dice.chance(30),
+                recursive,
                 body(depth),
                 plain ? List.of() : dice.list(0, 2, () -> expressions.sortItem(depth - 1)),
-                plain ? Optional.empty() : dice.maybe(40, expressions::count),
+                isLimited ? Optional.of(expressions.count()) : Optional.empty(),
                 plain ? Optional.empty() : dice.maybe(30, expressions::count),
+                isLimited && dice.chance(20),
                 NONE);
     }
 
     CommonTable commonTable(int depth) {
-        return new CommonTable(dice.name(), dice.list(0, 2, dice::name), query(depth), NONE);
+        return new CommonTable(
+                dice.name(), dice.list(0, 2, dice::name), query(depth), dice.maybe(20, () -> dice.chance(50)), NONE);
     }
 
     private QueryBody body(int depth) {
@@ -111,16 +116,28 @@ final class RandomQueries {
 
     Select select(int depth) {
         boolean value = dice.chance(15);
+        boolean distinct = dice.chance(20);
+        boolean hasFrom = dice.chance(80);
+        boolean hasWindows = dice.chance(10);
         return new Select(
                 hints(),
-                dice.chance(20),
+                distinct,
+                !distinct && !value && dice.chance(10) ? expressions.some(1, 2, depth) : List.of(),
                 value ? List.of() : items(depth),
                 value ? Optional.of(expressions.expression(depth)) : Optional.empty(),
-                dice.maybe(80, () -> relation(depth)),
+                hasFrom ? Optional.of(relation(depth)) : Optional.empty(),
                 dice.maybe(40, () -> expressions.expression(depth)),
-                dice.chance(20) ? dice.list(1, 2, () -> groupItem(depth)) : List.of(),
+                dice.chance(20)
+                        ? dice.list(1, 2, () -> groupItem(depth))
+                        : dice.chance(5) ? List.of(new Query.AllKeys(NONE)) : List.of(),
                 dice.maybe(10, () -> expressions.expression(depth)),
-                dice.chance(10) ? dice.list(1, 2, () -> namedWindow(depth)) : List.of(),
+                hasWindows
+                        ? dice.list(1, 2, () -> namedWindow(depth))
+                        : List.of(), // Between two names that could begin clauses, the word QUALIFY would be a name
+                // too.
+                hasFrom && hasWindows
+                        ? dice.maybe(50, () -> new Expression.Not(expressions.expression(depth), NONE))
+                        : Optional.empty(),
                 NONE);
     }
 
@@ -173,7 +190,39 @@ final class RandomQueries {
         if (depth <= 0 || dice.chance(50)) {
             return table();
         }
-        return switch (dice.number(5)) {
+        return switch (dice.number(8)) {
+            case 5 ->
+                new Relation.TableFunction(
+                        Expression.FunctionCall.of(
+                                new Identifier("GENERATE_SERIES", false, NONE),
+                                expressions.some(2, 3, depth - 1),
+                                NONE),
+                        dice.chance(30),
+                        Optional.of(dice.name()),
+                        dice.list(0, 2, dice::name),
+                        NONE);
+            case 6 ->
+                new Relation.Pivot(
+                        table(),
+                        List.of(new Output(
+                                Expression.FunctionCall.of(
+                                        new Identifier("SUM", false, NONE), List.of(expressions.path()), NONE),
+                                dice.maybe(50, dice::anyName),
+                                NONE)),
+                        expressions.path(),
+                        pivotItems(),
+                        dice.list(0, 2, expressions::path),
+                        dice.maybe(50, dice::name),
+                        NONE);
+            case 7 ->
+                new Relation.Unpivot(
+                        table(),
+                        dice.chance(50),
+                        dice.name(),
+                        dice.name(),
+                        pivotItems(),
+                        dice.maybe(50, dice::name),
+                        NONE);
             case 0 -> derived(depth - 1);
             case 4 ->
                 new Relation.Changes(
@@ -187,6 +236,10 @@ final class RandomQueries {
         };
     }
 
+    private List<Output> pivotItems() {
+        return dice.list(1, 3, () -> new Output(expressions.path(), dice.maybe(50, dice::anyName), NONE));
+    }
+
     private Derived derived(int depth) {
         Query query = query(depth);
         boolean named = dice.chance(70);
@@ -194,6 +247,7 @@ final class RandomQueries {
                 query,
                 named ? Optional.of(dice.name()) : Optional.empty(),
                 named ? dice.list(0, 2, dice::name) : List.of(),
+                dice.chance(20),
                 NONE);
     }
 

@@ -2,6 +2,7 @@ package io.partita.planner;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.parser.StatementParser;
+import io.partita.planner.bind.ViewDefinitionBinder;
 import io.partita.planner.bind.definition.RulesBinder;
 import io.partita.planner.compile.StatementCompiler;
 import io.partita.planner.execute.PlanExecutor;
@@ -14,9 +15,11 @@ import io.partita.planner.execute.transaction.Resolution;
 import io.partita.planner.execute.transaction.Transaction;
 import io.partita.planner.execute.transaction.Transactions;
 import io.partita.planner.execute.write.OutdatedPlans;
+import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableUpkeep;
+import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.constraint.RowIds;
 import io.partita.planner.model.constraint.RowRules;
 import io.partita.planner.model.error.QueryException;
@@ -195,6 +198,11 @@ public final class QueryEngine implements AutoCloseable {
         @Override
         public UUID randomUuid() {
             return uuids.get();
+        }
+
+        @Override
+        public List<Column> columns(View view) {
+            return ViewDefinitionBinder.columns(view, catalog);
         }
     }
 }

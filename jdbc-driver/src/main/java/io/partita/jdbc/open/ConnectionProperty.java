@@ -4,6 +4,7 @@ import io.partita.engine.cache.CacheOptions;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.session.WorkLimits;
 import java.sql.SQLException;
 import java.time.DateTimeException;
 import java.time.ZoneId;
@@ -111,6 +112,18 @@ public enum ConnectionProperty {
             1,
             Long.MAX_VALUE,
             "Bytes of rows that one statement may hold in memory, for instance to sort or join them."),
+    MAX_SPILL_BYTES(
+            "maxSpillBytes",
+            String.valueOf(WorkLimits.DEFAULT.maxSpillBytes()),
+            0,
+            Long.MAX_VALUE,
+            "Bytes of temporary files that one statement may use when its memory is full; 0 allows none."),
+    MAX_RECURSION_DEPTH(
+            "maxRecursionDepth",
+            String.valueOf(WorkLimits.DEFAULT.maxRecursionDepth()),
+            1,
+            Integer.MAX_VALUE - 1,
+            "Steps after which a recursive common table that still finds rows is stopped."),
     FETCH_SIZE(
             "fetchSize",
             "0",

@@ -6,6 +6,7 @@ import io.partita.planner.model.session.SessionOptions.Dialect;
 import io.partita.planner.model.session.SessionOptions.ScanPolicy;
 import io.partita.planner.model.session.ThrottleOptions;
 import io.partita.planner.model.session.TransactionOptions;
+import io.partita.planner.model.session.WorkLimits;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -107,7 +108,9 @@ public final class ConnectionSettings {
                 is(ConnectionProperty.HIDE_EXPIRED),
                 new ThrottleOptions(
                         is(ConnectionProperty.THROTTLE) ? retryPauses() : Duration.ZERO,
-                        Duration.ofSeconds(number(ConnectionProperty.THROTTLE_TIMEOUT))));
+                        Duration.ofSeconds(number(ConnectionProperty.THROTTLE_TIMEOUT))),
+                new WorkLimits(number(ConnectionProperty.MAX_SPILL_BYTES), (int)
+                        number(ConnectionProperty.MAX_RECURSION_DEPTH)));
     }
 
     /** About as long as the retries of a throttled request to an endpoint take. */

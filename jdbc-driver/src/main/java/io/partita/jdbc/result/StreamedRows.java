@@ -41,14 +41,16 @@ public final class StreamedRows implements ResultRows {
         if (exhausted) {
             return false;
         }
-        // A cursor that fails is not asked again.
+        // A cursor that fails is closed, so that its memory and its files are free at once.
         exhausted = true;
-        if ((maxRows > 0 && row >= maxRows) || !cursor.next()) {
-            cursor.close();
-            return false;
+        try {
+            exhausted = (maxRows > 0 && row >= maxRows) || !cursor.next();
+        } finally {
+            if (exhausted) {
+                cursor.close();
+            }
         }
-        exhausted = false;
-        return true;
+        return !exhausted;
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.partita.planner.model.session.SessionOptions.Dialect;
 import io.partita.planner.model.session.SessionOptions.ScanPolicy;
 import io.partita.planner.model.session.ThrottleOptions;
 import io.partita.planner.model.session.TransactionOptions;
+import io.partita.planner.model.session.WorkLimits;
 import java.net.URI;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -122,7 +123,8 @@ class ConnectionUrlTest {
                         SessionOptions.UnknownNames.AUTO,
                         TransactionOptions.DEFAULT,
                         false,
-                        ThrottleOptions.DEFAULT));
+                        ThrottleOptions.DEFAULT,
+                        WorkLimits.DEFAULT));
         assertThat(settings.number(ConnectionProperty.FETCH_SIZE)).isEqualTo(7);
         assertThat(settings.number(ConnectionProperty.QUERY_TIMEOUT)).isEqualTo(3);
         assertThat(settings.is(ConnectionProperty.READ_ONLY)).isTrue();

@@ -15,6 +15,7 @@ options {
 // except in CHANGES(table) SINCE time FOLLOW. RESTORE_TIME is the TIMESTAMP of RESTORE ... AT TIMESTAMP, unless a text follows.
 // UPDATE_FROM is the FROM that begins a statement with SET or REMOVE, and WRITE_WITH the WITH that begins a write.
 // MERGE_KEY is the KEY of MERGE INTO t KEY (a), NEXT_VALUE the NEXT of NEXT VALUE FOR, and ARRAY_BRACKETS the [] of a type.
+// Those from AT_ZONE to UNPIVOT are given by ReportWords.
 tokens {
     QUERY_OPEN,
     SELECT_VALUE,
@@ -30,6 +31,20 @@ tokens {
     WRITE_WITH,
     MERGE_KEY,
     NEXT_VALUE,
+    AT_ZONE,
+    ZONED_TIMESTAMP,
+    DISTINCT_ON,
+    WITH_TIES,
+    MATERIALIZED,
+    NOT_MATERIALIZED,
+    LATERAL,
+    TABLE_FUNCTION,
+    ORDINALITY,
+    QUALIFY,
+    NULL_TREATMENT,
+    INNER_NULL_TREATMENT,
+    PIVOT,
+    UNPIVOT,
     ARRAY_BRACKETS
 }
 

@@ -63,7 +63,7 @@ with
     ;
 
 commonTable
-    : identifier columnNames? AS QUERY_OPEN query RPAREN
+    : identifier columnNames? AS (MATERIALIZED | NOT_MATERIALIZED)? QUERY_OPEN query RPAREN
     ;
 
 queryBody
@@ -90,8 +90,16 @@ row
     ;
 
 select
-    : SELECT hinted=hints? quantifier=(DISTINCT | ALL)? (SELECT_VALUE value=expression | output=selectItems)
-        source=from? condition=where? groups=groupBy? groupCondition=having? named=windows?
+    : SELECT hinted=hints? (quantifier=(DISTINCT | ALL) | first=distinctOn)? (SELECT_VALUE value=expression | output=selectItems)
+        source=from? condition=where? groups=groupBy? groupCondition=having? named=windows? kept=qualify?
+    ;
+
+distinctOn
+    : DISTINCT_ON LPAREN expressions RPAREN
+    ;
+
+qualify
+    : QUALIFY expression
     ;
 
 selectItems
@@ -113,7 +121,7 @@ where
     ;
 
 groupBy
-    : GROUP BY groupItem (COMMA groupItem)*
+    : GROUP BY (ALL | groupItem (COMMA groupItem)*)
     ;
 
 groupItem
@@ -172,7 +180,7 @@ offset
     ;
 
 fetch
-    : FETCH (FIRST | NEXT) count? (ROW | ROWS) ONLY
+    : FETCH (FIRST | NEXT) count? (ROW | ROWS) (ONLY | WITH_TIES)
     ;
 
 count
@@ -191,7 +199,21 @@ hint
 // ---- relations ----
 
 relation
-    : relationPrimary join*
+    : relationPrimary (join | pivot | unpivot)*
+    ;
+
+pivot
+    : PIVOT LPAREN aggregates+=pivotItem (COMMA aggregates+=pivotItem)* FOR column=operand
+      IN LPAREN cases+=pivotItem (COMMA cases+=pivotItem)* RPAREN (GROUP BY expressions)? RPAREN alias=tableAlias?
+    ;
+
+unpivot
+    : UNPIVOT ((INCLUDE | EXCLUDE) NULLS)? LPAREN value=identifier FOR name=identifier
+      IN LPAREN pivotItem (COMMA pivotItem)* RPAREN RPAREN alias=tableAlias?
+    ;
+
+pivotItem
+    : operand (AS (anyName | STRING) | IDENTIFIER | QUOTED_NAME)?
     ;
 
 join
@@ -211,7 +233,8 @@ joinCondition
     ;
 
 relationPrimary
-    : QUERY_OPEN query RPAREN (alias=tableAlias columnNames?)?
+    : LATERAL? QUERY_OPEN query RPAREN (alias=tableAlias columnNames?)?
+    | TABLE_FUNCTION arguments ORDINALITY? (alias=tableAlias columnNames?)? (AT ordinal=identifier)?
     | LPAREN inner=relation RPAREN
     | LBRACE IDENTIFIER inner=relation RBRACE
     | CHANGES LPAREN changed=identifier RPAREN (SINCE arithmetic)? FOLLOW? alias=tableAlias?
@@ -280,6 +303,7 @@ operand
 castStep
     : DOUBLE_COLON typeName
     | (ARROW | TEXT_ARROW) (STRING | INTEGER)
+    | AT_ZONE (literal | PARAMETER | collection | parenthesized)
     ;
 
 collection
@@ -338,7 +362,7 @@ literal
     | FALSE
     | NULL
     | MISSING
-    | (DATE | TIME | TIMESTAMP) STRING
+    | (DATE | TIME | TIMESTAMP | ZONED_TIMESTAMP) STRING
     | INTERVAL (STRING | INTEGER) temporalField
     | INTERVAL_TEXT STRING
     ;
@@ -374,7 +398,7 @@ set
 // ---- functions ----
 
 arguments
-    : (LPAREN argumentList RPAREN | QUERY_OPEN query RPAREN) withinGroup? filter? over?
+    : (LPAREN argumentList INNER_NULL_TREATMENT? RPAREN | QUERY_OPEN query RPAREN) withinGroup? filter? (NULL_TREATMENT? over)?
     ;
 
 argumentList
@@ -472,7 +496,7 @@ nextValue
 // ---- writing ----
 
 write
-    : (WRITE_WITH commonTable (COMMA commonTable)*)? (insert | update | delete | merge)
+    : (WRITE_WITH RECURSIVE? commonTable (COMMA commonTable)*)? (insert | update | delete | merge)
     ;
 
 insert

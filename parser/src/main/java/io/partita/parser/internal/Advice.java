@@ -85,7 +85,7 @@ final class Advice {
             case PartitaLexer.NULL -> before == PartitaLexer.NOT ? "Written IS NOT NULL." : "";
             case PartitaLexer.BY -> before == PartitaLexer.PARTITION ? "A window stands in parentheses." : "";
             case PartitaLexer.KEY -> isKeyRole(before) ? "A column has a type: id STRING PARTITION KEY." : "";
-            case PartitaLexer.ON -> before == PartitaLexer.DISTINCT ? "There is no DISTINCT ON." : "";
+            case PartitaLexer.ON -> before == PartitaLexer.DISTINCT ? "Only the SQL dialect has DISTINCT ON." : "";
             case PartitaLexer.SET ->
                 expected.contains(PartitaLexer.VALUES) ? "Written VALUE {'name': value} or (name) VALUES (value)." : "";
             case PartitaLexer.OR ->

@@ -12,7 +12,6 @@ import io.partita.parser.syntax.Expression.TemporalKind;
 import io.partita.parser.syntax.Expression.Trim;
 import io.partita.parser.syntax.Expression.TrimSide;
 import io.partita.parser.syntax.Expression.When;
-import io.partita.parser.syntax.Expression.Window;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Query.Nested;
@@ -22,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.tree.TerminalNode;
@@ -36,7 +36,7 @@ final class CallBuilder {
         this.builders = builders;
     }
 
-    FunctionCall call(PartitaParser.ValueNameContext name, PartitaParser.ArgumentsContext arguments) {
+    FunctionCall call(Token name, PartitaParser.ArgumentsContext arguments) {
         PartitaParser.ArgumentListContext list = arguments.argumentList();
         return new FunctionCall(
                 builders.names().name(name),
@@ -47,7 +47,9 @@ final class CallBuilder {
                 Optional.ofNullable(arguments.filter())
                         .map(filter -> expression(filter.where().expression())),
                 Optional.ofNullable(arguments.over()).map(builders.windows()::over),
-                source.position(name.start, arguments.stop));
+                Stream.of(arguments.NULL_TREATMENT(), arguments.INNER_NULL_TREATMENT())
+                        .anyMatch(word -> word != null && word.getText().equalsIgnoreCase("IGNORE")),
+                source.position(name, arguments.stop));
     }
 
     private List<Expression> arguments(PartitaParser.ArgumentsContext context) {
@@ -185,9 +187,7 @@ final class CallBuilder {
 
     private FunctionCall plainCall(ParserRuleContext context, List<Expression> arguments) {
         Identifier name = new Identifier(source.text(context.start), false, source.position(context.start));
-        Optional<Expression> filter = Optional.empty();
-        Optional<Window> over = Optional.empty();
-        return new FunctionCall(name, false, false, arguments, List.of(), filter, over, source.position(context));
+        return FunctionCall.of(name, arguments, source.position(context));
     }
 
     /** {@code NEXT VALUE FOR s} is another spelling of {@code NEXTVAL('s')}. */

@@ -268,7 +268,7 @@ final class ContextualWords {
         };
     }
 
-    private static boolean beginsQuery(int type) {
+    static boolean beginsQuery(int type) {
         return type == PartitaLexer.SELECT || type == PartitaLexer.WITH || type == PartitaLexer.VALUES;
     }
 

@@ -3,6 +3,7 @@ package io.partita.parser.internal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.misc.IntervalSet;
 
@@ -39,6 +40,10 @@ final class ExpectationNames {
                 PartitaLexer.LPAREN,
                 PartitaLexer.QUERY_OPEN));
         return operators;
+    }
+
+    static boolean beginsExpression(int type) {
+        return EXPRESSION.contains(type);
     }
 
     static List<String> of(IntervalSet expected) {
@@ -99,6 +104,7 @@ final class ExpectationNames {
         rest.remove(PartitaLexer.ARRAY_BRACKETS);
         rest.remove(PartitaLexer.MERGE_KEY);
         rest.remove(PartitaLexer.NEXT_VALUE);
+        IntStream.rangeClosed(PartitaLexer.AT_ZONE, PartitaLexer.UNPIVOT).forEach(rest::remove);
         rest.remove(PartitaLexer.SEMICOLON);
     }
 

@@ -138,11 +138,21 @@ final class ExpressionBuilder {
         for (int i = casts; i < end; i++) {
             PartitaParser.CastStepContext step = (PartitaParser.CastStepContext) context.getChild(i);
             Position position = source.position(first(context.getChild(at)), step.stop);
-            cast = step.typeName() == null
-                    ? entry(cast, step, position)
-                    : new Cast(cast, builders.names().type(step.typeName()), false, position);
+            cast = step.AT_ZONE() != null
+                    ? inZone(cast, step, position)
+                    : step.typeName() == null
+                            ? entry(cast, step, position)
+                            : new Cast(cast, builders.names().type(step.typeName()), false, position);
         }
         return cast;
+    }
+
+    private Expression inZone(Expression time, PartitaParser.CastStepContext context, Position position) {
+        Expression zone = context.collection() != null
+                ? collection(context.collection())
+                : context.parenthesized() != null ? parenthesized(context.parenthesized()) : value(context.getChild(1));
+        return Expression.FunctionCall.of(
+                new Identifier("AT_TIME_ZONE", false, source.position(context.start)), List.of(time, zone), position);
     }
 
     /** PostgreSQL's {@code a -> 'b'} is {@code a.b}, and {@code a ->> 'b'} its text. */
@@ -202,7 +212,7 @@ final class ExpressionBuilder {
             return new PathExpression(
                     builders.names().name(name), builders.names().steps(context, at + 1, end), position);
         }
-        Expression call = insertedOr(builders.calls().call(name, arguments));
+        Expression call = insertedOr(builders.calls().call(name.start, arguments));
         List<PathStep> steps = builders.names().steps(context, at + 2, end);
         return steps.isEmpty() ? call : new StepInto(call, steps, position);
     }

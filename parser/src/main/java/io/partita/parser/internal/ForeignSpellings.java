@@ -60,6 +60,7 @@ final class ForeignSpellings {
                 reduceArray(at, isDefinition);
             }
         }
+        ReportWords.resolve(tokens, dropped);
         return dropped.isEmpty() ? tokens : tokens.without(dropped);
     }
 

@@ -32,7 +32,9 @@ final class ForeignWords {
         {USERS, "USER", "ROLE"},
         {"Written DESC.", "DESCENDING"},
         {"Written ASC.", "ASCENDING"},
-        {"The language does not have it.", "QUALIFY", "PIVOT", "UNPIVOT", "LATERAL", "TABLESAMPLE"}
+        {"The language does not have it.", "TABLESAMPLE"},
+        {"It follows a table: FROM t PIVOT (SUM(x) FOR c IN (1, 2)).", "PIVOT"},
+        {"It follows a table: FROM t UNPIVOT (x FOR c IN (a, b)).", "UNPIVOT"}
     });
 
     private static final Map<String, String> FIRST = advice(new String[][] {

@@ -94,7 +94,7 @@ final class IndexBuilder {
         if (context.primary() != null) {
             return builders.expressions().primary(context.primary());
         } else if (context.arguments() != null) {
-            Expression.FunctionCall call = builders.calls().call(context.valueName(), context.arguments());
+            Expression.FunctionCall call = builders.calls().call(context.valueName().start, context.arguments());
             boolean isPrefix =
                     call.arguments().size() == 1 && call.arguments().get(0) instanceof Expression.NumberLiteral;
             if (!isPrefix) {

@@ -73,6 +73,11 @@ final class LiteralBuilder {
             case PartitaParser.FALSE -> new BooleanLiteral(false, position);
             case PartitaParser.NULL -> new NullLiteral(position);
             case PartitaParser.MISSING -> new MissingLiteral(position);
+            case PartitaParser.ZONED_TIMESTAMP ->
+                Expression.FunctionCall.of(
+                        new Identifier("TO_TIMESTAMP_TZ", false, source.position(context.start)),
+                        List.of(new TemporalLiteral(TemporalKind.TIMESTAMP, secondText(context), position)),
+                        position);
             case PartitaParser.INTERVAL, PartitaParser.INTERVAL_TEXT -> interval(context, position);
             default ->
                 new TemporalLiteral(

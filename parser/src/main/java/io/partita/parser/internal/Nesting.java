@@ -103,7 +103,7 @@ final class Nesting {
     }
 
     /** ESCAPE may be a name too, but to close a CASE too late is harmless. */
-    private static boolean endsOperand(int type) {
+    static boolean endsOperand(int type) {
         return switch (type) {
             case PartitaLexer.IDENTIFIER,
                     PartitaLexer.QUOTED_NAME,

@@ -70,9 +70,10 @@ final class NestingLevel {
                     PartitaLexer.WHERE,
                     PartitaLexer.GROUP,
                     PartitaLexer.HAVING,
+                    PartitaLexer.QUALIFY,
                     PartitaLexer.ORDER,
                     PartitaLexer.LIMIT -> clause();
-            case PartitaLexer.JOIN -> join();
+            case PartitaLexer.JOIN, PartitaLexer.PIVOT, PartitaLexer.UNPIVOT -> join();
             case PartitaLexer.UNION, PartitaLexer.INTERSECT, PartitaLexer.EXCEPT -> setOperation();
             case PartitaLexer.BETWEEN -> {
                 betweens++;
@@ -145,6 +146,7 @@ final class NestingLevel {
 
     private static boolean isOperator(int type) {
         return (type >= PartitaLexer.STAR && type <= PartitaLexer.GREATER_OR_EQUAL)
+                || type == PartitaLexer.AT_ZONE
                 || type == PartitaLexer.NOT
                 || type == PartitaLexer.IS
                 || type == PartitaLexer.IN

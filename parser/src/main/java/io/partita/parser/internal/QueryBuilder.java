@@ -70,6 +70,7 @@ final class QueryBuilder {
                 orderBy(context.order),
                 bounds == null ? Optional.empty() : limit(bounds),
                 bounds == null ? Optional.empty() : offset(bounds),
+                bounds != null && hasTies(bounds),
                 source.position(context));
     }
 
@@ -86,7 +87,12 @@ final class QueryBuilder {
                 query.orderBy(),
                 limit(bounds),
                 offset(bounds),
+                hasTies(bounds),
                 query.position());
+    }
+
+    private static boolean hasTies(PartitaParser.LimitsContext bounds) {
+        return bounds.fetch() != null && bounds.fetch().WITH_TIES() != null;
     }
 
     /** Adds the hints after WITH to the first SELECT of the main query. */
@@ -95,23 +101,14 @@ final class QueryBuilder {
             return new SetOperation(
                     set.operator(), set.all(), hinted(set.left(), written), set.right(), set.position());
         } else if (body instanceof Nested nested) {
-            Query inner = nested.query();
-            return new Nested(
-                    new Query(
-                            inner.with(),
-                            inner.recursive(),
-                            hinted(inner.body(), written),
-                            inner.orderBy(),
-                            inner.limit(),
-                            inner.offset(),
-                            inner.position()),
-                    nested.position());
+            return new Nested(nested.query().with(hinted(nested.query().body(), written)), nested.position());
         } else if (body instanceof Select select) {
             List<Hint> hints = new ArrayList<>(hints(written));
             hints.addAll(select.hints());
             return new Select(
                     hints,
                     select.distinct(),
+                    select.distinctOn(),
                     select.items(),
                     select.value(),
                     select.from(),
@@ -119,6 +116,7 @@ final class QueryBuilder {
                     select.groupBy(),
                     select.having(),
                     select.windows(),
+                    select.qualify(),
                     select.position());
         }
         throw source.failure(written.start, "VALUES takes no hints; write them directly after a SELECT");
@@ -129,6 +127,9 @@ final class QueryBuilder {
                 builders.names().name(table.identifier()),
                 builders.names().optionalColumns(table.columnNames()),
                 query(table.query()),
+                table.MATERIALIZED() == null && table.NOT_MATERIALIZED() == null
+                        ? Optional.empty()
+                        : Optional.of(table.MATERIALIZED() != null),
                 source.position(table));
     }
 
@@ -228,6 +229,7 @@ final class QueryBuilder {
         return new Select(
                 hints(context.hinted),
                 context.quantifier != null && context.quantifier.getType() == PartitaParser.DISTINCT,
+                context.first == null ? List.of() : builders.expressions().expressions(context.first.expressions()),
                 context.output == null ? List.of() : items(context.output),
                 optional(context.value),
                 from,
@@ -235,10 +237,14 @@ final class QueryBuilder {
                 groups(context.groups),
                 context.groupCondition == null ? Optional.empty() : optional(context.groupCondition.expression()),
                 windows(context.named),
+                context.kept == null ? Optional.empty() : optional(context.kept.expression()),
                 source.position(context));
     }
 
     private List<GroupItem> groups(PartitaParser.@Nullable GroupByContext context) {
+        if (context != null && context.ALL() != null) {
+            return List.of(new Query.AllKeys(source.position(context)));
+        }
         return context == null
                 ? List.of()
                 : context.groupItem().stream().map(builders.groups()::item).toList();

@@ -16,6 +16,7 @@ import io.partita.parser.syntax.Relation.On;
 import io.partita.parser.syntax.Relation.TableReference;
 import io.partita.parser.syntax.Relation.Unnested;
 import io.partita.parser.syntax.Relation.Using;
+import java.util.List;
 import java.util.Optional;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.Token;
@@ -48,10 +49,83 @@ final class RelationBuilder {
     private Relation relation(PartitaParser.RelationContext context) {
         Relation relation = primary((PartitaParser.RelationPrimaryContext) context.getChild(0));
         for (int i = 1; i < context.getChildCount(); i++) {
-            PartitaParser.JoinContext join = (PartitaParser.JoinContext) context.getChild(i);
-            relation = join(relation, join, source.position(context.start, join.stop));
+            ParserRuleContext next = (ParserRuleContext) context.getChild(i);
+            Position position = source.position(context.start, next.stop);
+            relation = next instanceof PartitaParser.JoinContext join
+                    ? join(relation, join, position)
+                    : next instanceof PartitaParser.PivotContext pivot
+                            ? pivot(relation, pivot, position)
+                            : unpivot(relation, (PartitaParser.UnpivotContext) next, position);
         }
         return relation;
+    }
+
+    private Relation pivot(Relation input, PartitaParser.PivotContext context, Position position) {
+        return new Relation.Pivot(
+                input,
+                outputs(context.aggregates),
+                builders.expressions().operand(context.column),
+                outputs(context.cases),
+                builders.expressions().optional(context.expressions()),
+                visible(context.alias),
+                position);
+    }
+
+    private Relation unpivot(Relation input, PartitaParser.UnpivotContext context, Position position) {
+        return new Relation.Unpivot(
+                input,
+                context.INCLUDE() != null,
+                builders.names().name(context.value),
+                builders.names().name(context.name),
+                outputs(context.pivotItem()),
+                visible(context.alias),
+                position);
+    }
+
+    private List<Query.Output> outputs(List<PartitaParser.PivotItemContext> items) {
+        return items.stream()
+                .map(item -> new Query.Output(
+                        builders.expressions().operand(item.operand()),
+                        item.getChildCount() == 1 ? Optional.empty() : Optional.of(label(item)),
+                        source.position(item)))
+                .toList();
+    }
+
+    private Identifier label(PartitaParser.PivotItemContext item) {
+        return item.STRING() == null
+                ? builders.names().name(item.stop)
+                : new Identifier(LiteralBuilder.unquote(source.text(item.stop)), true, source.position(item.stop));
+    }
+
+    /** An alias, which what follows can see. */
+    private Optional<Identifier> visible(PartitaParser.@Nullable TableAliasContext context) {
+        Optional<Identifier> alias = alias(context);
+        alias.ifPresent(builders.queries().scope()::add);
+        return alias;
+    }
+
+    /** UNNEST of a path alone is another spelling of that path. */
+    private Relation function(PartitaParser.RelationPrimaryContext context) {
+        Expression.FunctionCall call = builders.calls().call(context.start, context.arguments());
+        if (!call.equals(Expression.FunctionCall.of(call.name(), call.arguments(), call.position()))) {
+            throw source.failure(context.start, call.name().text() + " takes only arguments");
+        } else if (call.name().text().equalsIgnoreCase("UNNEST")
+                && context.ORDINALITY() == null
+                && context.columnNames() == null
+                && call.arguments().size() == 1
+                && call.arguments().get(0) instanceof PathExpression path) {
+            return unnested(path, alias(context.alias), context);
+        } else if (context.ordinal != null) {
+            throw source.failure(
+                    context.AT().getSymbol(),
+                    "AT numbers the elements of a path; here, write WITH ORDINALITY AS t (element, number)");
+        }
+        return new Relation.TableFunction(
+                call,
+                context.ORDINALITY() != null,
+                visible(context.alias),
+                builders.names().optionalColumns(context.columnNames()),
+                source.position(context));
     }
 
     private Join join(Relation left, PartitaParser.JoinContext context, Position position) {
@@ -81,8 +155,11 @@ final class RelationBuilder {
     }
 
     Relation primary(PartitaParser.RelationPrimaryContext context) {
-        if (context.start.getType() == PartitaParser.QUERY_OPEN) {
+        if (context.query() != null) {
             return derived(context);
+        }
+        if (context.arguments() != null) {
+            return function(context);
         }
         if (context.changed != null) {
             return changes(context);
@@ -99,9 +176,8 @@ final class RelationBuilder {
     private Relation changes(PartitaParser.RelationPrimaryContext context) {
         Identifier table = builders.names().name(context.changed);
         Optional<Expression> since = Optional.ofNullable(context.arithmetic()).map(builders.expressions()::arithmetic);
-        Optional<Identifier> alias = alias(context.alias);
-        alias.ifPresent(builders.queries().scope()::add);
-        return new Relation.Changes(table, since, context.FOLLOW() != null, alias, source.position(context));
+        return new Relation.Changes(
+                table, since, context.FOLLOW() != null, visible(context.alias), source.position(context));
     }
 
     /** A path of two names is a table and its index, unless the first one is a name that is seen here. */
@@ -132,19 +208,27 @@ final class RelationBuilder {
         Optional<Identifier> index = path.steps().isEmpty()
                 ? Optional.empty()
                 : Optional.of(((NameStep) path.steps().get(0)).name());
-        builders.queries().scope().add(alias.orElse(path.root()));
+        // The name of the schema is no table, so that a second of its views is not taken for a path.
+        builders.queries()
+                .scope()
+                .add(alias.or(() -> index.filter(view -> path.root().text().equalsIgnoreCase("information_schema")))
+                        .orElse(path.root()));
         return new TableReference(path.root(), index, alias, source.position(context));
     }
 
-    /** A derived table does not see its neighbours, only the queries around. */
+    /** A derived table sees the queries around it, and only a lateral one its neighbours. */
     private Derived derived(PartitaParser.RelationPrimaryContext context) {
-        VisibleTables outer = builders.queries().scope().outer();
+        VisibleTables outer = context.LATERAL() == null
+                ? builders.queries().scope().outer()
+                : builders.queries().scope();
         Query query = builders.queries()
                 .within(new VisibleTables(outer), () -> builders.queries().query(context.query()));
-        Optional<Identifier> alias = alias(context.alias);
-        alias.ifPresent(builders.queries().scope()::add);
         return new Derived(
-                query, alias, builders.names().optionalColumns(context.columnNames()), source.position(context));
+                query,
+                visible(context.alias),
+                builders.names().optionalColumns(context.columnNames()),
+                context.LATERAL() != null,
+                source.position(context));
     }
 
     /** A join in parentheses, or in JDBC's {@code {oj ..}}. */

@@ -6,6 +6,7 @@ import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Query.Values;
+import io.partita.parser.syntax.Relation;
 import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.Statement.ConflictOf;
 import io.partita.parser.syntax.Statement.Delete;
@@ -47,6 +48,7 @@ final class WriteBuilder {
     Statement write(PartitaParser.WriteContext context) {
         List<Query.CommonTable> with = context.commonTable().stream()
                 .map(builders.queries()::commonTable)
+                .map(table -> context.RECURSIVE() == null ? table : recursive(table))
                 .toList();
         Statement write = context.insert() != null
                 ? insert(context.insert())
@@ -54,6 +56,21 @@ final class WriteBuilder {
                         ? update(context.update())
                         : context.delete() != null ? delete(context.delete()) : merge(context.merge());
         return with.isEmpty() ? write : new Statement.WriteWith(with, write, source.position(context));
+    }
+
+    /** The common tables of a write are plain ones, so each gets a WITH RECURSIVE of its own. */
+    private static Query.CommonTable recursive(Query.CommonTable table) {
+        Position at = table.position();
+        Query.Select all = Query.Select.of(
+                List.of(new Query.AllColumns(Optional.empty(), at)),
+                new Relation.TableReference(table.name(), Optional.empty(), Optional.empty(), at),
+                Optional.empty());
+        return new Query.CommonTable(
+                table.name(),
+                List.of(),
+                new Query(List.of(table), true, all, List.of(), Optional.empty(), Optional.empty(), at),
+                table.materialized(),
+                at);
     }
 
     private Insert insert(PartitaParser.InsertContext context) {

@@ -264,8 +264,28 @@ public sealed interface Expression extends Node {
             List<SortItem> withinGroup,
             Optional<Expression> filter,
             Optional<Window> over,
+            boolean ignoresNulls,
             Position position)
             implements Expression {
+        /** A call without IGNORE NULLS. */
+        public FunctionCall(
+                Identifier name,
+                boolean distinct,
+                boolean star,
+                List<Expression> arguments,
+                List<SortItem> withinGroup,
+                Optional<Expression> filter,
+                Optional<Window> over,
+                Position position) {
+            this(name, distinct, star, arguments, withinGroup, filter, over, false, position);
+        }
+
+        /** A call of a function of one row. */
+        public static FunctionCall of(Identifier name, List<Expression> arguments, Position position) {
+            return new FunctionCall(
+                    name, false, false, arguments, List.of(), Optional.empty(), Optional.empty(), position);
+        }
+
         public FunctionCall {
             arguments = List.copyOf(arguments);
             withinGroup = List.copyOf(withinGroup);

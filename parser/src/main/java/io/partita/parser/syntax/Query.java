@@ -7,6 +7,7 @@ import java.util.Optional;
  * A whole query: {@code [WITH …] body [ORDER BY …] [LIMIT …] [OFFSET …]}.
  *
  * @param limit a literal or parameter, also as FETCH FIRST n ROWS ONLY
+ * @param withTies whether the rows that are sorted as the last one is pass the limit
  */
 public record Query(
         List<CommonTable> with,
@@ -15,17 +16,44 @@ public record Query(
         List<SortItem> orderBy,
         Optional<Expression> limit,
         Optional<Expression> offset,
+        boolean withTies,
         Position position)
         implements Node {
+    /** A query without WITH TIES. */
+    public Query(
+            List<CommonTable> with,
+            boolean recursive,
+            QueryBody body,
+            List<SortItem> orderBy,
+            Optional<Expression> limit,
+            Optional<Expression> offset,
+            Position position) {
+        this(with, recursive, body, orderBy, limit, offset, false, position);
+    }
+
+    /** A query that is nothing but its body. */
+    public static Query of(QueryBody body) {
+        return new Query(List.of(), false, body, List.of(), Optional.empty(), Optional.empty(), body.position());
+    }
+
+    /** The same clauses around another body. */
+    public Query with(QueryBody other) {
+        return new Query(with, recursive, other, orderBy, limit, offset, withTies, position);
+    }
 
     public Query {
         with = List.copyOf(with);
         orderBy = List.copyOf(orderBy);
     }
 
-    /** {@code name (columns) AS (query)}. */
-    public record CommonTable(Identifier name, List<Identifier> columns, Query query, Position position)
+    /** {@code name (columns) AS [[NOT] MATERIALIZED] (query)}. */
+    public record CommonTable(
+            Identifier name, List<Identifier> columns, Query query, Optional<Boolean> materialized, Position position)
             implements Node {
+        public CommonTable(Identifier name, List<Identifier> columns, Query query, Position position) {
+            this(name, columns, query, Optional.empty(), position);
+        }
+
         public CommonTable {
             columns = List.copyOf(columns);
         }
@@ -43,6 +71,7 @@ public record Query(
     public record Select(
             List<Hint> hints,
             boolean distinct,
+            List<Expression> distinctOn,
             List<SelectItem> items,
             Optional<Expression> value,
             Optional<Relation> from,
@@ -50,9 +79,53 @@ public record Query(
             List<GroupItem> groupBy,
             Optional<Expression> having,
             List<NamedWindow> windows,
+            Optional<Expression> qualify,
             Position position)
             implements QueryBody {
+        /** A SELECT without DISTINCT ON and QUALIFY. */
+        public Select(
+                List<Hint> hints,
+                boolean distinct,
+                List<SelectItem> items,
+                Optional<Expression> value,
+                Optional<Relation> from,
+                Optional<Expression> where,
+                List<GroupItem> groupBy,
+                Optional<Expression> having,
+                List<NamedWindow> windows,
+                Position position) {
+            this(
+                    hints,
+                    distinct,
+                    List.of(),
+                    items,
+                    value,
+                    from,
+                    where,
+                    groupBy,
+                    having,
+                    windows,
+                    Optional.empty(),
+                    position);
+        }
+
+        /** A SELECT of items, FROM and WHERE alone. */
+        public static Select of(List<SelectItem> items, Relation from, Optional<Expression> where) {
+            return new Select(
+                    List.of(),
+                    false,
+                    items,
+                    Optional.empty(),
+                    Optional.of(from),
+                    where,
+                    List.of(),
+                    Optional.empty(),
+                    List.of(),
+                    from.position());
+        }
+
         public Select {
+            distinctOn = List.copyOf(distinctOn);
             hints = List.copyOf(hints);
             items = List.copyOf(items);
             groupBy = List.copyOf(groupBy);
@@ -69,6 +142,9 @@ public record Query(
             keys = List.copyOf(keys);
         }
     }
+
+    /** {@code GROUP BY ALL}: the items of the SELECT that have no aggregate. */
+    public record AllKeys(Position position) implements GroupItem {}
 
     /**
      * {@code ROLLUP (a, (b, c))} or {@code CUBE (a, b)}.

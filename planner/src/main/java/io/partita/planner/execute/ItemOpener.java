@@ -9,17 +9,22 @@ import io.partita.planner.execute.operator.joins.LookupJoin;
 import io.partita.planner.execute.operator.sets.DistinctTuples;
 import io.partita.planner.execute.operator.sets.MergedTuples;
 import io.partita.planner.execute.operator.sets.SetOperations;
-import io.partita.planner.execute.operator.subqueries.HeldTables;
+import io.partita.planner.execute.operator.subqueries.ExecutedSubqueries;
+import io.partita.planner.execute.operator.subqueries.RecursiveTuples;
 import io.partita.planner.execute.operator.tuples.Columns;
 import io.partita.planner.execute.operator.tuples.ComputedTuples;
 import io.partita.planner.execute.operator.tuples.ListedTuples;
+import io.partita.planner.execute.operator.tuples.RowOrder;
 import io.partita.planner.execute.operator.tuples.UnnestedTuples;
 import io.partita.planner.execute.operator.windows.WindowedTuples;
 import io.partita.planner.execute.read.Demand;
 import io.partita.planner.execute.read.ItemCursor;
+import io.partita.planner.execute.read.MemoryBound;
 import io.partita.planner.execute.read.QualifiedItems;
 import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.execute.read.TableReader;
+import io.partita.planner.execute.spill.RowSorter;
+import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.plan.JoinKind;
@@ -38,18 +43,24 @@ import org.jspecify.annotations.Nullable;
 final class ItemOpener {
     private final ReadContext context;
     private final @Nullable StepRows steps;
-    private final @Nullable HeldTables tables;
+    private final SqlCatalog catalog;
+    private final @Nullable ExecutedSubqueries subqueries;
 
     /**
      * Opens nodes.
      *
      * @param steps counts what each node yields, or null if nobody asks
-     * @param tables that are held for a subquery; null for the nodes of another query
+     * @param subqueries of the statement; null if it has none
      */
-    ItemOpener(ReadContext context, @Nullable StepRows steps, @Nullable HeldTables tables) {
+    ItemOpener(
+            SqlCatalog catalog,
+            ReadContext context,
+            @Nullable StepRows steps,
+            @Nullable ExecutedSubqueries subqueries) {
+        this.catalog = catalog;
         this.context = context;
         this.steps = steps;
-        this.tables = tables;
+        this.subqueries = subqueries;
     }
 
     ItemCursor open(RowNode node, Demand demand) {
@@ -77,6 +88,16 @@ final class ItemOpener {
             return ListedTuples.of(constants.rows(), context.arguments());
         } else if (node instanceof RowNode.Changes changes) {
             return ChangeTuples.open(changes.source(), context, demand);
+        } else if (node instanceof RowNode.Catalog view) {
+            return CatalogTuples.open(view, catalog, context.arguments());
+        } else if (node instanceof RowNode.CommonUse common) {
+            return Objects.requireNonNull(subqueries).commonRows().open(common.number(), demand);
+        } else if (node instanceof RowNode.Recursion recursion) {
+            return new RecursiveTuples(
+                    recursion,
+                    part -> open(part, demand.ofUnknownItems()),
+                    Objects.requireNonNull(subqueries).commonRows(),
+                    context.execution());
         } else if (node instanceof RowNode.Count count) {
             long items = TableReader.count(count.access(), context, demand);
             return new ListedTuples(List.of(new Tuple(AttributeValue.of(items))));
@@ -94,7 +115,7 @@ final class ItemOpener {
             return new LookupJoin(join, open(join.left(), left), batch -> found(join, batch), context, demand).opened();
         } else if (node instanceof RowNode.Unnest unnest) {
             Demand rows = unnest.outer() ? demand : demand.ofUnknownItems();
-            return new UnnestedTuples(open(unnest.input(), rows), unnest, context.arguments());
+            return new UnnestedTuples(open(unnest.input(), rows), unnest, context.arguments(), context.execution());
         } else if (node instanceof RowNode.Aggregate aggregate) {
             Demand all = demand.ofAllItems();
             return Grouping.open(aggregate, () -> open(aggregate.input(), all), context, all);
@@ -111,16 +132,18 @@ final class ItemOpener {
                     ? open(onlyIf.input(), demand)
                     : ItemCursor.EMPTY;
         } else if (node instanceof RowNode.Held held) {
-            return Objects.requireNonNull(tables).open(held, () -> open(held.input(), Demand.ALL), context);
+            return Objects.requireNonNull(subqueries)
+                    .heldTables()
+                    .open(held, () -> open(held.input(), Demand.ALL), context);
         } else if (node instanceof RowNode.Distinct distinct) {
-            return new DistinctTuples(open(distinct.input(), demand.ofUnknownItems()), context.execution());
+            return DistinctTuples.inOrder(open(distinct.input(), demand.ofUnknownItems()), context.execution());
         }
         throw new IllegalArgumentException("no items come of " + node);
     }
 
     /** What a lookup join finds by the keys of a batch. */
     private ItemCursor found(RowNode.LookupJoin join, ReadContext batch) {
-        return new ItemOpener(batch, steps, tables).open(join.right(), Demand.ALL);
+        return new ItemOpener(catalog, batch, steps, subqueries).open(join.right(), Demand.ALL);
     }
 
     private List<Supplier<ItemCursor>> inputs(RowNode.SetOperation operation, Demand demand) {
@@ -146,8 +169,15 @@ final class ItemOpener {
     private ItemCursor sorted(RowNode.Sort sort, Demand demand) {
         long kept = Bounds.value(sort.limit(), "LIMIT", Long.MAX_VALUE, context.arguments());
         Demand bounded = sort.limit() == null ? demand : demand.atMost(kept);
+        RowOrder order = new RowOrder(sort.terms());
         try (ItemCursor input = open(sort.input(), bounded.ofAllItems())) {
-            return ItemSorter.sort(input, sort.terms(), kept, context);
+            MemoryBound memory = MemoryBound.spilling(
+                    context.execution(),
+                    "to sort them",
+                    "add a LIMIT, or order by a key so that nothing need be sorted");
+            return kept == 0
+                    ? ItemCursor.EMPTY
+                    : new RowSorter(order, kept, memory).addAll(input, row -> order.keys(row, context.arguments()));
         }
     }
 }

@@ -94,7 +94,13 @@ final class PlannedScans {
             add(join.right(), false);
         } else if (node instanceof RowNode.WithSubqueries with) {
             add(with.input(), bounded);
-            with.subqueries().forEach(subquery -> add(subquery.query(), subquery.form() != SubqueryFunction.Form.ANY));
+            with.subqueries()
+                    .forEach(subquery -> add(
+                            subquery.query(),
+                            subquery.form() == SubqueryFunction.Form.TABLE
+                                    ? bounded
+                                    : subquery.form() == SubqueryFunction.Form.VALUE
+                                            || subquery.form() == SubqueryFunction.Form.EXISTS));
         } else if (!(node instanceof RowNode.OnlyIf onlyIf) || ParameterConditions.of(onlyIf, context.arguments())) {
             RowTree.inputs(node).forEach(input -> add(input, bounded || isBound(node)));
         }

@@ -26,12 +26,16 @@ final class RowOpener {
     private final @Nullable StepRows steps;
 
     private RowOpener(
-            SqlCatalog catalog, ReadContext context, List<ColumnDescription> columns, @Nullable StepRows steps) {
+            SqlCatalog catalog,
+            ReadContext context,
+            List<ColumnDescription> columns,
+            @Nullable StepRows steps,
+            @Nullable ExecutedSubqueries subqueries) {
         this.catalog = catalog;
         this.context = context;
         this.columns = columns;
         this.steps = steps;
-        this.items = new ItemOpener(context, steps, null);
+        this.items = new ItemOpener(catalog, context, steps, subqueries);
     }
 
     /** The rows of a plan, no more of them than the execution allows. */
@@ -61,7 +65,8 @@ final class RowOpener {
 
     private static RowCursor rows(
             Plan.Reading plan, SqlCatalog catalog, ReadContext context, @Nullable StepRows steps, Demand demand) {
-        RowCursor rows = new RowOpener(catalog, context, plan.revealed().columns(), steps).rows(plan.root(), demand);
+        RowCursor rows =
+                new RowOpener(catalog, context, plan.revealed().columns(), steps, null).rows(plan.root(), demand);
         return plan.hasOtherAttributes() ? new StarRows(rows, plan.columns(), context.execution()) : rows;
     }
 
@@ -73,8 +78,6 @@ final class RowOpener {
         } else if (node instanceof RowNode.Limit limit) {
             Bounds bounds = Bounds.of(limit, context.arguments());
             return new LimitedRows(rows(limit.input(), bounds.below(demand)), bounds.skipped(), bounds.kept());
-        } else if (node instanceof RowNode.Distinct distinct) {
-            return new DistinctRows(rows(distinct.input(), demand.ofUnknownItems()), context.execution());
         } else if (node instanceof RowNode.Count count) {
             long found = TableReader.count(count.access(), context, demand);
             return new ListedRows(columns, List.of(List.of(AttributeValue.of(found))));
@@ -93,9 +96,9 @@ final class RowOpener {
         ExecutedSubqueries subqueries = new ExecutedSubqueries(
                 with.subqueries(),
                 context,
-                (query, inside, tables, needed) -> new ItemOpener(inside, steps, tables).open(query, needed));
+                (query, inside, all, needed) -> new ItemOpener(catalog, inside, steps, all).open(query, needed));
         try {
-            RowOpener around = new RowOpener(catalog, subqueries.around(), columns, steps);
+            RowOpener around = new RowOpener(catalog, subqueries.around(), columns, steps, subqueries);
             return new RowsWithSubqueries(subqueries, around.rows(with.input(), demand));
         } catch (RuntimeException failure) {
             subqueries.close();

@@ -76,7 +76,7 @@ final class ShownRows {
             case CREATE_VIEW -> shown.view(required(argument));
             case COLUMNS ->
                 shown.columns(catalog.samples()
-                        .describe(catalog.table(required(argument)))
+                        .describe(catalog.fresh(catalog.table(required(argument))))
                         .columns());
             case FUNCTIONS -> shown.functions(argument);
         };

@@ -15,6 +15,7 @@ import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.SessionOptions.Dialect;
 import io.partita.planner.model.session.SessionOptions.ScanPolicy;
+import io.partita.planner.model.session.WorkLimits;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.testing.Bench;
 import java.util.ArrayList;
@@ -206,7 +207,7 @@ class StatementExecutionTest {
     @Test
     void stopsBeforeASortTakesTooMuchMemory() {
         insert(1, 2, 3, 4, 5);
-        SessionOptions tight = SQL.withMaxIntermediateBytes(400);
+        SessionOptions tight = SQL.withMaxIntermediateBytes(400).withWork(new WorkLimits(0, 1));
         assertFails(
                 QueryErrorCode.MEMORY_EXCEEDED,
                 "more than 400 bytes to sort them; add a LIMIT",

@@ -14,6 +14,7 @@ import io.partita.planner.model.session.SessionOptions.Dialect;
 import io.partita.planner.model.session.SessionOptions.ScanPolicy;
 import io.partita.planner.model.session.ThrottleOptions;
 import io.partita.planner.model.session.TransactionOptions;
+import io.partita.planner.model.session.WorkLimits;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -123,7 +124,8 @@ public final class Relations {
                 SessionOptions.UnknownNames.AUTO,
                 TransactionOptions.DEFAULT,
                 false,
-                ThrottleOptions.DEFAULT);
+                ThrottleOptions.DEFAULT,
+                new WorkLimits(0, 10));
     }
 
     /** An execution that may hold so much. */

@@ -29,6 +29,9 @@ public sealed interface BoundField {
     /** The only value of a subquery, or NULL if it has no row. */
     record Value(BoundRelation query) implements BoundField {}
 
+    /** All rows of a lateral subquery, as one list. */
+    record Rows(BoundRelation query) implements BoundField {}
+
     /** Whether a subquery has a row. */
     record Exists(BoundRelation query) implements BoundField {}
 

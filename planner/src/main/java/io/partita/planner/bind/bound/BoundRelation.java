@@ -6,8 +6,8 @@ import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.AggregateCall;
-import io.partita.planner.model.plan.ChangeSource;
 import io.partita.planner.model.plan.JoinKind;
+import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowNode.SetKind;
 import io.partita.planner.model.plan.RowNode.SortTerm;
 import io.partita.planner.model.plan.WindowCall;
@@ -73,11 +73,42 @@ public sealed interface BoundRelation {
         }
     }
 
-    /** The records of a stream. */
-    record Changes(ChangeSource source) implements BoundRelation {
+    /** A leaf that needs no planning: the records of a stream, or the catalog. */
+    record Planned(RowNode node, int width, double rows) implements BoundRelation {}
+
+    /**
+     * One use of a common table.
+     *
+     * @param query the same for all uses, but for inherited hints
+     */
+    record CommonUse(CommonIdentity table, List<String> columns, BoundRelation query) implements BoundRelation {
+        public CommonUse {
+            columns = List.copyOf(columns);
+        }
+
         @Override
         public int width() {
-            return ChangeSource.COLUMNS.size();
+            return query.width();
+        }
+    }
+
+    /** What the step of a recursive common table has found last. */
+    record Latest(CommonIdentity table, List<String> columns) implements BoundRelation {
+        public Latest {
+            columns = List.copyOf(columns);
+        }
+
+        @Override
+        public int width() {
+            return columns.size();
+        }
+    }
+
+    /** The query of a recursive common table. */
+    record Recursive(Latest latest, boolean all, BoundRelation seed, BoundRelation step) implements BoundRelation {
+        @Override
+        public int width() {
+            return seed.width();
         }
     }
 
@@ -105,15 +136,24 @@ public sealed interface BoundRelation {
     }
 
     /**
-     * The elements of a collection beside the row that holds it: the element, and its place.
+     * The elements of a collection beside the row that holds it.
      *
      * @param collection over fields of the block
      * @param outer whether a row without elements is kept
+     * @param outputs the new columns, over the element and its place
      */
-    record Unnested(BoundRelation input, Scalar collection, boolean outer) implements BoundRelation {
+    record Unnested(BoundRelation input, Scalar collection, boolean outer, List<Scalar> outputs)
+            implements BoundRelation {
+        public static final Scalar ELEMENT = new Scalar.Column(0);
+        public static final Scalar PLACE = new Scalar.Column(1);
+
+        public Unnested {
+            outputs = List.copyOf(outputs);
+        }
+
         @Override
         public int width() {
-            return input.width() + 2;
+            return input.width() + outputs.size();
         }
     }
 

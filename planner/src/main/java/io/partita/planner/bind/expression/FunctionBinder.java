@@ -16,12 +16,13 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.UntypedText;
 import io.partita.planner.model.function.FunctionLibrary;
+import io.partita.planner.model.function.GeneratedSeries;
 import io.partita.planner.model.function.IntervalOperator;
 import io.partita.planner.model.function.LibraryFunction;
 import io.partita.planner.model.function.ListedFunction;
 import io.partita.planner.model.function.NamedFunction;
 import io.partita.planner.model.function.Parameter;
-import io.partita.planner.model.function.RandomUuid;
+import io.partita.planner.model.function.RandomValue;
 import io.partita.planner.model.function.Signature;
 import io.partita.planner.model.interval.Interval;
 import io.partita.planner.model.type.SqlType;
@@ -48,7 +49,7 @@ public final class FunctionBinder {
         }
         String name = call.name().text();
         NamedFunction named = FunctionLibrary.find(name);
-        if (call.over().isPresent() || AggregateNames.find(name) != null) {
+        if (call.over().isPresent() || AggregateNames.find(name) != null || GeneratedSeries.makesRows(name)) {
             return expressions.aggregate(call);
         }
         if (named == null) {
@@ -86,7 +87,8 @@ public final class FunctionBinder {
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .orElse(null);
-        if (kind == null && !RandomUuid.NAMES.contains(name)) {
+        RandomValue random = RandomValue.find(name, binding.catalog()::randomUuid);
+        if (kind == null && random == null) {
             return null;
         }
         int count = call.arguments().size();
@@ -106,7 +108,7 @@ public final class FunctionBinder {
                                                     : name + "('table', 'column')"),
                     call.position());
         } else if (kind == null) {
-            return new Scalar.Call(new RandomUuid(binding.catalog()::randomUuid), List.of());
+            return new Scalar.Call(random, List.of());
         }
         binding.movesSequences().compareAndSet(false, kind != SequenceFunction.Kind.PG_GET_SERIAL_SEQUENCE);
         return new Scalar.Call(new SequenceFunction(kind, binding.catalog()), expressions.bindAll(call.arguments()));

@@ -4,6 +4,7 @@ import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.NumberLiteral;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Operands;
 import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Query.AllColumns;
 import io.partita.parser.syntax.Query.Output;
@@ -60,20 +61,25 @@ final class BlockBinder {
     /** @param isOpen whether a star keeps the attributes that it has no columns for */
     BoundRelation.Query bind(Query query, boolean isOpen) {
         groups.allow(Allowed.NOTHING, "ON");
-        Supplier<BoundRelation> relation =
-                select.from().map(from::bind).orElse(() -> new BoundRelation.Constants(List.of(List.of()), 0));
+        Supplier<BoundRelation> relation = from.bind(select);
         groups.allow(Allowed.NOTHING, "WHERE");
         Scalar where = select.where().map(conditions::condition).orElse(null);
         groups.allow(Allowed.NOTHING, "GROUP BY");
-        new GroupingSetsBinder(groups, this::key).bind(select.groupBy());
+        if (!select.groupBy().isEmpty() && select.groupBy().get(0) instanceof Query.AllKeys) {
+            groupByItems();
+        } else {
+            new GroupingSetsBinder(groups, this::key).bind(select.groupBy());
+        }
         groups.allow(Allowed.AGGREGATES_AND_WINDOWS, "SELECT");
         List<Item> items = items();
         groups.allow(Allowed.AGGREGATES, "HAVING");
         Scalar having = select.having().map(expressions::condition).orElse(null);
         groups.allow(Allowed.AGGREGATES_AND_WINDOWS, "ORDER BY");
         List<ColumnDescription> columns = items.stream().map(Item::column).toList();
-        List<SortTerm> order =
-                new OrderBinder(binding.fixed(), scope, scope::knows, items, columns).bind(query.orderBy());
+        OrderBinder ofOutputs = new OrderBinder(binding.fixed(), scope, scope::knows, items, columns);
+        List<SortTerm> order = ofOutputs.bind(query.orderBy());
+        List<Scalar> firstOf = ofOutputs.values(select.distinctOn());
+        Scalar qualify = select.qualify().map(ofOutputs::condition).orElse(null);
         relations.note(scope.correlation());
         List<Scalar> outputs = new ArrayList<>(items.stream().map(Item::scalar).toList());
         starred.removeIf(source -> !isOpen
@@ -83,7 +89,8 @@ final class BlockBinder {
         if (star != null) {
             outputs.add(otherAttributes());
         }
-        return new BoundRelation.Query(block(query, relation, where, outputs, having, order), columns, star);
+        return new BoundRelation.Query(
+                block(query, relation, where, having, new PickedRows(outputs, order, firstOf, qualify)), columns, star);
     }
 
     private Scalar.Column otherAttributes(FromSource source) {
@@ -95,28 +102,47 @@ final class BlockBinder {
         return maps.size() == 1 ? maps.get(0) : new Scalar.Call(new OtherAttributes(Set.of()), maps);
     }
 
-    private BoundRelation.Block block(
+    private BoundRelation block(
             Query query,
             Supplier<BoundRelation> relation,
             @Nullable Scalar where,
-            List<Scalar> items,
             @Nullable Scalar having,
-            List<SortTerm> order) {
-
+            PickedRows ofRows) {
         List<BoundRelation.WindowGroup> windows = groups.windows();
-        List<Scalar> selected = groups.ofGroup(items);
+        List<Scalar> selected = groups.ofGroup(ofRows.outputs());
         TimeComparison times = expressions.comparison();
         List<Scalar> outputs = select.distinct() ? times.formed(selected) : selected;
-        List<SortTerm> terms = times.terms(groups.termsOfGroup(order), select.distinct());
+        List<SortTerm> terms = times.terms(groups.termsOfGroup(ofRows.order()), select.distinct());
         if (select.distinct()) {
             OrderBinder.checkOfDistinct(terms, outputs, query);
         }
+        PickedRows picked = new PickedRows(
+                outputs,
+                terms,
+                times.formed(groups.ofGroup(ofRows.firstOf())),
+                ofRows.qualify() == null ? null : groups.ofGroup(ofRows.qualify()));
         // Last, because the other clauses may add keys.
         BoundRelation.Grouping grouping = groups.grouping(having == null ? null : groups.ofGroup(having));
         BoundRelation.Bounds bounds = new RowCountBinder(binding).bounds(query);
         BoundRelation input = relation.get();
-        return new BoundRelation.Block(
-                input, scope.meanings(), where, grouping, windows, outputs, select.distinct(), terms, bounds);
+        if (picked.firstOf().isEmpty() && picked.qualify() == null && !query.withTies()) {
+            return new BoundRelation.Block(
+                    input, scope.meanings(), where, grouping, windows, outputs, select.distinct(), terms, bounds);
+        }
+        return picked.of(
+                new BoundRelation.Block(
+                        input,
+                        scope.meanings(),
+                        where,
+                        grouping,
+                        windows,
+                        picked.columns(),
+                        false,
+                        List.of(),
+                        BoundRelation.Bounds.NONE),
+                select.distinct(),
+                query,
+                bounds);
     }
 
     // ---- items ----
@@ -185,6 +211,19 @@ final class BlockBinder {
     }
 
     // ---- GROUP BY ----
+
+    private void groupByItems() {
+        for (SelectItem item : select.items()) {
+            if (item instanceof AllColumns star) {
+                star(star).forEach(column -> groups.addKey(column.scalar()));
+            } else if (item instanceof Output output
+                    && !Operands.anyMatch(output.expression(), SingleTableQuery::combinesRows)) {
+                Optional.of(expressions.bind(output.expression()))
+                        .filter(key -> !key.isConstant())
+                        .ifPresent(groups::addKey);
+            }
+        }
+    }
 
     /** A number, the alias of an item, or an expression; a column goes before an alias. */
     private Scalar key(Expression key) {

@@ -3,15 +3,14 @@ package io.partita.planner.bind.query;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.parser.syntax.Expression;
-import io.partita.parser.syntax.Expression.BooleanLiteral;
 import io.partita.parser.syntax.Expression.NullLiteral;
 import io.partita.parser.syntax.Hint;
 import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Relation;
 import io.partita.parser.syntax.Relation.Derived;
 import io.partita.parser.syntax.Relation.Join;
 import io.partita.parser.syntax.Relation.TableReference;
-import io.partita.parser.syntax.Relation.Unnested;
 import io.partita.planner.bind.bound.BoundHints;
 import io.partita.planner.bind.bound.BoundQuery;
 import io.partita.planner.bind.bound.BoundRelation;
@@ -28,6 +27,7 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.plan.ChangeSource;
 import io.partita.planner.model.plan.JoinKind;
+import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
@@ -42,6 +42,9 @@ import org.jspecify.annotations.Nullable;
  * bound, because only then it is known which attributes of the tables are needed.
  */
 final class FromBinder {
+    /** A stream does not say how many records it has. */
+    private static final double CHANGES = 10_000;
+
     private final Binding binding;
     private final RelationBinder relations;
     private final RelationScope scope;
@@ -49,6 +52,7 @@ final class FromBinder {
     private final ExpressionBinder expressions;
     private final List<Hint> own;
     private final HintsOfTables hints;
+    private final LateralBinder laterals;
 
     FromBinder(
             Binding binding,
@@ -64,12 +68,18 @@ final class FromBinder {
         this.expressions = expressions;
         this.own = hints;
         this.hints = new HintsOfTables(binding, hints);
+        this.laterals = new LateralBinder(binding, relations, scope);
     }
 
-    Supplier<BoundRelation> bind(Relation relation) {
-        Supplier<BoundRelation> bound = source(relation);
-        hints.checkTables(scope.sources());
-        return bound;
+    /** Binds FROM, and the function that makes rows among the items, if there is one. */
+    Supplier<BoundRelation> bind(Query.Select select) {
+        Supplier<BoundRelation> bound = select.from().map(this::source).orElse(FromBinder::oneRow);
+        select.from().ifPresent(from -> hints.checkTables(scope.sources()));
+        return laterals.ofItems(select.items(), bound);
+    }
+
+    private static BoundRelation oneRow() {
+        return new BoundRelation.Constants(List.of(List.of()), 0);
     }
 
     private Supplier<BoundRelation> source(Relation relation) {
@@ -81,7 +91,13 @@ final class FromBinder {
         } else if (relation instanceof Relation.Changes changes) {
             return changes(changes);
         } else if (relation instanceof Join join) {
-            return join(join);
+            return join(LateralBinder.leftDeep(join));
+        } else if (relation instanceof Relation.TableFunction function) {
+            return laterals.function(function, FromBinder::oneRow, false);
+        } else if (relation instanceof Relation.Pivot pivot) {
+            return source(new PivotBinder(pivot.input(), query -> relations.bind(query, outer)).derived(pivot));
+        } else if (relation instanceof Relation.Unpivot unpivot) {
+            return source(new PivotBinder(unpivot.input(), query -> relations.bind(query, outer)).derived(unpivot));
         }
         throw BindingRefusals.invalid(
                 "a list or map stands behind the table that holds it: FROM t, t.list AS x", relation.position());
@@ -89,8 +105,9 @@ final class FromBinder {
 
     private Supplier<BoundRelation> table(TableReference reference) {
         Identifier name = reference.alias().orElse(reference.index().orElse(reference.table()));
-        Optional<BoundRelation.Query> common =
-                reference.index().isEmpty() ? relations.common(reference.table()) : Optional.empty();
+        Optional<BoundRelation.Query> common = reference.index().isEmpty()
+                ? relations.commonTables().find(reference.table(), outer != null)
+                : Optional.ofNullable(CatalogViews.find(reference)).map(CatalogViews::bind);
         if (common.isPresent()) {
             return columns(name, common.get());
         }
@@ -121,7 +138,9 @@ final class FromBinder {
         ChangeSource source = new ChangeSource(((SqlTable) named).name(), since, changes.follows());
         return columns(
                 changes.alias().orElse(new Identifier("changes", false, changes.position())),
-                new BoundRelation.Query(new BoundRelation.Changes(source), ChangeSource.COLUMNS));
+                new BoundRelation.Query(
+                        new BoundRelation.Planned(new RowNode.Changes(source), ChangeSource.COLUMNS.size(), CHANGES),
+                        ChangeSource.COLUMNS));
     }
 
     /** A view of the items of one table stands in FROM as the table would, with its conditions. */
@@ -163,8 +182,8 @@ final class FromBinder {
     private Supplier<BoundRelation> join(Join join) {
         Supplier<BoundRelation> left = source(join.left());
         int leftSources = scope.sources().size();
-        if (join.right() instanceof Unnested unnested) {
-            return unnested(join, left, unnested);
+        if (LateralBinder.seesLeft(join.right())) {
+            return laterals.join(join, left);
         }
         Supplier<BoundRelation> right = source(join.right());
         JoinKind kind = kind(join);
@@ -254,47 +273,5 @@ final class FromBinder {
             return scope.field(table, column, new NullLiteral(name.position()));
         }
         throw BindingRefusals.invalid("one side of this join has no column " + name.text(), name.position());
-    }
-
-    private Supplier<BoundRelation> unnested(Join join, Supplier<BoundRelation> left, Unnested unnested) {
-        JoinKind kind = kind(join);
-        if (kind != JoinKind.INNER && kind != JoinKind.LEFT) {
-            throw BindingRefusals.invalid(
-                    "the elements of a list or map belong to the row that holds them, so there is no RIGHT or FULL JOIN"
-                            + " of them; write FROM t, t.list AS x, or FROM t LEFT JOIN t.list AS x ON TRUE",
-                    join.position());
-        } else if (join.condition().isPresent() && !isTrue(join.condition().get())) {
-            throw BindingRefusals.notYet(
-                    "conditions other than ON TRUE for the elements of a list or map, which belong into WHERE, are",
-                    join.position());
-        }
-        Scalar collection = scope.resolve(unnested.path());
-        Identifier name = unnested.alias().orElse(new Identifier(lastName(unnested), false, unnested.position()));
-        Identifier place = unnested.at().orElse(new Identifier("", true, unnested.position()));
-        scope.add(new FromSource.OfColumns(
-                name,
-                List.of(
-                        new ColumnDescription(name.text(), SqlType.ANY, null, null),
-                        new ColumnDescription(place.text(), SqlType.ANY, null, null)),
-                unnested.at().isPresent() ? List.of(0, 1) : List.of(0),
-                null));
-        boolean outerJoin = kind == JoinKind.LEFT;
-        return () -> new BoundRelation.Unnested(left.get(), collection, outerJoin);
-    }
-
-    private static boolean isTrue(Relation.JoinCondition condition) {
-        return condition instanceof Relation.On on
-                && on.condition() instanceof BooleanLiteral literal
-                && literal.value();
-    }
-
-    private static String lastName(Unnested unnested) {
-        String name = unnested.path().root().text();
-        for (var step : unnested.path().steps()) {
-            if (step instanceof io.partita.parser.syntax.Expression.NameStep named) {
-                name = named.name().text();
-            }
-        }
-        return name;
     }
 }

@@ -17,6 +17,7 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.AggregateFunction;
 import io.partita.planner.model.expression.RankingFunction;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.WindowFunction;
 import io.partita.planner.model.function.FunctionLibrary;
 import io.partita.planner.model.plan.AggregateCall;
@@ -196,15 +197,30 @@ final class GroupBinder {
 
     /** Binds the arguments of an aggregate or a window function, converted to the types that it takes. */
     List<Scalar> operands(WindowFunction function, FunctionCall call) {
+        if (function == AggregateFunction.COUNT
+                && call.arguments().size() == 1
+                && call.arguments().get(0) instanceof Expression.RowValue row) {
+            return List.of(asOneValue(row));
+        }
         List<Scalar> operands = new ArrayList<>(expressions.bindAll(call.arguments()));
         if (function instanceof AggregateFunction aggregate && !operands.isEmpty()) {
             operands.set(
                     0, aggregated(variant(aggregate, operands), call.arguments().get(0), operands.get(0)));
+            if (aggregate.takesPairs()) {
+                operands.set(1, aggregated(aggregate, call.arguments().get(1), operands.get(1)));
+            }
         } else if (operands.size() == 3) {
             // The third operand is the default of LAG or LEAD.
             operands.set(2, expressions.common().converted(operands.get(2), types.of(operands.get(0))));
         }
         return compared(function, call.distinct(), operands);
+    }
+
+    /** A row counts also if it has NULL in it, as in PostgreSQL. */
+    private Scalar asOneValue(Expression.RowValue row) {
+
+        return new Scalar.Call(
+                ScalarFunctions.LIST, expressions.comparison().formed(expressions.bindAll(row.elements())));
     }
 
     private Scalar aggregated(AggregateFunction function, Expression written, Scalar operand) {
@@ -257,7 +273,19 @@ final class GroupBinder {
     SqlType type(AggregateFunction function, List<Scalar> operands) {
         return switch (function) {
             case COUNT, GROUPING -> SqlType.BIGINT;
-            case SUM, AVG, STDDEV_POP, STDDEV_SAMP, VAR_POP, VAR_SAMP, PERCENTILE_CONT -> SqlType.NUMBER;
+            case SUM,
+                    AVG,
+                    STDDEV_POP,
+                    STDDEV_SAMP,
+                    VAR_POP,
+                    VAR_SAMP,
+                    PERCENTILE_CONT,
+                    COVAR_POP,
+                    COVAR_SAMP,
+                    CORR,
+                    REGR_SLOPE,
+                    REGR_INTERCEPT,
+                    REGR_R2 -> SqlType.NUMBER;
             case INTERVAL_SUM, INTERVAL_AVG, INTERVAL_MIN, INTERVAL_MAX, INTERVAL_PERCENTILE -> SqlType.INTERVAL;
             case LISTAGG -> SqlType.STRING;
             case ARRAY_AGG -> SqlType.LIST;

@@ -78,8 +78,15 @@ public final class LockingQueryBinder {
                     query.body().position());
         } else if (select.distinct()
                 || !select.groupBy().isEmpty()
-                || select.having().isPresent()) {
-            throw refusal("a query with DISTINCT, GROUP BY or HAVING", select.position());
+                || select.having().isPresent()
+                || !select.distinctOn().isEmpty()
+                || select.qualify().isPresent()
+                || query.withTies()) {
+            throw refusal(
+                    select.qualify().isPresent() || query.withTies()
+                            ? "a query with QUALIFY or WITH TIES"
+                            : "a query with DISTINCT, GROUP BY or HAVING",
+                    select.position());
         }
         for (Query.SelectItem item : items(select)) {
             if (item instanceof Query.Output output

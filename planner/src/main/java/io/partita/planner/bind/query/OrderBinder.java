@@ -16,7 +16,6 @@ import io.partita.planner.model.plan.RowNode.SortTerm;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -52,12 +51,24 @@ final class OrderBinder {
     }
 
     List<SortTerm> bind(List<SortItem> items) {
-        List<SortTerm> terms = new ArrayList<>(items.size());
-        for (SortItem item : items) {
-            Scalar value = value(item.expression());
-            terms.add(term(item, expressions.ignoresCase(value) ? FoldedCase.of(value) : value));
-        }
-        return terms;
+        return items.stream()
+                .map(item -> term(item, compared(item.expression())))
+                .toList();
+    }
+
+    /** The keys of DISTINCT ON, which are named as the terms are. */
+    List<Scalar> values(List<Expression> keys) {
+        return keys.stream().map(this::compared).toList();
+    }
+
+    /** The condition of QUALIFY, in which an alias may stand. */
+    Scalar condition(Expression condition) {
+        return expressions.condition(condition);
+    }
+
+    private Scalar compared(Expression expression) {
+        Scalar value = value(expression);
+        return expressions.ignoresCase(value) ? FoldedCase.of(value) : value;
     }
 
     static SortTerm term(SortItem item, Scalar value) {

@@ -1,7 +1,7 @@
 package io.partita.planner.bind.query;
 
 import io.partita.parser.syntax.Expression.PathExpression;
-import io.partita.parser.syntax.SortItem;
+import io.partita.parser.syntax.Query;
 import io.partita.planner.bind.bound.BoundField;
 import io.partita.planner.bind.bound.BoundRelation;
 import io.partita.planner.bind.context.Binding;
@@ -41,15 +41,23 @@ final class QueryColumns implements Scope {
     }
 
     /** The query with an ORDER BY of its columns, or of expressions of them, and with bounds. */
-    BoundRelation.Query ordered(Binding binding, List<SortItem> items, BoundRelation.Bounds bounds) {
+    BoundRelation.Query ordered(Binding binding, Query clauses, BoundRelation.Bounds bounds) {
         List<SelectListBinder.Item> outputs = IntStream.range(0, query.columns().size())
                 .mapToObj(i -> new SelectListBinder.Item(
                         new Scalar.Column(i), query.columns().get(i), Optional.empty()))
                 .toList();
         List<SortTerm> order = new TimeComparison(new ScalarTypes(this))
                 .terms(
-                        new OrderBinder(binding.fixed(), this, name -> true, outputs, query.columns()).bind(items),
+                        new OrderBinder(binding.fixed(), this, name -> true, outputs, query.columns())
+                                .bind(clauses.orderBy()),
                         false);
+        if (clauses.withTies()) {
+            PickedRows picked = new PickedRows(all(), order, List.of(), null);
+            return new BoundRelation.Query(
+                    picked.of(block(picked.columns(), List.of(), BoundRelation.Bounds.NONE), false, clauses, bounds),
+                    query.columns(),
+                    query.star());
+        }
         boolean isOfColumns = order.stream().allMatch(term -> term.value() instanceof Scalar.Column);
         return new BoundRelation.Query(
                 isOfColumns ? new BoundRelation.Ordered(query.relation(), order, bounds) : block(all(), order, bounds),

@@ -20,6 +20,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.function.GeneratedSeries;
 import io.partita.planner.model.names.StatementNames;
 import io.partita.planner.model.names.UnsampledName.Use;
 import io.partita.planner.model.type.ColumnDescription;
@@ -46,6 +47,7 @@ final class RelationScope implements Scope {
     private final List<FromSource> sources = new ArrayList<>();
     private final List<Field> fields = new ArrayList<>();
     private final Map<String, Scalar> merged = new HashMap<>();
+    private final Map<FunctionCall, FromSource> madeRows = new HashMap<>();
     private @Nullable GroupBinder groups;
     private @Nullable SubqueryBinder subqueries;
 
@@ -113,6 +115,11 @@ final class RelationScope implements Scope {
     @Nullable
     Scalar merged(String name) {
         return merged.get(name);
+    }
+
+    /** Lets the call of a function that makes rows stand for the only column of a source. */
+    void makesRows(FunctionCall call, FromSource source) {
+        madeRows.put(call, source);
     }
 
     // ---- fields ----
@@ -458,6 +465,13 @@ final class RelationScope implements Scope {
 
     @Override
     public Scalar aggregate(FunctionCall call) {
+        if (madeRows.containsKey(call)) {
+            return field(madeRows.get(call), 0, call);
+        } else if (GeneratedSeries.makesRows(call.name().text())) {
+            throw BindingRefusals.invalid(
+                    call.name().text() + " makes rows, so it stands in FROM or among the items of a SELECT",
+                    call.position());
+        }
         return groups == null ? Scope.super.aggregate(call) : groups.bind(call);
     }
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,20 @@ final class SetOperationBinder {
 
     static BoundRelation.Query bind(
             Query.SetOperation operation, BoundRelation.Query leftQuery, BoundRelation.Query rightQuery) {
+        return bind(
+                operation,
+                leftQuery,
+                rightQuery,
+                (left, right) -> new BoundRelation.Combined(
+                        SetKind.valueOf(operation.operator().name()), operation.all(), left, right));
+    }
+
+    /** @param combine makes one relation of both sides, once they have the same columns */
+    static BoundRelation.Query bind(
+            Query.SetOperation operation,
+            BoundRelation.Query leftQuery,
+            BoundRelation.Query rightQuery,
+            BinaryOperator<BoundRelation> combine) {
         Set<String> byName = matchedByName(leftQuery, rightQuery);
         Side left = new Side(leftQuery, byName);
         Side right = new Side(rightQuery, byName);
@@ -44,11 +59,8 @@ final class SetOperationBinder {
             columns.add(CommonColumn.of(List.of(left.branches.get(i), right.branches.get(i))));
         }
         OpenStar star = OpenStar.of(Stream.of(leftQuery.star(), rightQuery.star()));
-        BoundRelation combined = new BoundRelation.Combined(
-                SetKind.valueOf(operation.operator().name()),
-                operation.all(),
-                left.relation(columns, star != null),
-                right.relation(columns, star != null));
+        BoundRelation combined =
+                combine.apply(left.relation(columns, star != null), right.relation(columns, star != null));
         List<SqlType> types = Stream.concat(columns.stream(), Stream.of(OpenStar.COLUMN))
                 .limit(combined.width())
                 .map(ColumnDescription::certainType)

@@ -10,6 +10,8 @@ import io.partita.parser.syntax.Query.Select;
 import io.partita.parser.syntax.Query.SelectItem;
 import io.partita.parser.syntax.Relation.TableReference;
 import io.partita.planner.bind.expression.AggregateNames;
+import io.partita.planner.model.function.GeneratedSeries;
+import io.partita.planner.model.function.RandomValue;
 import java.util.List;
 
 /**
@@ -21,7 +23,7 @@ public final class SingleTableQuery {
 
     /** Whether the query is one. */
     public static boolean is(Query query) {
-        if (!query.with().isEmpty()) {
+        if (!query.with().isEmpty() || query.withTies()) {
             return false;
         }
         if (query.body() instanceof Query.Values) {
@@ -41,11 +43,13 @@ public final class SingleTableQuery {
     private static boolean hasSimpleClauses(Select select) {
         boolean fromOne = select.from().isEmpty()
                 ? select.where().isEmpty()
-                : select.from().get() instanceof TableReference;
+                : select.from().get() instanceof TableReference table && CatalogViews.find(table) == null;
         return fromOne
                 && select.groupBy().isEmpty()
                 && select.having().isEmpty()
                 && select.windows().isEmpty()
+                && select.distinctOn().isEmpty()
+                && select.qualify().isEmpty()
                 && select.where().stream().noneMatch(SingleTableQuery::spansRows);
     }
 
@@ -81,7 +85,7 @@ public final class SingleTableQuery {
                 && call.over().isEmpty();
     }
 
-    /** Whether it needs more than one row: an aggregate, a window function, a subquery. */
+    /** Whether it needs or makes more than one row, or is a random number, which must be drawn once for a row. */
     private static boolean spansRows(Expression expression) {
         return Operands.anyMatch(
                 expression,
@@ -89,7 +93,10 @@ public final class SingleTableQuery {
                         || each instanceof Expression.Exists
                         || each instanceof Expression.InQuery
                         || each instanceof Expression.Quantified
-                        || combinesRows(each));
+                        || combinesRows(each)
+                        || (each instanceof FunctionCall call
+                                && (GeneratedSeries.makesRows(call.name().text())
+                                        || RandomValue.isOfNumbers(call.name().text()))));
     }
 
     /** Whether it is the call of an aggregate or a window function. */

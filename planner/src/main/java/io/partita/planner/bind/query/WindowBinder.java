@@ -29,9 +29,17 @@ import io.partita.planner.model.plan.WindowCall.FrameUnit;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Window functions; those over one partitioning and order are gathered, so that the rows are sorted once. */
 final class WindowBinder {
+    private static final Set<WindowFunction> PICKING = Set.of(
+            RankingFunction.LAG,
+            RankingFunction.LEAD,
+            RankingFunction.FIRST_VALUE,
+            RankingFunction.LAST_VALUE,
+            RankingFunction.NTH_VALUE);
+
     private final GroupBinder groups;
     private final RelationScope scope;
     private final ExpressionBinder expressions;
@@ -64,7 +72,7 @@ final class WindowBinder {
         WindowFunction variant = function.function() instanceof AggregateFunction written
                 ? groups.variant(written, operands)
                 : function.function();
-        WindowCall bound = new WindowCall(variant, operands, call.distinct(), filter, false, frame);
+        WindowCall bound = new WindowCall(variant, operands, call.distinct(), filter, call.ignoresNulls(), frame);
         SqlType type = variant instanceof AggregateFunction aggregate
                 ? groups.type(aggregate, operands)
                 : groups.type((RankingFunction) function.function(), operands);
@@ -75,6 +83,9 @@ final class WindowBinder {
         if (call.distinct() && !function.isAggregate()) {
             throw BindingRefusals.invalid(
                     "DISTINCT belongs to aggregates, and " + call.name().text() + " is none", call.position());
+        } else if (call.ignoresNulls() && !PICKING.contains(function.function())) {
+            throw BindingRefusals.invalid(
+                    "IGNORE NULLS belongs to LAG, LEAD, FIRST_VALUE, LAST_VALUE and NTH_VALUE", call.position());
         } else if (function.function() == AggregateFunction.GROUPING) {
             throw BindingRefusals.invalid("GROUPING is of groups and takes no window", call.position());
         }

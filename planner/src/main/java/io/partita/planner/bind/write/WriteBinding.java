@@ -59,6 +59,7 @@ public final class WriteBinding {
                     own.orderBy(),
                     own.limit(),
                     own.offset(),
+                    own.withTies(),
                     own.position());
             return insert(insert, new InsertQuery(source.columns(), query, source.position()));
         }

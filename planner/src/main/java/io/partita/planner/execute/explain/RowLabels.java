@@ -126,6 +126,14 @@ final class RowLabels {
             return labels;
         } else if (node instanceof RowNode.Changes) {
             return ChangeSource.COLUMNS.stream().map(ColumnDescription::label).toList();
+        } else if (node instanceof RowNode.Catalog catalog) {
+            return catalog.view().columns().stream()
+                    .map(ColumnDescription::label)
+                    .toList();
+        } else if (node instanceof RowNode.CommonUse common) {
+            return common.columns().stream()
+                    .map(column -> common.name() + "." + column)
+                    .toList();
         } else if (node instanceof RowNode.Unnest unnest) {
             ScalarNames input = names(unnest.input());
             String collection = cut(ScalarText.of(unnest.collection(), arguments, input));

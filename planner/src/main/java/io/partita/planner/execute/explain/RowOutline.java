@@ -4,6 +4,7 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarNames;
 import io.partita.planner.model.expression.ScalarText;
+import io.partita.planner.model.expression.SubqueryFunction;
 import io.partita.planner.model.plan.JoinKey;
 import io.partita.planner.model.plan.JoinKind;
 import io.partita.planner.model.plan.RowNode;
@@ -57,6 +58,10 @@ final class RowOutline {
         } else if (node instanceof RowNode.Changes changes) {
             return Outline.of(
                     "Changes " + changes.source().table() + (changes.source().follows() ? ", following" : ""));
+        } else if (node instanceof RowNode.Catalog catalog) {
+            return Outline.of("Catalog " + catalog.view().text() + clause(" of ", catalog.table()));
+        } else if (node instanceof RowNode.CommonUse common) {
+            return Outline.of("Rows of " + common.name() + " (table " + common.number() + ")");
         } else if (node instanceof RowNode.Constants constants) {
             int rows = constants.rows().size();
             return Outline.of("Constants, " + rows + (rows == 1 ? " row" : " rows"));
@@ -71,6 +76,9 @@ final class RowOutline {
         if (node instanceof RowNode.SetOperation operation) {
             String name = operation.kind().name();
             return name.charAt(0) + name.substring(1).toLowerCase(Locale.ROOT) + (operation.all() ? " all" : "");
+        } else if (node instanceof RowNode.Recursion recursion) {
+            return "Recursion" + (recursion.all() ? "" : " of distinct rows") + ", latest rows as table "
+                    + recursion.latest().number();
         } else if (node instanceof RowNode.AllAttributes) {
             return "Project *";
         } else if (node instanceof RowNode.Distinct) {
@@ -158,7 +166,11 @@ final class RowOutline {
         for (RowNode.Subquery subquery : with.subqueries()) {
             String outer = subquery.outer().isEmpty() ? "" : " for each " + String.join(", ", subquery.outer());
             RowOutline query = new RowOutline(arguments, labels, stepRows, subquery.outer());
-            inputs.add(Outline.of("Subquery " + subquery.number() + outer, query.of(subquery.query())));
+            inputs.add(Outline.of(
+                    subquery.form() == SubqueryFunction.Form.TABLE
+                            ? "Table " + subquery.number() + ", computed once"
+                            : "Subquery " + subquery.number() + outer,
+                    query.of(subquery.query())));
         }
         Outline whole = new Outline(rows.step(), rows.details(), inputs);
         return with.fallback() == null ? whole : whole.with(new Outline.Text("row by row", with.fallback()));

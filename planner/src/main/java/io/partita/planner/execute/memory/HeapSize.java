@@ -44,7 +44,7 @@ public final class HeapSize {
         if (row instanceof Tuple tuple) {
             return OBJECT + of(tuple.values());
         } else if (row instanceof PackedRow packed) {
-            return OBJECT + array(packed.length());
+            return OBJECT + array(packed.bytes().length);
         }
         return OBJECT + map(row.attributes()) + row.sizeBytes();
     }

@@ -11,6 +11,8 @@ import io.partita.engine.api.item.AttributeValue.NumberSetValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringSetValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.engine.api.item.Item;
+import io.partita.planner.model.expression.Tuple;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -33,12 +35,56 @@ public final class PackedValues {
     private static final AttributeType[] TYPES = AttributeType.values();
     private static final int MISSING = TYPES.length;
     private static final int MAX_COUNT_BYTES = 5;
+    private static final int INT_DIGITS = 9;
 
     private byte[] bytes;
     private int position;
 
-    private PackedValues(byte[] bytes) {
+    /** Writes rows into the bytes and beyond them, or reads those that they hold. */
+    public PackedValues(byte[] bytes) {
         this.bytes = bytes;
+    }
+
+    /** Appends an item, a tuple or a packed row. */
+    public void put(Item row) {
+        if (row instanceof PackedRow packed) {
+            reserve(packed.bytes().length);
+            System.arraycopy(packed.bytes(), 0, bytes, position, packed.bytes().length);
+            position += packed.bytes().length;
+        } else if (row instanceof Tuple tuple) {
+            putCount(tuple.width() + 1);
+            for (AttributeValue value : tuple.values()) {
+                putValue(value);
+            }
+        } else {
+            putCount(0);
+            putEntries(row.attributes());
+        }
+    }
+
+    /** Reads the next row. */
+    public Item take() {
+        int width = takeCount() - 1;
+        if (width < 0) {
+            return Item.of(takeEntries());
+        }
+        @Nullable AttributeValue[] values = new AttributeValue[width];
+        for (int i = 0; i < width; i++) {
+            values[i] = takeValue();
+        }
+        return new Tuple(values);
+    }
+
+    /** How many bytes were written or read. */
+    public int length() {
+        return position;
+    }
+
+    /** Returns what was written, and begins again. */
+    public byte[] finish() {
+        byte[] written = Arrays.copyOf(bytes, position);
+        position = 0;
+        return written;
     }
 
     /** The bytes of the values, among which null is MISSING. */
@@ -70,12 +116,15 @@ public final class PackedValues {
             case SS -> putAll(((StringSetValue) value).elements(), this::putText);
             case NS -> putAll(((NumberSetValue) value).elements(), this::putNumber);
             case BS -> putAll(((BinarySetValue) value).elements(), element -> putBytes(element.bytes()));
-            case M ->
-                putAll(((MapValue) value).entries().entrySet(), entry -> {
-                    putText(entry.getKey());
-                    putValue(entry.getValue());
-                });
+            case M -> putEntries(((MapValue) value).entries());
         }
+    }
+
+    private void putEntries(Map<String, AttributeValue> entries) {
+        putAll(entries.entrySet(), entry -> {
+            putText(entry.getKey());
+            putValue(entry.getValue());
+        });
     }
 
     private @Nullable AttributeValue takeValue() {
@@ -93,16 +142,16 @@ public final class PackedValues {
             case SS -> StringSetValue.of(takeAll(this::takeText));
             case NS -> NumberSetValue.of(takeAll(this::takeNumber));
             case BS -> BinarySetValue.of(takeAll(() -> new BinaryValue(takeBytes())));
-            case M -> takeMap();
+            case M -> AttributeValue.of(takeEntries());
         };
     }
 
-    private AttributeValue takeMap() {
+    private Map<String, AttributeValue> takeEntries() {
         Map<String, AttributeValue> entries = new LinkedHashMap<>();
         for (int left = takeCount(); left > 0; left--) {
             entries.put(takeText(), Objects.requireNonNull(takeValue()));
         }
-        return AttributeValue.of(entries);
+        return entries;
     }
 
     private <T extends @Nullable Object> void putAll(Collection<T> elements, Consumer<T> put) {
@@ -135,12 +184,21 @@ public final class PackedValues {
     }
 
     private void putNumber(BigDecimal number) {
-        putCount(number.scale());
-        putBytes(number.unscaledValue().toByteArray());
+        boolean isSmall = number.precision() <= INT_DIGITS;
+        putCount(number.scale() << 1 | (isSmall ? 1 : 0));
+        if (isSmall) {
+            putCount(number.scaleByPowerOfTen(number.scale()).intValue());
+        } else {
+            putBytes(number.unscaledValue().toByteArray());
+        }
     }
 
     private BigDecimal takeNumber() {
-        int scale = takeCount();
+        int head = takeCount();
+        int scale = head >> 1;
+        if ((head & 1) == 1) {
+            return BigDecimal.valueOf(takeCount(), scale);
+        }
         BigInteger digits = new BigInteger(takeBytes());
         return digits.bitLength() < Long.SIZE
                 ? BigDecimal.valueOf(digits.longValue(), scale)

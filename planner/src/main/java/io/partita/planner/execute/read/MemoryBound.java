@@ -23,6 +23,7 @@ public final class MemoryBound {
     private final Execution execution;
     private final String purpose;
     private final String cure;
+    private final boolean spills;
     private long held;
 
     /**
@@ -33,6 +34,17 @@ public final class MemoryBound {
      * @param cure what would need less
      */
     public MemoryBound(Execution execution, String purpose, String cure) {
+        this(execution, purpose, cure, false);
+    }
+
+    /** The bound of an operator that goes on in temporary files when it {@link #isFull}, if the session allows them. */
+    public static MemoryBound spilling(Execution execution, String purpose, String cure) {
+        return new MemoryBound(
+                execution, purpose, cure, execution.options().work().maxSpillBytes() > 0);
+    }
+
+    private MemoryBound(Execution execution, String purpose, String cure, boolean spills) {
+        this.spills = spills;
         this.execution = execution;
         this.purpose = purpose;
         this.cure = cure;
@@ -50,13 +62,38 @@ public final class MemoryBound {
 
     /** As {@link #add}, without an entry of its own. */
     public void grow(long bytes) {
+        if (bytes != 0) {
+            require(hold(bytes));
+        }
+    }
+
+    /**
+     * Refuses more bytes than the whole statement may hold.
+     *
+     * @throws QueryException MEMORY_EXCEEDED
+     */
+    public void require(long bytes) {
         long most = execution.options().maxIntermediateBytes();
-        if (bytes != 0 && hold(bytes) > most) {
+        if (bytes > most) {
             throw new QueryException(
                     QueryErrorCode.MEMORY_EXCEEDED,
                     "the statement would hold more than " + most + " bytes " + purpose + "; " + cure
                             + ", or raise maxIntermediateBytes");
         }
+    }
+
+    /** Whether further rows belong into temporary files. An operator gets half of the memory at most, and an eighth in any case. */
+    public boolean isFull() {
+        long most = execution.options().maxIntermediateBytes();
+        return spills && held > most / 8 && (held > most / 2 || execution.hold(0) > most);
+    }
+
+    public long held() {
+        return held;
+    }
+
+    public Execution execution() {
+        return execution;
     }
 
     /** The form in which to hold a row: a {@link PackedRow} if the operator holds much already. Counts nothing. */
@@ -71,7 +108,7 @@ public final class MemoryBound {
 
     /** A bound with the same purpose, which is released separately. */
     public MemoryBound sibling() {
-        return new MemoryBound(execution, purpose, cure);
+        return new MemoryBound(execution, purpose, cure, spills);
     }
 
     /** Gives something up that was held. */
@@ -84,8 +121,10 @@ public final class MemoryBound {
         hold(-held);
     }
 
+    /** Returns what the statement holds that cannot spill, or 0 if this can. */
     private long hold(long bytes) {
         held += bytes;
-        return execution.hold(bytes);
+        execution.hold(bytes);
+        return spills ? 0 : execution.pin(bytes);
     }
 }

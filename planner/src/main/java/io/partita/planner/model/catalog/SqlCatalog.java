@@ -210,6 +210,11 @@ public final class SqlCatalog {
         return true;
     }
 
+    /** The columns of a view, which is bound for that. */
+    public List<Column> columns(View view) {
+        return upkeep.columns(view);
+    }
+
     public UUID randomUuid() {
         return upkeep.randomUuid();
     }

@@ -2,9 +2,10 @@ package io.partita.planner.model.catalog;
 
 import io.partita.planner.model.constraint.RowRules;
 import io.partita.planner.model.session.SessionOptions;
+import java.util.List;
 import java.util.UUID;
 
-/** What the catalog needs from the layers above it for tables with rules. */
+/** What the catalog needs from the layers above it for tables with rules, and for views. */
 public interface TableUpkeep {
     /** For a catalog that meets no such table. */
     TableUpkeep NONE = new TableUpkeep() {
@@ -20,6 +21,11 @@ public interface TableUpkeep {
         public UUID randomUuid() {
             throw new IllegalStateException("this catalog has no source of randomness");
         }
+
+        @Override
+        public List<Column> columns(View view) {
+            throw new IllegalStateException("this catalog has no binder");
+        }
     };
 
     RowRules bind(SqlTable table);
@@ -32,4 +38,6 @@ public interface TableUpkeep {
     void settle(String table, boolean writes, SessionOptions options);
 
     UUID randomUuid();
+
+    List<Column> columns(View view);
 }

@@ -46,6 +46,12 @@ public enum QueryErrorCode {
     BUDGET_EXCEEDED("54P02"),
     /** Rows in memory would pass the bound. */
     MEMORY_EXCEEDED("54P03"),
+    /** Temporary files would pass their bound. */
+    SPILL_EXCEEDED("54P05"),
+    /** A temporary file cannot be written or read. */
+    SPILL_FAILED("53100"),
+    /** A recursive common table does not end. */
+    RECURSION_TOO_DEEP("54001"),
     /** More items, bytes or conditions than one transaction can have. */
     TRANSACTION_TOO_LARGE("54P04"),
     /** What cannot be done in a transaction, or in one of this isolation, or not by this store. */

@@ -37,6 +37,13 @@ public enum AggregateFunction implements WindowFunction {
     STDDEV_SAMP,
     VAR_POP,
     VAR_SAMP,
+    /** Of pairs of numbers, the dependent one first. */
+    COVAR_POP,
+    COVAR_SAMP,
+    CORR,
+    REGR_SLOPE,
+    REGR_INTERCEPT,
+    REGR_R2,
     EVERY,
     SOME,
     ANY_VALUE,
@@ -44,6 +51,14 @@ public enum AggregateFunction implements WindowFunction {
     SINGLE_VALUE,
     /** Of the places of keys: a bit for each, the last one lowest, which is set where the grouping set leaves it out. */
     GROUPING;
+
+    /** Whether it is a function of pairs of numbers. */
+    public boolean takesPairs() {
+        return switch (this) {
+            case COVAR_POP, COVAR_SAMP, CORR, REGR_SLOPE, REGR_INTERCEPT, REGR_R2 -> true;
+            default -> false;
+        };
+    }
 
     /** Returns the function that computes this one over intervals. */
     public AggregateFunction ofIntervals() {
@@ -63,7 +78,7 @@ public enum AggregateFunction implements WindowFunction {
             case SUM, AVG, STDDEV_POP, STDDEV_SAMP, VAR_POP, VAR_SAMP, PERCENTILE_CONT -> List.of(AttributeType.N);
             case EVERY, SOME -> List.of(AttributeType.BOOL);
             case LISTAGG -> List.of(AttributeType.S, AttributeType.N);
-            default -> List.of();
+            default -> takesPairs() ? List.of(AttributeType.N) : List.of();
         };
     }
 

@@ -114,7 +114,7 @@ public final class ScalarText {
         List<Scalar> compared = operands.subList(0, subquery.compared());
         String row = compared.size() == 1 ? text(compared.get(0), 5) : "(" + joined(compared, ", ", 0) + ")";
         return switch (subquery.form()) {
-            case VALUE -> "(" + subquery.symbol() + ")";
+            case VALUE, ROWS, TABLE -> "(" + subquery.symbol() + ")";
             case EXISTS -> "EXISTS (" + subquery.symbol() + ")";
             case ANY ->
                 subquery.comparison() == null || subquery.comparison() == ScalarFunctions.EQUAL

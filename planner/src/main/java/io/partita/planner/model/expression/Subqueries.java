@@ -31,6 +31,9 @@ public interface Subqueries {
         @Nullable
         AttributeValue only();
 
+        /** The value of {@link SubqueryFunction.Form#ROWS}. */
+        AttributeValue all();
+
         /**
          * Whether the comparison is true between this row and any that was found: true, false or NULL.
          *

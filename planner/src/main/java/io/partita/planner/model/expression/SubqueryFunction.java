@@ -23,7 +23,11 @@ public record SubqueryFunction(
         /** Whether there is one. */
         EXISTS,
         /** Whether a comparison is true of any; {@code IN} is {@code = ANY}. */
-        ANY
+        ANY,
+        /** A list of all, for LATERAL. Each is a map from the numbers of its columns to their values. */
+        ROWS,
+        /** Nothing: it is a common table, which no function calls. */
+        TABLE
     }
 
     /** Whether a scalar has a subquery in it. Only the thread of the statement may evaluate it. */
@@ -51,6 +55,8 @@ public record SubqueryFunction(
         return switch (form) {
             case VALUE -> found.only();
             case EXISTS -> Truth.of(!found.isEmpty());
+            case ROWS -> found.all();
+            case TABLE -> throw new IllegalStateException("a common table is no value");
             case ANY ->
                 found.matches(
                         tuple(operands.subList(0, compared), item, arguments),

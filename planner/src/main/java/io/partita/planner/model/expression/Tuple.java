@@ -3,6 +3,7 @@ package io.partita.planner.model.expression;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.ItemSize;
+import java.util.Arrays;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,18 @@ public record Tuple(@Nullable AttributeValue... values) implements Item {
     /** The value of a column, or null for MISSING. */
     public @Nullable AttributeValue value(int column) {
         return values[column];
+    }
+
+    /** The same with further columns. */
+    public Tuple with(@Nullable AttributeValue... more) {
+        @Nullable AttributeValue[] all = Arrays.copyOf(values, values.length + more.length);
+        System.arraycopy(more, 0, all, values.length, more.length);
+        return new Tuple(all);
+    }
+
+    /** Its first columns. */
+    public Tuple first(int width) {
+        return new Tuple(Arrays.copyOf(values, width));
     }
 
     /** A tuple has no attributes: a plan that asks for one is wrong. */

@@ -62,6 +62,11 @@ final class DocumentFunctions {
                     "an element by its place from 1, or from the end if negative; an entry by its name",
                     Elements::at),
             strict("SPLIT(text STRING, separator STRING) LIST", "the parts between separators", Elements::split),
+            NamedFunction.free(
+                    Theme.DOCUMENT,
+                    "STRING_TO_ARRAY(text STRING, separator STRING [, absent STRING]) LIST",
+                    "as SPLIT, with NULL for the parts that are the third argument; empty for an empty text, and the characters for the separator NULL",
+                    Elements::stringToArray),
             strict("MAP_KEYS(map MAP) LIST", "the names of the entries, sorted", Elements::names, "OBJECT_KEYS"),
             strict(
                     "MAP_VALUES(map MAP) LIST",

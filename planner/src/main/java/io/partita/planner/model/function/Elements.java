@@ -65,9 +65,29 @@ final class Elements {
         return found == null ? AttributeValue.nullValue() : found;
     }
 
+    static AttributeValue stringToArray(List<Scalar> operands, Item item, Arguments arguments) {
+        if (!(operands.get(0).evaluate(item, arguments) instanceof StringValue text)) {
+            return AttributeValue.nullValue();
+        }
+        List<AttributeValue> parts = operands.get(1).evaluate(item, arguments) instanceof StringValue separator
+                        && !text.value().isEmpty()
+                ? split(text.value(), separator.value())
+                : text.value()
+                        .codePoints()
+                        .mapToObj(Character::toString)
+                        .<AttributeValue>map(AttributeValue::of)
+                        .toList();
+        AttributeValue absent = operands.size() > 2 ? operands.get(2).evaluate(item, arguments) : null;
+        return list(parts.stream()
+                .map(part -> part.equals(absent) ? AttributeValue.nullValue() : part)
+                .toList());
+    }
+
     static AttributeValue split(Inputs in) {
-        String text = in.text(0);
-        String separator = in.text(1);
+        return list(split(in.text(0), in.text(1)));
+    }
+
+    private static List<AttributeValue> split(String text, String separator) {
         List<AttributeValue> parts = new ArrayList<>();
         int begin = 0;
         for (int at = TextSearch.indexOf(text, separator, 0);
@@ -78,7 +98,7 @@ final class Elements {
             requireSize(parts.size());
         }
         parts.add(AttributeValue.of(text.substring(begin)));
-        return list(parts);
+        return parts;
     }
 
     static AttributeValue names(Inputs in) {

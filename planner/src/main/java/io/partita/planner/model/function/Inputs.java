@@ -9,6 +9,7 @@ import io.partita.planner.model.expression.Spread;
 import io.partita.planner.model.interval.Interval;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.temporal.Temporal;
 import java.util.List;
@@ -81,6 +82,11 @@ final class Inputs {
     /** The zone in which a time is read that names no moment. */
     ZoneId timeZone() {
         return arguments.timeZone();
+    }
+
+    /** The day on which the statement began. */
+    LocalDate today() {
+        return LocalDate.ofInstant(arguments.now(), arguments.timeZone());
     }
 
     /** See {@link Arguments#spend}. */

@@ -116,6 +116,7 @@ final class StringFunctions {
                     "TRANSLATE(text STRING, characters STRING, others STRING) STRING",
                     "with each character replaced by the one at its place, or left out",
                     Letters::translate),
+            strict("MD5(value STRING|BINARY) STRING", "its MD5 hash in 32 hexadecimal digits", Md5::of),
             strict(
                     "REVERSE(text STRING) STRING",
                     "the characters in reverse order",

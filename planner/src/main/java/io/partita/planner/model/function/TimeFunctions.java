@@ -72,6 +72,38 @@ final class TimeFunctions {
                     "INTERVAL_BETWEEN(since TIMESTAMP, until TIMESTAMP) INTERVAL",
                     "how long it is between two, as in 1 day 02:30:00, also until - since",
                     TimeDistances::interval),
+            strict(
+                    "AGE(until TIMESTAMP [, since TIMESTAMP]) INTERVAL",
+                    "the years, months, days and time between two; of one, until the beginning of today",
+                    Calendars::age),
+            strict(
+                    "DATE_BIN(stride INTERVAL, moment TIMESTAMP [, origin TIMESTAMP]) TIMESTAMP",
+                    "the beginning of its bin; bins begin at the origin, by default 2001-01-01",
+                    Calendars::bin),
+            strict(
+                    "MAKE_DATE(year NUMBER, month NUMBER, day NUMBER) DATE",
+                    "the date of these fields",
+                    Calendars::date),
+            strict(
+                    "MAKE_TIME(hour NUMBER, minute NUMBER, second NUMBER) TIME",
+                    "the time of day of these fields",
+                    Calendars::time),
+            strict(
+                    "MAKE_TIMESTAMP(year NUMBER, month NUMBER, day NUMBER, hour NUMBER, minute NUMBER, second NUMBER) TIMESTAMP",
+                    "the timestamp of these fields",
+                    Calendars::timestamp),
+            strict(
+                    "AT_TIME_ZONE(moment TIMESTAMP, zone STRING) TIMESTAMP",
+                    "the clock of a zone at a moment, or the moment of such a clock, also moment AT TIME ZONE zone",
+                    in -> TimeZones.converted(in, 0, 1)),
+            strict(
+                    "TIMEZONE(zone STRING, moment TIMESTAMP) TIMESTAMP",
+                    "as AT_TIME_ZONE",
+                    in -> TimeZones.converted(in, 1, 0)),
+            strict(
+                    "TO_TIMESTAMP_TZ(moment TIMESTAMP) TIMESTAMP",
+                    "the moment, without an offset in the zone of the session, also TIMESTAMP WITH TIME ZONE 'text'",
+                    in -> text(TimeShifts.zoned(in.moment(0), in))),
             strict("LAST_DAY(moment TIMESTAMP) DATE", "the last day of its month", TimeShifts::lastDay),
             strict(
                     "DATE(moment TIMESTAMP) DATE",

@@ -59,12 +59,15 @@ final class TimeShifts {
         return shifted(in.moment(0), TimeUnit.MONTH, in.number(1));
     }
 
-    /** Adds the months first, then the days, then the seconds. */
     static AttributeValue shifted(Temporal moment, Interval interval) {
+        return TimeFunctions.text(plus(moment, interval));
+    }
+
+    /** Adds the months first, then the days, then the seconds. */
+    static Temporal plus(Temporal moment, Interval interval) {
         Temporal months = interval.months().signum() == 0 ? moment : plus(moment, TimeUnit.MONTH, interval.months());
         Temporal days = interval.days().signum() == 0 ? months : plus(months, TimeUnit.DAY, interval.days());
-        return TimeFunctions.text(
-                interval.seconds().signum() == 0 ? days : plus(days, TimeUnit.SECOND, interval.seconds()));
+        return interval.seconds().signum() == 0 ? days : plus(days, TimeUnit.SECOND, interval.seconds());
     }
 
     private static AttributeValue shifted(Temporal moment, TimeUnit unit, BigDecimal count) {

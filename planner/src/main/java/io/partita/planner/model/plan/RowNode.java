@@ -65,6 +65,33 @@ public sealed interface RowNode {
     /** A tuple for each record of a stream. */
     record Changes(ChangeSource source) implements RowNode {}
 
+    /**
+     * A tuple for each table or column that the user may see.
+     *
+     * @param table a constant scalar that names the only table of interest, or null
+     */
+    record Catalog(CatalogView view, @Nullable Scalar table) implements RowNode {}
+
+    /**
+     * The tuples of a common table, which is computed once as far as they are asked for. Within the step of a
+     * {@link Recursion} they are those that the step before has found.
+     *
+     * @param number of the {@link Subquery} that computes it
+     */
+    record CommonUse(int number, String name, List<String> columns) implements RowNode {
+        public CommonUse {
+            columns = List.copyOf(columns);
+        }
+    }
+
+    /**
+     * The tuples of the seed, and then those that the step finds for the latest ones, until it finds none.
+     *
+     * @param latest by which the step reads them
+     * @param all whether a tuple counts that was found before
+     */
+    record Recursion(CommonUse latest, boolean all, RowNode seed, RowNode step) implements RowNode {}
+
     /** For each row a tuple of these outputs. */
     record Compute(RowNode input, List<Scalar> outputs) implements RowNode {
         public Compute {
@@ -239,7 +266,7 @@ public sealed interface RowNode {
     }
 
     /**
-     * A subquery that is executed for the rows of the query around it.
+     * A subquery that is executed for the rows of the query around it, or a common table that is computed once.
      *
      * @param number by which a {@link io.partita.planner.model.expression.SubqueryFunction} names it
      * @param outer what the values are called that it reads of the queries around it; they are its slots below zero

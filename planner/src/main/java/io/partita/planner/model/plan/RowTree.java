@@ -19,6 +19,8 @@ public final class RowTree {
             return operation.inputs();
         } else if (node instanceof RowNode.Merge merge) {
             return merge.inputs();
+        } else if (node instanceof RowNode.Recursion recursion) {
+            return List.of(recursion.seed(), recursion.step());
         } else if (node instanceof RowNode.WithSubqueries with) {
             List<RowNode> inputs = new ArrayList<>();
             inputs.add(with.input());

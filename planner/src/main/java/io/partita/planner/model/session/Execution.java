@@ -31,6 +31,8 @@ public final class Execution extends CallLimit {
     private final CallLimit outer = CallLimit.current();
     private final AtomicReference<Tally> tally = new AtomicReference<>(Tally.NOTHING);
     private final AtomicLong heldBytes = new AtomicLong();
+    private final AtomicLong pinnedBytes = new AtomicLong();
+    private final AtomicLong spilledBytes = new AtomicLong();
 
     /** The key is the warning itself, or the name of the attribute whose values it counts. */
     private final Map<Object, Supplier<Warning>> warnings = new LinkedHashMap<>();
@@ -158,6 +160,16 @@ public final class Execution extends CallLimit {
      */
     public long hold(long bytes) {
         return heldBytes.addAndGet(bytes);
+    }
+
+    /** As {@link #hold}, for the part of those rows that cannot go into a temporary file. */
+    public long pin(long bytes) {
+        return pinnedBytes.addAndGet(bytes);
+    }
+
+    /** As {@link #hold}, for the bytes in temporary files. */
+    public long spill(long bytes) {
+        return spilledBytes.addAndGet(bytes);
     }
 
     /** Warns of something, once: a subquery may do it for every row around it. */

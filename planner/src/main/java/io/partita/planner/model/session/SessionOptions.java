@@ -31,7 +31,8 @@ public record SessionOptions(
         UnknownNames unknownNames,
         TransactionOptions transactions,
         boolean hidesExpired,
-        ThrottleOptions throttling) {
+        ThrottleOptions throttling,
+        WorkLimits work) {
 
     public static final SessionOptions DEFAULT = new SessionOptions(
             Dialect.SQL,
@@ -46,7 +47,8 @@ public record SessionOptions(
             UnknownNames.AUTO,
             TransactionOptions.DEFAULT,
             false,
-            ThrottleOptions.DEFAULT);
+            ThrottleOptions.DEFAULT,
+            WorkLimits.DEFAULT);
 
     /** The smaller of 256 MB and a quarter of the heap. */
     private static long defaultIntermediateBytes() {
@@ -119,6 +121,10 @@ public record SessionOptions(
         return with(copy -> copy.hidesExpired = value);
     }
 
+    public SessionOptions withWork(WorkLimits value) {
+        return with(copy -> copy.work = value);
+    }
+
     private SessionOptions with(Consumer<Builder> change) {
         Builder copy = new Builder();
         change.accept(copy);
@@ -135,7 +141,8 @@ public record SessionOptions(
                 unknownNames,
                 copy.transactions,
                 copy.hidesExpired,
-                throttling);
+                throttling,
+                copy.work);
     }
 
     /** A mutable copy of these options. */
@@ -151,5 +158,6 @@ public record SessionOptions(
         long maxIntermediateBytes = maxIntermediateBytes();
         TransactionOptions transactions = transactions();
         boolean hidesExpired = hidesExpired();
+        WorkLimits work = work();
     }
 }

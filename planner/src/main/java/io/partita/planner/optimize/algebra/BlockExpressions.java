@@ -116,6 +116,8 @@ final class BlockExpressions {
             return block.outer(outer);
         } else if (field instanceof BoundField.Value value) {
             return value(value, reach);
+        } else if (field instanceof BoundField.Rows rows) {
+            return executed(field, rows.query(), Form.ROWS);
         } else if (field instanceof BoundField.Exists exists) {
             return isJoined(reach, 1)
                     ? RexSubQuery.exists(joined(exists.query()))

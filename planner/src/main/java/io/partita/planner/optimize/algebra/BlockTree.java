@@ -12,10 +12,13 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.SubqueryFunction;
+import io.partita.planner.model.function.RandomValue;
 import io.partita.planner.model.plan.AggregateCall;
 import io.partita.planner.model.plan.JoinKind;
 import io.partita.planner.model.plan.RowNode.SortTerm;
 import io.partita.planner.model.plan.WindowCall;
+import io.partita.planner.optimize.algebra.node.ComputedRel;
+import io.partita.planner.optimize.algebra.node.RexTranslation;
 import io.partita.planner.optimize.algebra.node.ScalarOperator;
 import io.partita.planner.optimize.algebra.node.SortTranslation;
 import io.partita.planner.optimize.algebra.node.Types;
@@ -81,7 +84,13 @@ final class BlockTree {
             } else if (grouped) {
                 return key(field);
             }
-            return ((BoundField.Input) field).column() - first;
+            int column = ((BoundField.Input) field).column() - first;
+            if (column < 0) {
+                throw new QueryException(
+                        QueryErrorCode.INVALID_STATEMENT,
+                        "a join names a table that stands outside of it; write JOIN in place of the comma before it, or remove its parentheses");
+            }
+            return column;
         }
 
         private int key(BoundField field) {
@@ -201,7 +210,9 @@ final class BlockTree {
         ScalarFunction function =
                 new SubqueryFunction(number, asked.form(), asked.compared().size(), asked.comparison());
         RexNode call = rex().makeCall(
-                        asked.form() == SubqueryFunction.Form.VALUE ? Types.ANY : Types.TRUTH,
+                        asked.form() == SubqueryFunction.Form.VALUE || asked.form() == SubqueryFunction.Form.ROWS
+                                ? Types.ANY
+                                : Types.TRUTH,
                         ScalarOperator.of(function),
                         operands);
         stage.executed.put(key, call);
@@ -262,9 +273,21 @@ final class BlockTree {
         } else if (relation instanceof BoundRelation.Unnested unnested) {
             RelNode input = from(unnested.input(), first);
             stage = new Stage(input.getRowType(), first, false, 0);
-            return new UnnestRel(input, rowByRow.toRex(unnested.collection()), unnested.outer());
+            return unnested(input, unnested);
         }
         return tree.build(relation, outer);
+    }
+
+    private RelNode unnested(RelNode input, BoundRelation.Unnested unnested) {
+        RelNode rows = new UnnestRel(input, rowByRow.toRex(unnested.collection()), unnested.outer());
+        if (unnested.outputs().equals(List.of(BoundRelation.Unnested.ELEMENT, BoundRelation.Unnested.PLACE))) {
+            return rows;
+        }
+        int width = input.getRowType().getFieldCount();
+        List<RexNode> columns = new ArrayList<>(rex().identityProjects(input.getRowType()));
+        columns.addAll(new RexTranslation(rex(), width).toRex(unnested.outputs()));
+        return LogicalProject.create(
+                rows, List.of(), columns, Types.row(columns.size()).getFieldNames(), Set.of());
     }
 
     private RelNode group(RelNode rows, Grouping grouping) {
@@ -328,6 +351,11 @@ final class BlockTree {
             }
         }
         RelNode projected = project(rows, columns);
+        if (block.outputs().stream().anyMatch(RandomValue::isIn)
+                || block.order().stream().map(SortTerm::value).anyMatch(RandomValue::isIn)) {
+            tree.planner().commonPlans().noteRandomValue();
+            projected = new ComputedRel(projected);
+        }
         if (block.distinct()) {
             projected = LogicalAggregate.create(
                     projected, List.of(), ImmutableBitSet.range(columns.size()), null, List.of());

@@ -1,6 +1,7 @@
 package io.partita.planner.optimize.algebra;
 
 import io.partita.planner.bind.bound.BoundRelation;
+import io.partita.planner.bind.bound.CommonIdentity;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.SubqueryFunction;
@@ -11,13 +12,17 @@ import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.optimize.algebra.conversion.LeafAccess;
 import io.partita.planner.optimize.algebra.conversion.LookedUpSubtrees;
 import io.partita.planner.optimize.algebra.conversion.RelationConversion;
+import io.partita.planner.optimize.algebra.conversion.RelationConversion.Converted;
 import io.partita.planner.optimize.algebra.decorrelation.Decorrelation;
 import io.partita.planner.optimize.algebra.node.RelBuilders;
 import io.partita.planner.optimize.algebra.rule.Rewrites;
 import io.partita.planner.optimize.algebra.rule.StoppablePlanner;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.tools.RelBuilder;
@@ -30,20 +35,34 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RelationPlanner {
 
+    /** Each of them takes another planning of the whole statement. */
+    private static final int MOST_WEIGHED_TABLES = 8;
+
     private final RelOptCluster cluster = Rewrites.cluster();
     private final KnownValues known;
     private final SessionOptions options;
     private final boolean readsOnce;
     private final @Nullable String fallback;
     private final SortedMap<Integer, RowNode.Subquery> subqueries = new TreeMap<>();
+    private final CommonPlans commonPlans;
     private int numbers;
+    private double units;
+
+    /** A plan of the statement, and its expected read units. */
+    private record WeighedPlan(RowNode rows, double units, CommonPlans commonPlans) {}
 
     /**
      * A planner of one statement.
      *
      * @param fallback why no subquery becomes a join; null if they do where that is possible
      */
-    private RelationPlanner(KnownValues known, SessionOptions options, boolean readsOnce, @Nullable String fallback) {
+    private RelationPlanner(
+            KnownValues known,
+            SessionOptions options,
+            boolean readsOnce,
+            Set<CommonIdentity> computedOnce,
+            @Nullable String fallback) {
+        this.commonPlans = new CommonPlans(this, computedOnce);
         this.known = known;
         this.options = options;
         this.readsOnce = readsOnce;
@@ -69,25 +88,71 @@ public final class RelationPlanner {
         }
     }
 
+    /** Computes a common table once if that costs fewer read units than planning it within each use. */
     private static RowNode rows(BoundRelation relation, boolean readsOnce, KnownValues known, SessionOptions options) {
+        Set<CommonIdentity> once = Set.of();
+        WeighedPlan inline = weighed(relation, readsOnce, once, known, options);
+        WeighedPlan best = inline;
+        int weighed = 0;
+        for (CommonIdentity table : inline.commonPlans().repeated()) {
+            boolean isRandom = inline.commonPlans().isRandom(table);
+            if (isRandom || weighed++ < MOST_WEIGHED_TABLES) {
+                Set<CommonIdentity> more =
+                        Stream.concat(once.stream(), Stream.of(table)).collect(Collectors.toSet());
+                WeighedPlan other = weighed(relation, readsOnce, more, known, options);
+                if (isRandom || other.units() < best.units()) {
+                    best = other;
+                    once = more;
+                }
+            }
+        }
+        return best.rows();
+    }
+
+    private static WeighedPlan weighed(
+            BoundRelation relation,
+            boolean readsOnce,
+            Set<CommonIdentity> computedOnce,
+            KnownValues known,
+            SessionOptions options) {
         try {
-            return new RelationPlanner(known, options, readsOnce, null).statement(relation);
+            return new RelationPlanner(known, options, readsOnce, computedOnce, null).statement(relation);
         } catch (QueryException refused) {
             if (refused.code() != QueryErrorCode.NOT_SUPPORTED_YET) {
                 throw refused;
             }
-            return new RelationPlanner(known, options, readsOnce, refused.getMessage()).statement(relation);
+            return new RelationPlanner(known, options, readsOnce, computedOnce, refused.getMessage())
+                    .statement(relation);
         }
     }
 
-    private RowNode statement(BoundRelation relation) {
-        RelNode ready = ready(new RelationTree(this).build(relation, null));
-        RowNode rows = new RelationConversion(
-                        new LeafAccess(known, options, false), LookedUpSubtrees.outermost(known, options, 0))
+    private WeighedPlan statement(BoundRelation relation) {
+        Converted rows = convert(relation, null, false);
+        return new WeighedPlan(
+                subqueries.isEmpty()
+                        ? rows.node()
+                        : new RowNode.WithSubqueries(rows.node(), List.copyOf(subqueries.values()), fallback),
+                units + rows.units(),
+                commonPlans);
+    }
+
+    /**
+     * Plans a query by itself.
+     *
+     * @param isRepeated whether it is executed many times
+     */
+    Converted convert(BoundRelation query, @Nullable OuterQuery around, boolean isRepeated) {
+        RelNode ready = ready(new RelationTree(this).build(query, around));
+        return new RelationConversion(
+                        new LeafAccess(known, options, isRepeated),
+                        LookedUpSubtrees.outermost(known, options, names(around).size()))
                 .convert(ready);
-        return subqueries.isEmpty()
-                ? rows
-                : new RowNode.WithSubqueries(rows, List.copyOf(subqueries.values()), fallback);
+    }
+
+    private static List<String> names(@Nullable OuterQuery around) {
+        return around == null || around.values() == null
+                ? List.of()
+                : around.values().names();
     }
 
     /**
@@ -96,15 +161,23 @@ public final class RelationPlanner {
      * @return its number
      */
     int add(BoundRelation query, SubqueryFunction.Form form, OuterQuery around) {
-        int number = ++numbers;
-        RelNode ready = ready(new RelationTree(this).build(query, around));
-        List<String> names =
-                around.values() == null ? List.of() : around.values().names();
-        RowNode rows = new RelationConversion(
-                        new LeafAccess(known, options, true), LookedUpSubtrees.outermost(known, options, names.size()))
-                .convert(ready);
-        subqueries.put(number, new RowNode.Subquery(number, form, names, rows));
+        int number = nextNumber();
+        Converted rows = convert(query, around, true);
+        add(new RowNode.Subquery(number, form, names(around), rows.node()), rows.units());
         return number;
+    }
+
+    void add(RowNode.Subquery subquery, double itsUnits) {
+        subqueries.put(subquery.number(), subquery);
+        units += itsUnits;
+    }
+
+    int nextNumber() {
+        return ++numbers;
+    }
+
+    CommonPlans commonPlans() {
+        return commonPlans;
     }
 
     RelOptCluster relations() {

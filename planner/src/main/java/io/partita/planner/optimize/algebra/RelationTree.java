@@ -4,10 +4,10 @@ import io.partita.planner.bind.bound.BoundRelation;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.JoinKind;
 import io.partita.planner.model.plan.RowNode.SortTerm;
-import io.partita.planner.optimize.algebra.node.ChangesRel;
 import io.partita.planner.optimize.algebra.node.ConstantsRel;
 import io.partita.planner.optimize.algebra.node.ItemSource;
 import io.partita.planner.optimize.algebra.node.ItemsRel;
+import io.partita.planner.optimize.algebra.node.PlannedRel;
 import io.partita.planner.optimize.algebra.node.PushedDown;
 import io.partita.planner.optimize.algebra.node.RexTranslation;
 import io.partita.planner.optimize.algebra.node.RowCounts;
@@ -63,8 +63,12 @@ final class RelationTree {
             return items(items);
         } else if (relation instanceof BoundRelation.Constants constants) {
             return new ConstantsRel(cluster, constants.rows(), constants.width());
-        } else if (relation instanceof BoundRelation.Changes changes) {
-            return new ChangesRel(cluster, changes.source());
+        } else if (relation instanceof BoundRelation.Planned planned) {
+            return new PlannedRel(cluster, planned.node(), planned.width(), planned.rows());
+        } else if (relation instanceof BoundRelation.CommonUse common) {
+            return planner.commonPlans().use(common);
+        } else if (relation instanceof BoundRelation.Latest latest) {
+            return planner.commonPlans().use(latest);
         } else if (relation instanceof BoundRelation.Combined combined) {
             return combined(combined, outer);
         } else if (relation instanceof BoundRelation.Ordered ordered) {

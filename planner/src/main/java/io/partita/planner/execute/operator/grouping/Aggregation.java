@@ -76,7 +76,7 @@ public final class Aggregation {
             case COUNT, MIN, MAX, EVERY, SOME, ANY_VALUE, SINGLE_VALUE -> 24;
             case SUM, AVG, GROUPING -> 80;
             case INTERVAL_SUM, INTERVAL_AVG -> 176;
-            default -> 144;
+            default -> call.function().takesPairs() ? 288 : 144;
         };
         return call.distinct() ? function + 160 : function;
     }
@@ -98,12 +98,29 @@ public final class Aggregation {
 
     /** The accumulator of one group, which holds no more than the memory allows. */
     public Accumulator start(MemoryBound memory) {
-        Accumulator function = function(memory);
-        boolean changesNothing = switch (call.function()) {
-            case MIN, MAX, EVERY, SOME, ANY_VALUE -> true;
-            default -> operand == null;
+        return isDistinct() ? new DistinctValues(function(memory), isOrdered(), memory) : function(memory);
+    }
+
+    /** Whether it has to tell equal values apart from others. */
+    boolean isDistinct() {
+        return call.distinct()
+                && switch (call.function()) {
+                    case MIN, MAX, EVERY, SOME, ANY_VALUE -> false;
+                    default -> operand != null;
+                };
+    }
+
+    /** Whether its accumulator needs the rows beside their values. */
+    boolean isOrdered() {
+        return order != null;
+    }
+
+    /** Whether its accumulator grows with the values that it sees. */
+    boolean grows() {
+        return switch (call.function()) {
+            case ARRAY_AGG, LISTAGG, PERCENTILE_CONT, PERCENTILE_DISC, INTERVAL_PERCENTILE, MODE -> true;
+            default -> isDistinct();
         };
-        return call.distinct() && !changesNothing ? new DistinctValues(function, order != null, memory) : function;
     }
 
     private Accumulator function(MemoryBound memory) {
@@ -114,6 +131,7 @@ public final class Aggregation {
             case INTERVAL_SUM, INTERVAL_AVG -> new IntervalSum(function == AggregateFunction.INTERVAL_AVG);
             case MIN, MAX, INTERVAL_MIN, INTERVAL_MAX -> new Extreme(Objects.requireNonNull(extremeOrder()), memory);
             case STDDEV_POP, STDDEV_SAMP, VAR_POP, VAR_SAMP -> new Variance(function);
+            case COVAR_POP, COVAR_SAMP, CORR, REGR_SLOPE, REGR_INTERCEPT, REGR_R2 -> new Covariance(function);
             case EVERY, SOME -> new BooleanAggregate(function == AggregateFunction.EVERY);
             case GROUPING -> new FixedValue(AttributeValue.of(0));
             case ANY_VALUE, SINGLE_VALUE -> new FirstValue(function == AggregateFunction.SINGLE_VALUE, memory);
@@ -158,8 +176,7 @@ public final class Aggregation {
     private static AttributeValue joined(List<AttributeValue> values, String separator, MemoryBound memory) {
         // The values are counted. The separators must fit too, although the next operator holds the result.
         long separators = (long) Character.BYTES * separator.length() * values.size();
-        memory.add(separators);
-        memory.remove(separators);
+        memory.require(separators);
         return AttributeValue.of(values.stream().map(Aggregation::printed).collect(Collectors.joining(separator)));
     }
 
@@ -184,18 +201,24 @@ public final class Aggregation {
         if (operand == null) {
             return ROW;
         }
-        if (call.function() == AggregateFunction.COUNT && call.operands().size() > 1) {
+        if (call.function().takesPairs()
+                || (call.function() == AggregateFunction.COUNT
+                        && call.operands().size() > 1)) {
             return together(row);
         }
         AttributeValue value = operand.evaluate(row, arguments);
         if (value == null || value == NullValue.NULL) {
             return countsNulls ? NullValue.NULL : null;
         }
+        return isTaken(row, operand, value) ? value : null;
+    }
+
+    private boolean isTaken(Item row, Scalar of, AttributeValue value) {
         if (types.isEmpty() || types.contains(value.type())) {
-            return value;
+            return true;
         }
-        arguments.reportType(row, call, operand, value, SqlType.of(types.get(0)).sqlName());
-        return null;
+        arguments.reportType(row, call, of, value, SqlType.of(types.get(0)).sqlName());
+        return false;
     }
 
     /** The values of several operands, of which none may be absent. */
@@ -203,7 +226,7 @@ public final class Aggregation {
         List<AttributeValue> values = new ArrayList<>();
         for (Scalar each : call.operands()) {
             AttributeValue value = each.evaluate(row, arguments);
-            if (value == null || value == NullValue.NULL) {
+            if (value == null || value == NullValue.NULL || !isTaken(row, each, value)) {
                 return null;
             }
             values.add(value);

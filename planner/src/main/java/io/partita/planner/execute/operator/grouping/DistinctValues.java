@@ -34,6 +34,15 @@ final class DistinctValues implements Accumulator {
         }
     }
 
+    boolean has(AttributeValue value) {
+        return seen.containsKey(value);
+    }
+
+    /** Hands on a value that it has not seen and will not see again, without remembering it. */
+    void addOnce(AttributeValue value) {
+        function.add(value, Item.EMPTY);
+    }
+
     @Override
     public void merge(Accumulator other) {
         ((DistinctValues) other).seen.forEach(this::add);

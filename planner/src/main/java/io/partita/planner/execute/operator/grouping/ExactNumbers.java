@@ -15,6 +15,9 @@ import java.math.RoundingMode;
 final class ExactNumbers {
     static final MathContext PRECISION = new MathContext(Numbers.MAX_DIGITS, RoundingMode.HALF_EVEN);
 
+    /** For a step with a root, so that the result has as many digits as a number can have. */
+    static final MathContext BEFORE_ROUNDING = new MathContext(2 * PRECISION.getPrecision());
+
     private ExactNumbers() {}
 
     /**

@@ -3,74 +3,128 @@ package io.partita.planner.execute.operator.grouping;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.memory.HeapSize;
+import io.partita.planner.execute.operator.tuples.CancellationCheck;
 import io.partita.planner.execute.operator.tuples.TupleKey;
+import io.partita.planner.execute.read.ItemCursor;
 import io.partita.planner.execute.read.MemoryBound;
-import io.partita.planner.execute.read.ReadContext;
+import io.partita.planner.execute.spill.Overflow;
 import io.partita.planner.model.expression.Tuple;
+import io.partita.planner.model.session.Execution;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Groups and what their aggregates have seen, in the order of the groups' first rows. For one thread at a time. */
-final class GroupTable {
+/**
+ * Groups and what their aggregates have seen, and then their tuples in the order of their first rows. Once its memory
+ * is full, the rows of further groups overflow, and those groups come last. For one thread at a time.
+ */
+final class GroupTable implements ItemCursor {
     private final GroupKeys keys;
     private final Aggregation[] aggregations;
     private final MemoryBound memory;
-    private final Map<TupleKey, Accumulator[]> groups = new LinkedHashMap<>();
+    private final Map<TupleKey, OpenGroup> groups = new LinkedHashMap<>();
     private final TupleKey key;
     private final long accumulatorBytes;
-    /** The only group, if there are no keys. */
-    private final Accumulator @Nullable [] whole;
 
-    GroupTable(GroupKeys keys, List<Aggregation> aggregations, ReadContext context) {
+    /** Each row there follows a tuple with the number of its grouping set, if there are several. */
+    private final Overflow overflow;
+
+    /** The only group, if there are no keys. */
+    private final @Nullable OpenGroup whole;
+
+    /** Null while the memory is not full. */
+    private @Nullable LateValues late;
+
+    private @Nullable Iterator<Map.Entry<TupleKey, OpenGroup>> unread;
+    private @Nullable ItemCursor rest;
+
+    @SuppressWarnings("ArrayRecordComponent")
+    private record OpenGroup(int number, Accumulator[] accumulators) {}
+
+    GroupTable(GroupKeys keys, List<Aggregation> aggregations, Execution execution, int level) {
         this.keys = keys;
         this.aggregations = aggregations.toArray(Aggregation[]::new);
-        this.memory = new MemoryBound(
-                context.execution(),
-                "to group them",
-                "group by fewer columns or by values that repeat, or add a condition");
+        this.memory = MemoryBound.spilling(
+                execution, "to group them", "group by fewer columns or by values that repeat, or add a condition");
         this.accumulatorBytes = HeapSize.references(aggregations.size())
+                + 24
                 + aggregations.stream().mapToLong(Aggregation::accumulatorBytes).sum();
+        this.overflow = new Overflow(execution, level);
         this.key = new TupleKey(keys.columns());
         this.whole = keys.columns() == 0 ? start(key) : null;
-        for (int set = 0; set < keys.sets(); set++) {
+        for (int set = 0; level == 0 && set < keys.sets(); set++) {
             if (keys.isWhole(set)) {
                 start(keys.fill(key, set, Item.EMPTY));
             }
         }
     }
 
-    private Accumulator[] start(TupleKey group) {
-        memory.add(group.heapBytes() + accumulatorBytes);
-        Accumulator[] accumulators = new Accumulator[aggregations.length];
-        for (int i = 0; i < accumulators.length; i++) {
-            accumulators[i] = aggregations[i].start(memory, keys, group);
+    private OpenGroup start(TupleKey sought) {
+        memory.add(sought.heapBytes() + accumulatorBytes);
+        OpenGroup group = new OpenGroup(groups.size(), new Accumulator[aggregations.length]);
+        for (int i = 0; i < aggregations.length; i++) {
+            group.accumulators[i] = aggregations[i].start(memory, keys, sought);
         }
-        groups.put(group.copy(), accumulators);
-        return accumulators;
+        groups.put(sought.copy(), group);
+        return group;
     }
 
-    void add(Item row) {
-        if (whole != null) {
-            add(whole, row);
-            return;
+    /** Takes a row unless the memory is full, so that nothing overflows and the table can be {@linkplain #absorb absorbed}. */
+    boolean offer(Item row) {
+        if (memory.isFull()) {
+            return false;
         }
         for (int set = 0; set < keys.sets(); set++) {
-            add(group(keys.fill(key, set, row)), row);
+            add(set, row);
+        }
+        return true;
+    }
+
+    /** Takes all rows of a cursor. */
+    void addAll(ItemCursor rows) {
+        CancellationCheck cancellationCheck = new CancellationCheck(memory.execution());
+        boolean hasSets = overflow.level() > 0 && keys.sets() > 1;
+        for (Item row = rows.next(); row != null; row = rows.next()) {
+            cancellationCheck.step();
+            if (late == null && memory.isFull()) {
+                late = new LateValues(aggregations, memory.sibling());
+            }
+            if (hasSets) {
+                add(
+                        ((AttributeValue.NumberValue) ((Tuple) row).value(0))
+                                .value()
+                                .intValueExact(),
+                        Objects.requireNonNull(rows.next()));
+            } else {
+                for (int set = 0; set < keys.sets(); set++) {
+                    add(set, row);
+                }
+            }
         }
     }
 
-    private void add(Accumulator[] group, Item row) {
-        for (int i = 0; i < group.length; i++) {
-            aggregations[i].add(group[i], row);
+    private void add(int set, Item row) {
+        OpenGroup group = whole != null ? whole : groups.get(keys.fill(key, set, row));
+        if (group == null && late != null) {
+            if (keys.sets() > 1) {
+                overflow.add(key, new Tuple(AttributeValue.of(set)));
+            }
+            overflow.add(key, row);
+            return;
+        } else if (group == null) {
+            group = start(key);
         }
-    }
-
-    private Accumulator[] group(TupleKey sought) {
-        Accumulator[] group = groups.get(sought);
-        return group == null ? start(sought) : group;
+        for (int i = 0; i < aggregations.length; i++) {
+            if (late != null && aggregations[i].grows()) {
+                late.add(group.number, i, group.accumulators[i], row);
+            } else {
+                aggregations[i].add(group.accumulators[i], row);
+            }
+        }
     }
 
     /** Takes over what another table has seen of the same calls; that one is empty afterwards. */
@@ -78,35 +132,78 @@ final class GroupTable {
         // Each group leaves the other table as it enters this one, so it is held and counted once.
         other.memory.release();
         for (var each = other.groups.entrySet().iterator(); each.hasNext(); each.remove()) {
-            Map.Entry<TupleKey, Accumulator[]> theirs = each.next();
-            Accumulator[] ours = group(theirs.getKey());
-            for (int i = 0; i < ours.length; i++) {
-                ours[i].merge(theirs.getValue()[i]);
+            Map.Entry<TupleKey, OpenGroup> theirs = each.next();
+            OpenGroup ours = groups.containsKey(theirs.getKey()) ? groups.get(theirs.getKey()) : start(theirs.getKey());
+            for (int i = 0; i < aggregations.length; i++) {
+                ours.accumulators[i].merge(theirs.getValue().accumulators[i]);
             }
         }
     }
 
-    /** The tuples of the groups: keys, then results. */
-    Iterator<Tuple> results() {
-        return groups.entrySet().stream()
-                .map(group -> result(group.getKey(), group.getValue()))
-                .iterator();
+    /** The tuple of the next group: keys, then results. */
+    @Override
+    public @Nullable Item next() {
+        if (unread == null) {
+            unread = groups.entrySet().iterator();
+        }
+        if (unread.hasNext()) {
+            Map.Entry<TupleKey, OpenGroup> group = unread.next();
+            unread.remove();
+            return result(group.getKey(), group.getValue());
+        } else if (rest == null) {
+            releaseGroups();
+            rest = overflow.isUsed() ? overflow.eachPart(this::ofPart) : EMPTY;
+        }
+        return rest.next();
     }
 
-    private Tuple result(TupleKey group, Accumulator[] accumulators) {
-        int width = keys.width();
-        @Nullable AttributeValue[] values = new AttributeValue[width + accumulators.length];
-        for (int i = 0; i < width; i++) {
-            values[i] = keys.value(group, i);
+    private GroupTable ofPart(int part) {
+        GroupTable table = new GroupTable(keys, List.of(aggregations), memory.execution(), overflow.level() + 1);
+        try (ItemCursor rows = overflow.drain(part)) {
+            table.addAll(rows);
+            return table;
+        } catch (RuntimeException failure) {
+            table.close();
+            throw failure;
         }
-        for (int i = 0; i < accumulators.length; i++) {
-            values[width + i] = accumulators[i].result();
+    }
+
+    private Tuple result(TupleKey sought, OpenGroup group) {
+        if (late != null) {
+            late.complete(group.number, group.accumulators, memory);
+        }
+        int width = keys.width();
+        @Nullable AttributeValue[] values = new AttributeValue[width + aggregations.length];
+        for (int i = 0; i < width; i++) {
+            values[i] = keys.value(sought, i);
+        }
+        for (int i = 0; i < aggregations.length; i++) {
+            values[width + i] = group.accumulators[i].result();
         }
         return new Tuple(values);
     }
 
-    void release() {
+    private void releaseGroups() {
+        unread = Collections.emptyIterator();
         groups.clear();
         memory.release();
+        if (late != null) {
+            late.close();
+        }
+    }
+
+    @Override
+    public boolean isReady() {
+        return true;
+    }
+
+    @Override
+    public void close() {
+        releaseGroups();
+        if (rest != null) {
+            rest.close();
+        }
+        rest = EMPTY;
+        overflow.close();
     }
 }

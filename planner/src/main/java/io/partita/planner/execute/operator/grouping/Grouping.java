@@ -2,18 +2,17 @@ package io.partita.planner.execute.operator.grouping;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
-import io.partita.planner.execute.operator.tuples.CancellationCheck;
 import io.partita.planner.execute.operator.tuples.ListedTuples;
 import io.partita.planner.execute.read.Demand;
 import io.partita.planner.execute.read.ItemCursor;
 import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.execute.read.TableReader;
+import io.partita.planner.execute.spill.RowFile;
+import io.partita.planner.execute.spill.SpillFile;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.TableAccess;
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -52,10 +51,10 @@ public final class Grouping {
             }
             GroupTable table = grouping.byPages(access.access(), demand);
             if (table != null) {
-                return new Groups(table);
+                return table;
             }
         }
-        return new Groups(grouping.byRows(input));
+        return grouping.byRows(input);
     }
 
     private ItemCursor counted(long rows) {
@@ -65,45 +64,50 @@ public final class Grouping {
     }
 
     private GroupTable table() {
-        return new GroupTable(keys, aggregations, context);
+        return new GroupTable(keys, aggregations, context.execution(), 0);
     }
 
     private GroupTable byRows(Supplier<ItemCursor> input) {
         GroupTable table = table();
-        CancellationCheck cancellationCheck = new CancellationCheck(context.execution());
         try (ItemCursor rows = input.get()) {
-            for (Item row = rows.next(); row != null; row = rows.next()) {
-                cancellationCheck.step();
-                table.add(row);
-            }
+            table.addAll(rows);
             return table;
         } catch (RuntimeException failure) {
-            table.release();
+            table.close();
             throw failure;
         }
     }
 
-    /** Null if the access does not come as pages. There are never more tables than threads that read. */
+    /**
+     * Null if the access does not come as pages. There are never more tables than threads that read. The rows that a full
+     * table refuses wait in a file until all tables are one.
+     */
     private @Nullable GroupTable byPages(TableAccess access, Demand demand) {
         Queue<GroupTable> tables = new ConcurrentLinkedQueue<>();
-        try {
+        try (RowFile refused = new RowFile(new SpillFile(context.execution()))) {
             boolean read = TableReader.eachPage(access, context, demand, items -> {
                 GroupTable idle = tables.poll();
                 GroupTable table = idle == null ? table() : idle;
                 try {
-                    items.forEach(table::add);
+                    for (Item item : items) {
+                        if (!table.offer(item)) {
+                            synchronized (refused) {
+                                refused.add(item);
+                            }
+                        }
+                    }
                 } finally {
                     tables.add(table);
                 }
             });
-            return read ? together(tables) : null;
+            return read ? together(tables, refused) : null;
         } catch (RuntimeException failure) {
-            tables.forEach(GroupTable::release);
+            tables.forEach(GroupTable::close);
             throw failure;
         }
     }
 
-    private GroupTable together(Queue<GroupTable> tables) {
+    private GroupTable together(Queue<GroupTable> tables, RowFile refused) {
         GroupTable first = tables.peek();
         GroupTable all = first == null ? table() : first;
         for (GroupTable table : tables) {
@@ -112,33 +116,7 @@ public final class Grouping {
                 all.absorb(table);
             }
         }
+        all.addAll(refused.drain());
         return all;
-    }
-
-    /** The tuples of the groups, made as they are asked for. */
-    private static final class Groups implements ItemCursor {
-        private final GroupTable table;
-        private Iterator<Tuple> results;
-
-        Groups(GroupTable table) {
-            this.table = table;
-            this.results = table.results();
-        }
-
-        @Override
-        public @Nullable Item next() {
-            return results.hasNext() ? results.next() : null;
-        }
-
-        @Override
-        public boolean isReady() {
-            return true;
-        }
-
-        @Override
-        public void close() {
-            results = Collections.emptyIterator();
-            table.release();
-        }
     }
 }

@@ -6,12 +6,9 @@ import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.Item;
 import io.partita.planner.model.expression.AggregateFunction;
 import java.math.BigDecimal;
-import java.math.MathContext;
 
 /** Variances and standard deviations of the numbers among the values, of their exact sums. */
 final class Variance implements Accumulator.Reversible {
-    /** So that the root has as many digits as a number can have. */
-    private static final MathContext BEFORE_ROOT = new MathContext(2 * ExactNumbers.PRECISION.getPrecision());
 
     private final AggregateFunction function;
     private BigDecimal sum = BigDecimal.ZERO;
@@ -59,7 +56,7 @@ final class Variance implements Accumulator.Reversible {
         }
         BigDecimal n = BigDecimal.valueOf(count);
         BigDecimal dividend = n.multiply(squares).subtract(sum.multiply(sum));
-        BigDecimal variance = dividend.divide(n.multiply(BigDecimal.valueOf(divisor)), BEFORE_ROOT);
+        BigDecimal variance = dividend.divide(n.multiply(BigDecimal.valueOf(divisor)), ExactNumbers.BEFORE_ROUNDING);
         return ExactNumbers.value(root ? variance.sqrt(ExactNumbers.PRECISION) : variance, function.name());
     }
 }

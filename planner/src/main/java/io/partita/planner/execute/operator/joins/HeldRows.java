@@ -6,6 +6,7 @@ import io.partita.planner.execute.operator.tuples.CancellationCheck;
 import io.partita.planner.execute.operator.tuples.TupleKey;
 import io.partita.planner.execute.read.ItemCursor;
 import io.partita.planner.execute.read.MemoryBound;
+import io.partita.planner.execute.spill.Overflow;
 import io.partita.planner.model.expression.Tuple;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -65,23 +66,25 @@ final class HeldRows {
         }
     }
 
-    /** Reads rows to their end. */
-    HeldRows addAll(ItemCursor rows, CancellationCheck cancellationCheck) {
+    /** Reads rows to their end. Those for which there is no room go into the overflow. */
+    void addAll(ItemCursor rows, Overflow overflow, CancellationCheck cancellationCheck) {
         TupleKey key = sides.emptyKey();
         for (Item row = rows.next(); row != null; row = rows.next()) {
             cancellationCheck.step();
-            add((Tuple) row, key);
+            add((Tuple) row, key, overflow);
         }
-        return this;
     }
 
-    private void add(Tuple row, TupleKey key) {
+    private void add(Tuple row, TupleKey key, Overflow overflow) {
         boolean canMatch = sides.canMatch(key.fill(sides.rightKeys(), row));
         if (!canMatch && !sides.keepsRight()) {
             return;
         }
         Chain chain = canMatch ? byKey.get(key) : null;
         if (chain != null && sides.needsOneOfAKey()) {
+            return;
+        } else if (overflow.isUsed() || memory.isFull()) {
+            overflow.add(key, row);
             return;
         }
         memory.add(HeapSize.of(row));

@@ -50,6 +50,10 @@ final class JoinSides {
         return kind;
     }
 
+    int leftWidth() {
+        return leftWidth;
+    }
+
     Columns leftKeys() {
         return leftKeys;
     }

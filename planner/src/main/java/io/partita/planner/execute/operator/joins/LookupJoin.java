@@ -6,6 +6,7 @@ import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.planner.execute.memory.HeapSize;
 import io.partita.planner.execute.operator.tuples.CancellationCheck;
 import io.partita.planner.execute.operator.tuples.Columns;
+import io.partita.planner.execute.operator.tuples.ListedTuples;
 import io.partita.planner.execute.operator.tuples.TupleKey;
 import io.partita.planner.execute.read.Demand;
 import io.partita.planner.execute.read.ItemCursor;
@@ -14,8 +15,7 @@ import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.plan.RowNode;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -43,10 +43,9 @@ public final class LookupJoin implements ItemCursor {
     private final Columns lookedUp;
     private final MemoryBound memory;
     private final CancellationCheck cancellationCheck;
-    private final Pairing pairing;
-    private final Deque<Tuple> batch = new ArrayDeque<>();
+    private final List<Tuple> batch = new ArrayList<>();
     private final Set<TupleKey> keys = new LinkedHashSet<>();
-    private HeldRows found;
+    private ItemCursor joined = EMPTY;
     private int wantedKeys;
     private long batchBytes;
     private boolean leftEnded;
@@ -75,11 +74,10 @@ public final class LookupJoin implements ItemCursor {
                 join.condition(),
                 context.arguments());
         this.lookedUp = new Columns(join.lookups(), context.arguments());
-        this.memory = new MemoryBound(
+        this.memory = MemoryBound.spilling(
                 context.execution(), "to join them", "join on more of the key, so that fewer items have it");
         this.cancellationCheck = new CancellationCheck(context.execution());
-        this.pairing = new Pairing(sides, cancellationCheck);
-        this.found = new HeldRows(sides, memory);
+
         this.wantedKeys = (int) Math.max(1, Math.min(FIRST_KEYS, demand.items()));
     }
 
@@ -96,23 +94,20 @@ public final class LookupJoin implements ItemCursor {
 
     @Override
     public @Nullable Item next() {
-        while (true) {
-            Tuple row = pairing.next();
-            if (row != null) {
-                return row;
-            }
-            Tuple next = batch.poll();
-            if (next != null) {
-                pairing.start(next, found);
-            } else if (leftEnded || !turn()) {
-                return null;
-            }
+        Item row = joined.next();
+        while (row == null && !leftEnded) {
+            turn();
+            row = joined.next();
         }
+        return row;
     }
 
     /** Takes the next left rows and looks up what they ask for. */
-    private boolean turn() {
+    private void turn() {
+        joined.close();
+        joined = EMPTY;
         memory.release();
+        batch.clear();
         keys.clear();
         batchBytes = 0;
         long mostBytes = context.execution().options().maxIntermediateBytes() / SHARE;
@@ -121,11 +116,7 @@ public final class LookupJoin implements ItemCursor {
             take(left.next(), key);
         }
         wantedKeys = Math.min(MOST_KEYS, 2 * wantedKeys);
-        found = new HeldRows(sides, memory);
-        if (!keys.isEmpty()) {
-            lookUp();
-        }
-        return !batch.isEmpty();
+        joined = HashJoin.open(sides, () -> new ListedTuples(batch), this::lookUp, memory.sibling());
     }
 
     private void take(@Nullable Item row, TupleKey key) {
@@ -143,21 +134,23 @@ public final class LookupJoin implements ItemCursor {
         }
     }
 
-    private void lookUp() {
+    private ItemCursor lookUp() {
+        if (keys.isEmpty()) {
+            return EMPTY;
+        }
         List<List<AttributeValue>> rows = keys.stream().map(TupleKey::values).toList();
         Arguments arguments = context.arguments().withKeys(rows, join.lookups().size());
-        try (ItemCursor items = right.apply(context.with(arguments))) {
-            found.addAll(items, cancellationCheck);
-        }
+        return right.apply(context.with(arguments));
     }
 
     @Override
     public boolean isReady() {
-        return !batch.isEmpty();
+        return joined.isReady();
     }
 
     @Override
     public void close() {
+        joined.close();
         memory.release();
         left.close();
     }

@@ -6,6 +6,7 @@ import io.partita.planner.execute.operator.tuples.CancellationCheck;
 import io.partita.planner.execute.operator.tuples.TupleKey;
 import io.partita.planner.execute.read.ItemCursor;
 import io.partita.planner.execute.read.MemoryBound;
+import io.partita.planner.execute.spill.Overflow;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.plan.RowNode.SetKind;
 import io.partita.planner.model.session.Execution;
@@ -19,17 +20,28 @@ import org.jspecify.annotations.Nullable;
  * m times on the left and n times on the right comes min(m, n) times or max(m - n, 0) times; without, once or not.
  */
 final class MatchedTuples implements ItemCursor {
+    private final SetKind kind;
     private final boolean wantsMatches;
     private final boolean all;
     private final Map<TupleKey, Uses> right = new HashMap<>();
     private final MemoryBound memory;
     private final CancellationCheck cancellationCheck;
-    private ItemCursor left = EMPTY;
 
-    private MatchedTuples(SetKind kind, boolean all, Execution execution) {
+    /** The rows of both sides whose keys have found no room. */
+    private final Overflow laterLeft;
+
+    private final Overflow laterRight;
+    private ItemCursor left = EMPTY;
+    private @Nullable ItemCursor rest;
+
+    private MatchedTuples(SetKind kind, boolean all, Execution execution, int level) {
+        this.kind = kind;
+        this.laterLeft = new Overflow(execution, level);
+        this.laterRight = new Overflow(execution, level);
         this.wantsMatches = kind == SetKind.INTERSECT;
         this.all = all;
-        this.memory = new MemoryBound(execution, "to compare them with others", "ask for fewer columns or fewer rows");
+        this.memory =
+                MemoryBound.spilling(execution, "to compare them with others", "ask for fewer columns or fewer rows");
         this.cancellationCheck = new CancellationCheck(execution);
     }
 
@@ -40,8 +52,13 @@ final class MatchedTuples implements ItemCursor {
 
     /** Reads the right side to its end and opens the left one, unless there can be no result. */
     static ItemCursor open(
-            SetKind kind, boolean all, Supplier<ItemCursor> left, Supplier<ItemCursor> right, Execution execution) {
-        MatchedTuples matched = new MatchedTuples(kind, all, execution);
+            SetKind kind,
+            boolean all,
+            Supplier<ItemCursor> left,
+            Supplier<ItemCursor> right,
+            Execution execution,
+            int level) {
+        MatchedTuples matched = new MatchedTuples(kind, all, execution, level);
         try (ItemCursor rows = right.get()) {
             matched.count(rows);
             if (matched.wantsMatches && matched.right.isEmpty()) {
@@ -50,7 +67,7 @@ final class MatchedTuples implements ItemCursor {
             matched.left = left.get();
             return matched;
         } catch (RuntimeException failure) {
-            matched.memory.release();
+            matched.close();
             throw failure;
         }
     }
@@ -58,8 +75,17 @@ final class MatchedTuples implements ItemCursor {
     private void count(ItemCursor rows) {
         for (Item row = rows.next(); row != null; row = rows.next()) {
             cancellationCheck.step();
-            uses(TupleKey.of((Tuple) row)).left++;
+            TupleKey key = TupleKey.of((Tuple) row);
+            if (!right.containsKey(key) && isFull()) {
+                laterRight.add(key, row);
+            } else {
+                uses(key).left++;
+            }
         }
+    }
+
+    private boolean isFull() {
+        return laterRight.isUsed() || laterLeft.isUsed() || memory.isFull();
     }
 
     private Uses uses(TupleKey key) {
@@ -74,13 +100,30 @@ final class MatchedTuples implements ItemCursor {
 
     @Override
     public @Nullable Item next() {
-        for (Item row = left.next(); row != null; row = left.next()) {
+        while (rest == null) {
             cancellationCheck.step();
-            if (passes(TupleKey.of((Tuple) row))) {
-                return row;
+            if (left.next() instanceof Tuple row) {
+                TupleKey key = TupleKey.of(row);
+                if (!right.containsKey(key) && (laterRight.isUsed() || (!all && !wantsMatches && isFull()))) {
+                    laterLeft.add(key, row);
+                } else if (passes(key)) {
+                    return row;
+                }
+            } else {
+                left.close();
+                right.clear();
+                memory.release();
+                laterRight.flush();
+                rest = laterLeft.eachPart(part -> open(
+                        kind,
+                        all,
+                        () -> laterLeft.drain(part),
+                        () -> laterRight.drain(part),
+                        memory.execution(),
+                        laterLeft.level() + 1));
             }
         }
-        return null;
+        return rest.next();
     }
 
     private boolean passes(TupleKey key) {
@@ -112,5 +155,10 @@ final class MatchedTuples implements ItemCursor {
     public void close() {
         memory.release();
         left.close();
+        if (rest != null) {
+            rest.close();
+        }
+        laterLeft.close();
+        laterRight.close();
     }
 }

@@ -1,5 +1,6 @@
 package io.partita.planner.execute.operator.sets;
 
+import io.partita.planner.execute.operator.tuples.ChainedTuples;
 import io.partita.planner.execute.read.ItemCursor;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowNode.SetKind;
@@ -20,12 +21,12 @@ public final class SetOperations {
             RowNode.SetOperation operation, List<Supplier<ItemCursor>> inputs, Execution execution) {
         if (operation.kind() == SetKind.UNION) {
             ItemCursor rows = new ChainedTuples(inputs);
-            return operation.all() ? rows : new DistinctTuples(rows, execution);
+            return operation.all() ? rows : DistinctTuples.inAnyOrder(rows, execution);
         }
         Supplier<ItemCursor> rows = inputs.get(0);
         for (Supplier<ItemCursor> right : inputs.subList(1, inputs.size())) {
             Supplier<ItemCursor> left = rows;
-            rows = () -> MatchedTuples.open(operation.kind(), operation.all(), left, right, execution);
+            rows = () -> MatchedTuples.open(operation.kind(), operation.all(), left, right, execution, 0);
         }
         return rows.get();
     }

@@ -28,12 +28,13 @@ public final class ExecutedSubqueries implements Subqueries, AutoCloseable {
     private final Opener opener;
     private final CancellationCheck cancellationCheck;
     private final HeldTables tables;
+    private final CommonRows commonRows;
     private long held;
 
     /** Opens the rows of a subquery. */
     @FunctionalInterface
     public interface Opener {
-        ItemCursor open(RowNode query, ReadContext context, HeldTables tables, Demand demand);
+        ItemCursor open(RowNode query, ReadContext context, ExecutedSubqueries subqueries, Demand demand);
     }
 
     private record Asked(int number, TupleKey outer) {}
@@ -50,6 +51,17 @@ public final class ExecutedSubqueries implements Subqueries, AutoCloseable {
         this.opener = opener;
         this.cancellationCheck = new CancellationCheck(context.execution());
         this.tables = new HeldTables(context.execution());
+        this.commonRows = new CommonRows(
+                (number, demand) -> opener.open(this.subqueries.get(number).query(), around(), this, demand),
+                context.execution());
+    }
+
+    public HeldTables heldTables() {
+        return tables;
+    }
+
+    public CommonRows commonRows() {
+        return commonRows;
     }
 
     /** The context of the query around all of them. */
@@ -77,7 +89,7 @@ public final class ExecutedSubqueries implements Subqueries, AutoCloseable {
         context.execution().checkRunning();
         FoundRows found = new FoundRows(context.execution());
         ReadContext inside = context.with(context.arguments().with(this).ofSubquery(outer));
-        try (ItemCursor rows = opener.open(subquery.query(), inside, tables, demand(subquery))) {
+        try (ItemCursor rows = opener.open(subquery.query(), inside, this, demand(subquery))) {
             for (Item row = rows.next(); row != null; row = rows.next()) {
                 cancellationCheck.step();
                 if (!found.add((Tuple) row, subquery.form())) {
@@ -95,7 +107,7 @@ public final class ExecutedSubqueries implements Subqueries, AutoCloseable {
         return switch (subquery.form()) {
             case EXISTS -> Demand.ALL.atMost(1);
             case VALUE -> Demand.ALL.atMost(2);
-            case ANY -> Demand.ALL;
+            case ANY, ROWS, TABLE -> Demand.ALL;
         };
     }
 
@@ -117,6 +129,7 @@ public final class ExecutedSubqueries implements Subqueries, AutoCloseable {
 
     @Override
     public void close() {
+        commonRows.close();
         tables.close();
         forget();
     }

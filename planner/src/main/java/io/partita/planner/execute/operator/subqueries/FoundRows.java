@@ -15,8 +15,10 @@ import io.partita.planner.model.expression.SubqueryFunction.Form;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.session.Execution;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,7 @@ final class FoundRows implements Subqueries.Found {
     private final MemoryBound memory;
     private final Set<TupleKey> rows = new HashSet<>();
     private final List<TupleKey> withNull = new ArrayList<>();
+    private final List<AttributeValue> listed = new ArrayList<>();
     private @Nullable Tuple first;
     private long bytes;
 
@@ -45,7 +48,11 @@ final class FoundRows implements Subqueries.Found {
      * @return whether more of them are needed
      */
     boolean add(Tuple row, Form form) {
-        if (form == Form.VALUE && first != null) {
+        if (form == Form.ROWS) {
+            AttributeValue numbered = numbered(row);
+            hold(HeapSize.of(numbered));
+            return listed.add(numbered);
+        } else if (form == Form.VALUE && first != null) {
             throw new QueryException(
                     QueryErrorCode.MORE_THAN_ONE_ROW,
                     "a subquery that stands for one value returned more than one row;"
@@ -63,6 +70,16 @@ final class FoundRows implements Subqueries.Found {
             }
         }
         return form != Form.EXISTS;
+    }
+
+    private static AttributeValue numbered(Tuple row) {
+        Map<String, AttributeValue> columns = new HashMap<>();
+        for (int i = 0; i < row.width(); i++) {
+            if (row.value(i) != null) {
+                columns.put(String.valueOf(i), row.value(i));
+            }
+        }
+        return AttributeValue.of(columns);
     }
 
     /**
@@ -88,6 +105,11 @@ final class FoundRows implements Subqueries.Found {
     @Override
     public @Nullable AttributeValue only() {
         return first == null ? NullValue.NULL : first.value(0);
+    }
+
+    @Override
+    public AttributeValue all() {
+        return AttributeValue.of(listed);
     }
 
     @Override

@@ -7,13 +7,15 @@ import io.partita.engine.api.item.AttributeValue.NullValue;
 import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.read.ItemCursor;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Spread;
 import io.partita.planner.model.expression.Tuple;
+import io.partita.planner.model.function.GeneratedSeries;
 import io.partita.planner.model.plan.RowNode;
+import io.partita.planner.model.session.Execution;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -25,10 +27,12 @@ public final class UnnestedTuples implements ItemCursor {
     private final ItemCursor input;
     private final RowNode.Unnest unnest;
     private final Arguments arguments;
+    private final CancellationCheck cancellationCheck;
     private Tuple row = new Tuple();
     private Iterator<Element> elements = Collections.emptyIterator();
 
-    public UnnestedTuples(ItemCursor input, RowNode.Unnest unnest, Arguments arguments) {
+    public UnnestedTuples(ItemCursor input, RowNode.Unnest unnest, Arguments arguments, Execution execution) {
+        this.cancellationCheck = new CancellationCheck(execution);
         this.input = input;
         this.unnest = unnest;
         this.arguments = arguments;
@@ -40,13 +44,17 @@ public final class UnnestedTuples implements ItemCursor {
 
     @Override
     public @Nullable Item next() {
+        cancellationCheck.step();
         while (!elements.hasNext()) {
             Item next = input.next();
             if (next == null) {
                 return null;
             }
             row = (Tuple) next;
-            elements = elements(unnest.collection().evaluate(row, arguments));
+            elements =
+                    unnest.collection() instanceof Scalar.Call call && call.function() instanceof GeneratedSeries series
+                            ? numbered(series.elements(call.operands(), row, arguments))
+                            : elements(unnest.collection().evaluate(row, arguments));
             if (unnest.outer() && !elements.hasNext()) {
                 return with(Element.NONE);
             }
@@ -64,7 +72,7 @@ public final class UnnestedTuples implements ItemCursor {
 
     private static Iterator<Element> elements(@Nullable AttributeValue collection) {
         if (collection instanceof ListValue list) {
-            return numbered(list.elements());
+            return numbered(list.elements().iterator());
         } else if (collection instanceof MapValue map) {
             return map.entries().entrySet().stream().map(UnnestedTuples::named).iterator();
         } else if (isSet(collection)) {
@@ -87,9 +95,9 @@ public final class UnnestedTuples implements ItemCursor {
         return new Element(entry.getValue(), AttributeValue.of(entry.getKey()));
     }
 
-    private static Iterator<Element> numbered(List<AttributeValue> list) {
+    private static Iterator<Element> numbered(Iterator<AttributeValue> values) {
         return new Iterator<>() {
-            private final Iterator<AttributeValue> values = list.iterator();
+
             private long place;
 
             @Override

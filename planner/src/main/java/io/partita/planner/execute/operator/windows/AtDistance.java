@@ -12,6 +12,7 @@ import io.partita.planner.model.function.FunctionLibrary;
 import io.partita.planner.model.type.ValueJson;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,9 @@ final class AtDistance implements FrameRows.Edge {
 
     private final int behindNumbers;
 
+    /** Where the latest search has ended. The next ends near it, also in a temporary file. */
+    private int found;
+
     private AtDistance(WindowPartition partition, Distance distance) {
         this.partition = partition;
         this.ascending = partition.order().get(0).ascending();
@@ -41,6 +45,7 @@ final class AtDistance implements FrameRows.Edge {
         }
         this.firstNumber = first;
         this.behindNumbers = behind;
+        this.found = first;
     }
 
     static AtDistance of(WindowPartition partition, Scalar offset, boolean preceding) {
@@ -135,19 +140,18 @@ final class AtDistance implements FrameRows.Edge {
 
     /** The first row whose number is not before the sought one, or, to be behind it, the first that is after it. */
     private int search(BigDecimal sought, boolean behind) {
-        int low = firstNumber;
-        int high = behindNumbers;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            BigDecimal number = number(middle);
-            int order = number == null ? 0 : number.compareTo(sought);
-            order = ascending ? order : -order;
-            if (order < 0 || (behind && order == 0)) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
+        while (found > firstNumber && !precedes(found - 1, sought, behind)) {
+            found--;
         }
-        return low;
+        while (found < behindNumbers && precedes(found, sought, behind)) {
+            found++;
+        }
+        return found;
+    }
+
+    private boolean precedes(int row, BigDecimal sought, boolean orEquals) {
+        partition.cancellationCheck().step();
+        int order = Objects.requireNonNull(number(row)).compareTo(sought);
+        return (ascending ? order < 0 : order > 0) || (orEquals && order == 0);
     }
 }

@@ -1,14 +1,18 @@
 package io.partita.planner.execute.operator.windows;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.planner.execute.memory.HeapSize;
+import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.operator.grouping.Accumulator;
 import io.partita.planner.execute.operator.grouping.Accumulator.Reversible;
 import io.partita.planner.execute.operator.grouping.Aggregation;
 import io.partita.planner.execute.read.MemoryBound;
+import io.partita.planner.execute.spill.RowSpool;
+import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.plan.AggregateCall;
+import io.partita.planner.model.plan.WindowCall;
 import io.partita.planner.model.plan.WindowCall.Frame;
 import java.util.Comparator;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,79 +22,63 @@ import org.jspecify.annotations.Nullable;
 final class FrameAggregate implements WindowColumn {
     private final AggregateCall call;
     private final Frame frame;
+    private final RowSpool operands;
     private final MemoryBound memory;
+    private AttributeValue latest = AttributeValue.nullValue();
 
-    /** Operands and results while they are computed; the results of a growing frame grow with its square. */
-    private final MemoryBound computed;
-
-    FrameAggregate(AggregateCall call, Frame frame, MemoryBound memory) {
+    FrameAggregate(AggregateCall call, Frame frame, RowSpool operands, MemoryBound memory) {
         this.call = call;
         this.frame = frame;
+        this.operands = operands;
         this.memory = memory;
-        this.computed = memory.sibling();
     }
 
     @Override
-    public AttributeValue[] over(WindowPartition partition) {
-        try {
-            return compute(partition);
-        } finally {
-            computed.release();
-        }
-    }
-
-    private AttributeValue counted(AttributeValue result) {
-        computed.grow(WindowColumn.heapBytes(call.function(), result));
-        return result;
-    }
-
-    private AttributeValue[] compute(WindowPartition partition) {
+    public IntFunction<AttributeValue> over(WindowPartition partition) {
         Aggregation aggregation = new Aggregation(call, partition.arguments());
-        @Nullable AttributeValue[] values = new AttributeValue[partition.size()];
-        for (int row = 0; row < values.length; row++) {
-            values[row] = aggregation.value(partition.row(row));
-            computed.grow(HeapSize.beside(partition.row(row), values[row]));
+        for (int row = 0; row < partition.size(); row++) {
+            partition.cancellationCheck().step();
+            operands.add(new Tuple(new AttributeValue[] {aggregation.value(partition.row(row))}));
         }
         FrameRows frames = FrameRows.of(frame, partition);
         if (frames.haveGaps()) {
-            return withGaps(partition, frames, values, aggregation);
+            return row -> withGaps(partition, frames, aggregation, row);
         }
         Comparator<AttributeValue> order = aggregation.extremeOrder();
-        Sliding sliding = order != null
-                ? new SlidingExtreme(values, order)
-                : new SlidingAccumulator(partition, values, aggregation);
-        return results(partition, frames, sliding);
-    }
-
-    private AttributeValue[] results(WindowPartition partition, FrameRows frames, Sliding sliding) {
-        AttributeValue[] results = new AttributeValue[partition.size()];
-        for (int row = 0; row < results.length; row++) {
-            partition.cancellationCheck().step();
-            int from = frames.from(row);
-            int to = frames.to(row);
-            boolean same = row > 0 && from == frames.from(row - 1) && to == frames.to(row - 1);
-            results[row] = same ? results[row - 1] : counted(sliding.result(from, to));
-        }
-        return results;
-    }
-
-    /** Computes each frame anew. */
-    private AttributeValue[] withGaps(
-            WindowPartition partition, FrameRows frames, @Nullable AttributeValue[] values, Aggregation aggregation) {
-        AttributeValue[] results = new AttributeValue[values.length];
-        for (int row = 0; row < values.length; row++) {
-            memory.release();
-            Accumulator accumulator = aggregation.start(memory);
-            for (int other = frames.from(row); other < frames.to(row); other++) {
-                partition.cancellationCheck().step();
-                AttributeValue value = values[other];
-                if (value != null && !frames.leavesOut(row, other)) {
-                    accumulator.add(value, partition.row(other));
-                }
+        Sliding sliding = order != null && frame.start().kind() != WindowCall.FrameBoundKind.UNBOUNDED_PRECEDING
+                ? new SlidingExtreme(this::operand, order)
+                : new SlidingAccumulator(partition, aggregation);
+        return row -> {
+            if (frames.moveTo(row)) {
+                latest = sliding.result(frames.from(), frames.to());
             }
-            results[row] = counted(accumulator.result());
+            return latest;
+        };
+    }
+
+    /** Null if the row does not count. */
+    private @Nullable AttributeValue operand(int row) {
+        return ((Tuple) operands.get(row)).value(0);
+    }
+
+    private AttributeValue withGaps(WindowPartition partition, FrameRows frames, Aggregation aggregation, int row) {
+        frames.moveTo(row);
+        memory.release();
+        Accumulator accumulator = aggregation.start(memory);
+        for (int other = frames.from(); other < frames.to(); other++) {
+            partition.cancellationCheck().step();
+            AttributeValue value = operand(other);
+            if (value != null && !frames.leavesOut(row, other)) {
+                accumulator.add(value, Item.EMPTY);
+            }
         }
-        return results;
+        return accumulator.result();
+    }
+
+    @Override
+    public void close() {
+        operands.close();
+        memory.release();
     }
 
     /** Gives the results of frames that never go back. */
@@ -101,15 +89,14 @@ final class FrameAggregate implements WindowColumn {
     /** What has been added and not been removed again are the rows from one to another. */
     private final class SlidingAccumulator implements Sliding {
         private final WindowPartition partition;
-        private final @Nullable AttributeValue[] values;
+
         private final Aggregation aggregation;
         private Accumulator accumulator;
         private int first;
         private int behind;
 
-        SlidingAccumulator(WindowPartition partition, @Nullable AttributeValue[] values, Aggregation aggregation) {
+        SlidingAccumulator(WindowPartition partition, Aggregation aggregation) {
             this.partition = partition;
-            this.values = values;
             this.aggregation = aggregation;
             this.accumulator = aggregation.start(memory);
         }
@@ -120,14 +107,14 @@ final class FrameAggregate implements WindowColumn {
                 restart(from);
             }
             for (; behind < to; behind++) {
-                AttributeValue value = values[behind];
+                AttributeValue value = operand(behind);
                 partition.cancellationCheck().step();
                 if (value != null) {
-                    accumulator.add(value, partition.row(behind));
+                    accumulator.add(value, Item.EMPTY);
                 }
             }
             for (; first < from; first++) {
-                AttributeValue value = values[first];
+                AttributeValue value = operand(first);
                 if (value != null && accumulator instanceof Reversible reversible) {
                     reversible.remove(value);
                 }

@@ -13,15 +13,16 @@ import io.partita.planner.model.plan.WindowCall.FrameUnit;
 final class FrameRows {
     private final WindowPartition partition;
     private final FrameExclusion exclusion;
-    private final int[] from;
-    private final int[] to;
+    private final Edge start;
+    private final Edge end;
+    private int from;
+    private int to;
 
-    private FrameRows(WindowPartition partition, FrameExclusion exclusion) {
-        int size = partition.size();
+    private FrameRows(Frame frame, WindowPartition partition) {
         this.partition = partition;
-        this.exclusion = exclusion;
-        this.from = new int[size];
-        this.to = new int[size];
+        this.exclusion = frame.exclusion();
+        this.start = edge(frame.unit(), frame.start(), partition);
+        this.end = edge(frame.unit(), frame.end(), partition);
     }
 
     /**
@@ -30,25 +31,27 @@ final class FrameRows {
      * @throws QueryException INVALID_VALUE if an offset is NULL, below zero or no number
      */
     static FrameRows of(Frame frame, WindowPartition partition) {
-        FrameRows rows = new FrameRows(partition, frame.exclusion());
-        Edge start = edge(frame.unit(), frame.start(), partition);
-        Edge end = edge(frame.unit(), frame.end(), partition);
-        for (int row = 0; row < partition.size(); row++) {
-            int from = Math.max(0, Math.min(partition.size(), start.first(row)));
-            rows.from[row] = from;
-            rows.to[row] = Math.max(from, Math.min(partition.size(), end.behind(row)));
-        }
-        return rows;
+        return new FrameRows(frame, partition);
+    }
+
+    /** Goes on to the frame of a row, and returns whether it has other ends than the one before. */
+    boolean moveTo(int row) {
+        int first = Math.max(0, Math.min(partition.size(), start.first(row)));
+        int behind = Math.max(first, Math.min(partition.size(), end.behind(row)));
+        boolean differs = row == 0 || first != from || behind != to;
+        from = first;
+        to = behind;
+        return differs;
     }
 
     /** The first row of the frame. */
-    int from(int row) {
-        return from[row];
+    int from() {
+        return from;
     }
 
     /** The row behind the last of the frame; the first if the frame is empty. */
-    int to(int row) {
-        return to[row];
+    int to() {
+        return to;
     }
 
     /** Whether a frame may lack rows between its first and its last. */

@@ -2,37 +2,40 @@ package io.partita.planner.execute.operator.windows;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NullValue;
-import io.partita.planner.execute.read.MemoryBound;
+import io.partita.planner.execute.spill.RowSpool;
 import io.partita.planner.model.expression.RankingFunction;
 import io.partita.planner.model.plan.WindowCall;
 import java.util.OptionalInt;
+import java.util.function.IntFunction;
 
 /** FIRST_VALUE, LAST_VALUE and NTH_VALUE of the frame. */
-record FrameValues(WindowCall call, MemoryBound memory) implements WindowColumn {
+record FrameValues(WindowCall call, RowSpool operands) implements WindowColumn {
 
     @Override
-    public AttributeValue[] over(WindowPartition partition) {
+    public IntFunction<AttributeValue> over(WindowPartition partition) {
         OptionalInt number = call.function() == RankingFunction.NTH_VALUE
                 ? WholeNumber.of(call.operands().get(1), partition.arguments(), 1, "NTH_VALUE")
                 : OptionalInt.of(1);
         FrameRows frames = FrameRows.of(call.frame(), partition);
-        Candidates candidates = Candidates.of(partition, call.operands().get(0), call.ignoreNulls(), memory);
-        AttributeValue[] results = new AttributeValue[partition.size()];
-        for (int row = 0; row < results.length; row++) {
-            if (frames.haveGaps()) {
-                results[row] =
-                        number.isEmpty() ? NullValue.NULL : pick(partition, frames, candidates, row, number.getAsInt());
-                continue;
+        Candidates candidates = new Candidates(partition, call.operands().get(0), call.ignoreNulls(), operands);
+        return row -> {
+            frames.moveTo(row);
+            if (number.isEmpty()) {
+                return NullValue.NULL;
             }
-            results[row] = number.isEmpty() || frames.from(row) == frames.to(row)
-                    ? NullValue.NULL
+            return frames.haveGaps()
+                    ? pick(partition, frames, candidates, row, number.getAsInt())
                     : value(
                             candidates,
-                            candidates.before(frames.from(row)),
-                            candidates.before(frames.to(row)),
+                            candidates.before(frames.from()),
+                            candidates.before(frames.to()),
                             number.getAsInt());
-        }
-        return results;
+        };
+    }
+
+    @Override
+    public void close() {
+        operands.close();
     }
 
     /** Of the candidates that the frame does not leave out. */
@@ -41,8 +44,8 @@ record FrameValues(WindowCall call, MemoryBound memory) implements WindowColumn 
         boolean last = call.function() == RankingFunction.LAST_VALUE;
         int wanted = number;
         int step = last ? -1 : 1;
-        int other = last ? frames.to(row) - 1 : frames.from(row);
-        for (; other >= frames.from(row) && other < frames.to(row); other += step) {
+        int other = last ? frames.to() - 1 : frames.from();
+        for (; other >= frames.from() && other < frames.to(); other += step) {
             partition.cancellationCheck().step();
             boolean isCandidate = candidates.before(other + 1) > candidates.before(other);
             if (isCandidate && !frames.leavesOut(row, other) && --wanted == 0) {

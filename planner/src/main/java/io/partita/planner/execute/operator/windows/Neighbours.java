@@ -2,19 +2,18 @@ package io.partita.planner.execute.operator.windows;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NullValue;
-import io.partita.planner.execute.memory.HeapSize;
-import io.partita.planner.execute.read.MemoryBound;
+import io.partita.planner.execute.spill.RowSpool;
 import io.partita.planner.model.expression.RankingFunction;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.WindowCall;
-import java.util.Arrays;
 import java.util.OptionalInt;
+import java.util.function.IntFunction;
 
 /** LAG and LEAD. */
-record Neighbours(WindowCall call, MemoryBound memory) implements WindowColumn {
+record Neighbours(WindowCall call, RowSpool operands) implements WindowColumn {
 
     @Override
-    public AttributeValue[] over(WindowPartition partition) {
+    public IntFunction<AttributeValue> over(WindowPartition partition) {
         OptionalInt distance = call.operands().size() < 2
                 ? OptionalInt.of(1)
                 : WholeNumber.of(
@@ -22,19 +21,19 @@ record Neighbours(WindowCall call, MemoryBound memory) implements WindowColumn {
                         partition.arguments(),
                         0,
                         call.function().name());
-        AttributeValue[] results = new AttributeValue[partition.size()];
         if (distance.isEmpty()) {
-            Arrays.fill(results, NullValue.NULL);
-            return results;
+            return row -> NullValue.NULL;
         }
-        Candidates candidates = Candidates.of(partition, call.operands().get(0), call.ignoreNulls(), memory);
-        for (int row = 0; row < results.length; row++) {
+        Candidates candidates = new Candidates(partition, call.operands().get(0), call.ignoreNulls(), operands);
+        return row -> {
             long place = place(candidates, row, distance.getAsInt());
-            results[row] = place >= 0 && place < candidates.count()
-                    ? candidates.value((int) place)
-                    : otherwise(partition, row);
-        }
-        return results;
+            return place >= 0 && place < candidates.count() ? candidates.value((int) place) : otherwise(partition, row);
+        };
+    }
+
+    @Override
+    public void close() {
+        operands.close();
     }
 
     /** The number of the candidate that is so far away; the row itself does not count, unless it is what is sought. */
@@ -54,7 +53,7 @@ record Neighbours(WindowCall call, MemoryBound memory) implements WindowColumn {
         }
         Scalar operand = call.operands().get(2);
         AttributeValue value = operand.evaluate(partition.row(row), partition.arguments());
-        memory.grow(HeapSize.beside(partition.row(row), value));
+
         return value == null ? NullValue.NULL : value;
     }
 }

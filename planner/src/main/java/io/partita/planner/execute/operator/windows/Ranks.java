@@ -9,22 +9,18 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.IntFunction;
 
 /** Functions of a row's place alone. */
 record Ranks(RankingFunction function, List<Scalar> operands) implements WindowColumn {
     private static final MathContext PRECISION = new MathContext(38, RoundingMode.HALF_EVEN);
 
     @Override
-    public AttributeValue[] over(WindowPartition partition) {
+    public IntFunction<AttributeValue> over(WindowPartition partition) {
         OptionalInt buckets = function == RankingFunction.NTILE
                 ? WholeNumber.of(operands.get(0), partition.arguments(), 1, "NTILE")
                 : OptionalInt.empty();
-        AttributeValue[] results = new AttributeValue[partition.size()];
-        for (int row = 0; row < results.length; row++) {
-            partition.cancellationCheck().step();
-            results[row] = rank(partition, row, buckets);
-        }
-        return results;
+        return row -> rank(partition, row, buckets);
     }
 
     private AttributeValue rank(WindowPartition partition, int row, OptionalInt buckets) {

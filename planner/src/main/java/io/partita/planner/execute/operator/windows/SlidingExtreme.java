@@ -2,7 +2,9 @@ package io.partita.planner.execute.operator.windows;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NullValue;
+import java.util.Arrays;
 import java.util.Comparator;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,26 +12,30 @@ import org.jspecify.annotations.Nullable;
  * extreme one on. Each row comes and goes once.
  */
 final class SlidingExtreme implements FrameAggregate.Sliding {
-    private final @Nullable AttributeValue[] values;
+    private final IntFunction<@Nullable AttributeValue> values;
     private final Comparator<AttributeValue> order;
-    private final int[] rows;
+    private int[] rows = new int[16];
     private int head;
     private int tail;
     private int behind;
 
-    SlidingExtreme(@Nullable AttributeValue[] values, Comparator<AttributeValue> order) {
+    SlidingExtreme(IntFunction<@Nullable AttributeValue> values, Comparator<AttributeValue> order) {
         this.values = values;
         this.order = order;
-        this.rows = new int[values.length];
     }
 
     @Override
     public AttributeValue result(int from, int to) {
         for (; behind < to; behind++) {
-            AttributeValue value = values[behind];
+            AttributeValue value = values.apply(behind);
             if (value != null) {
-                while (tail > head && !isBeyond(values[rows[tail - 1]], value)) {
+                while (tail > head && !isBeyond(values.apply(rows[tail - 1]), value)) {
                     tail--;
+                }
+                if (tail == rows.length) {
+                    rows = Arrays.copyOfRange(rows, head, tail + (tail - head) / 2 + 16);
+                    tail -= head;
+                    head = 0;
                 }
                 rows[tail++] = behind;
             }
@@ -37,7 +43,7 @@ final class SlidingExtreme implements FrameAggregate.Sliding {
         while (head < tail && rows[head] < from) {
             head++;
         }
-        AttributeValue extreme = head < tail ? values[rows[head]] : null;
+        AttributeValue extreme = head < tail ? values.apply(rows[head]) : null;
         return extreme == null ? NullValue.NULL : extreme;
     }
 

@@ -1,12 +1,15 @@
 package io.partita.planner.execute.operator.windows;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.operator.tuples.CancellationCheck;
 import io.partita.planner.execute.operator.tuples.RowOrder;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Tuple;
+import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowNode.SortTerm;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of one partition in their order. Rows that the order does not tell apart are peers. */
@@ -14,42 +17,36 @@ final class WindowPartition {
     private final List<SortTerm> order;
     private final Arguments arguments;
     private final CancellationCheck cancellationCheck;
-    private final Row[] rows;
-    private final int[] groupOf;
-    private final int[] groupStarts;
+    private final int width;
+    private final int size;
+    private final IntFunction<Item> rows;
 
-    /** A row and what it is sorted by. */
-    @SuppressWarnings("ArrayRecordComponent")
-    record Row(Tuple tuple, @Nullable AttributeValue[] keys) {}
+    /** The rows with which a group of peers begins. */
+    private final RowMarks groupStarts = new RowMarks();
 
-    /**
-     * Sorts the rows.
-     *
-     * @param unsorted in the order in which they came, which peers keep
-     */
+    /** @param rows in their order, each with the values that it is sorted by after its own columns */
     WindowPartition(
-            List<Row> unsorted, List<SortTerm> order, Arguments arguments, CancellationCheck cancellationCheck) {
-        this.order = order;
+            IntFunction<Item> rows,
+            int size,
+            RowNode.Window window,
+            Arguments arguments,
+            CancellationCheck cancellationCheck) {
+        this.order = window.order();
         this.arguments = arguments;
         this.cancellationCheck = cancellationCheck;
+        this.width = window.width();
+        this.size = size;
+        this.rows = rows;
         RowOrder comparator = new RowOrder(order);
-        unsorted.sort((left, right) -> comparator.compare(left.keys(), right.keys()));
-        this.rows = unsorted.toArray(Row[]::new);
-        this.groupOf = new int[rows.length];
-        this.groupStarts = new int[rows.length + 1];
-        int groups = 0;
-        for (int i = 0; i < rows.length; i++) {
-            if (i > 0 && comparator.compare(rows[i - 1].keys(), rows[i].keys()) != 0) {
-                groups++;
-                groupStarts[groups] = i;
-            }
-            groupOf[i] = groups;
+        for (int i = 0; i < size; i++) {
+            cancellationCheck.step();
+            groupStarts.add(i == 0
+                    || (!order.isEmpty() && comparator.compare(row(i - 1).values(), row(i).values(), width) != 0));
         }
-        groupStarts[groups + 1] = rows.length;
     }
 
     int size() {
-        return rows.length;
+        return size;
     }
 
     Arguments arguments() {
@@ -65,31 +62,31 @@ final class WindowPartition {
     }
 
     Tuple row(int row) {
-        return rows[row].tuple();
+        return (Tuple) rows.apply(row);
     }
 
     /** The value of a term of the order; null for NULL and MISSING. */
     @Nullable
     AttributeValue key(int row, int term) {
-        return rows[row].keys()[term];
+        return row(row).value(width + term);
     }
 
     /** The number of the peers that the row is among, from 0. */
     int group(int row) {
-        return groupOf[row];
+        return groupStarts.before(row + 1) - 1;
     }
 
     int groups() {
-        return groupOf[rows.length - 1] + 1;
+        return groupStarts.count();
     }
 
     /** The first row of a group. */
     int groupStart(int group) {
-        return groupStarts[group];
+        return groupStarts.rowOf(group);
     }
 
     /** The row behind the last of a group. */
     int groupEnd(int group) {
-        return groupStarts[group + 1];
+        return groupStarts.rowOf(group + 1);
     }
 }

@@ -10,42 +10,59 @@ import io.partita.planner.execute.operator.tuples.TupleKey;
 import io.partita.planner.execute.read.ItemCursor;
 import io.partita.planner.execute.read.MemoryBound;
 import io.partita.planner.execute.read.ReadContext;
+import io.partita.planner.execute.spill.RowSorter;
+import io.partita.planner.execute.spill.RowSpool;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.plan.RowNode;
-import io.partita.planner.model.plan.WindowCall;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows with the results of window functions behind their columns, partition after partition, each in its order. All rows
- * are held from the start; the results of one partition at a time.
+ * Rows with the results of window functions behind their columns, partition after partition, each in its order. Rows
+ * are held by their partitions as long as they fit. Otherwise all are sorted, and one partition at a time is spooled.
  */
 public final class WindowedTuples implements ItemCursor {
+    private static final String PURPOSE = "for window functions";
     private static final String CURE = "add a condition, so that fewer rows are looked at";
 
     private final RowNode.Window window;
     private final ReadContext context;
     private final CancellationCheck cancellationCheck;
-    private final MemoryBound rowMemory;
-    private final MemoryBound resultMemory;
-    private final Map<TupleKey, List<WindowPartition.Row>> unread = new LinkedHashMap<>();
-    private Iterator<List<WindowPartition.Row>> waiting =
-            List.<List<WindowPartition.Row>>of().iterator();
+    private final RowOrder order;
+    private final MemoryBound memory;
+    private final Map<TupleKey, List<Tuple>> held = new LinkedHashMap<>();
+    private final RowSpool spooled;
+    private final List<WindowColumn> columns;
+    private Iterator<List<Tuple>> waiting = Collections.emptyIterator();
+
+    /** Null while all rows are held. */
+    private @Nullable RowSorter sorter;
+
+    private @Nullable Item firstOfNext;
     private @Nullable WindowPartition partition;
-    private List<AttributeValue[]> results = List.of();
+    private final List<IntFunction<AttributeValue>> results = new ArrayList<>();
     private int row;
 
     private WindowedTuples(RowNode.Window window, ReadContext context) {
         this.window = window;
         this.context = context;
         this.cancellationCheck = new CancellationCheck(context.execution());
-        this.rowMemory = new MemoryBound(context.execution(), "for window functions", CURE);
-        this.resultMemory = new MemoryBound(context.execution(), "for the results of window functions", CURE);
+        this.order = new RowOrder(window.order());
+        this.memory = MemoryBound.spilling(context.execution(), PURPOSE, CURE);
+        this.spooled = new RowSpool(memory.sibling());
+        this.columns = window.calls().stream()
+                .map(call -> WindowColumn.of(
+                        call, new RowSpool(memory.sibling()), new MemoryBound(context.execution(), PURPOSE, CURE)))
+                .toList();
     }
 
     /** Reads the input to its end. */
@@ -61,68 +78,106 @@ public final class WindowedTuples implements ItemCursor {
     }
 
     private void read(ItemCursor input) {
-        Columns columns = new Columns(window.partition(), context.arguments());
-        RowOrder order = new RowOrder(window.order());
-        TupleKey key = new TupleKey(columns.width());
+        Columns partitioning = new Columns(window.partition(), context.arguments());
+        TupleKey key = new TupleKey(partitioning.width());
         for (Item next = input.next(); next != null; next = input.next()) {
             cancellationCheck.step();
             @Nullable AttributeValue[] keys = order.keys(next, context.arguments());
-            rowMemory.add(HeapSize.of(next) + HeapSize.beside(next, keys));
-            List<WindowPartition.Row> rows = unread.get(key.fill(columns, next));
-            if (rows == null) {
-                rowMemory.add(key.heapBytesBeside(next) + MemoryBound.OVERHEAD);
-                rows = new ArrayList<>(1);
-                unread.put(key.copy(), rows);
+            Tuple keyed = ((Tuple) next).with(keys);
+            key.fill(partitioning, next);
+            if (sorter == null && memory.isFull()) {
+                beginSorting();
             }
-            rows.add(new WindowPartition.Row((Tuple) next, keys));
+            if (sorter != null) {
+                sort(key, keyed);
+                continue;
+            }
+            memory.add(HeapSize.of(next) + HeapSize.beside(next, keys));
+            List<Tuple> rows = held.get(key);
+            if (rows == null) {
+                memory.add(key.heapBytesBeside(next) + MemoryBound.OVERHEAD);
+                rows = new ArrayList<>(1);
+                held.put(key.copy(), rows);
+            }
+            rows.add(keyed);
         }
-        waiting = unread.values().iterator();
+        waiting = held.values().iterator();
+        firstOfNext = sorter == null ? null : sorter.next();
+    }
+
+    private void beginSorting() {
+        sorter = new RowSorter(
+                new RowOrder(Stream.concat(
+                                window.partition().stream().map(value -> new RowNode.SortTerm(value, true, true)),
+                                window.order().stream())
+                        .toList()),
+                Long.MAX_VALUE,
+                memory.sibling());
+        memory.release();
+        for (var each = held.entrySet().iterator(); each.hasNext(); each.remove()) {
+            Map.Entry<TupleKey, List<Tuple>> rows = each.next();
+            rows.getValue().forEach(keyed -> sort(rows.getKey(), keyed));
+        }
+    }
+
+    private void sort(TupleKey key, Tuple keyed) {
+        int width = window.partition().size();
+        @Nullable
+        AttributeValue[] keys =
+                key.values().toArray(new AttributeValue[width + window.order().size()]);
+        System.arraycopy(
+                keyed.values(), window.width(), keys, width, window.order().size());
+        Objects.requireNonNull(sorter).add(keys, keyed.first(window.width()));
     }
 
     @Override
     public @Nullable Item next() {
-        while (partition == null || row >= partition.size()) {
-            if (!waiting.hasNext()) {
+        if (partition == null || row == partition.size()) {
+            if (!waiting.hasNext() && firstOfNext == null) {
                 return null;
             }
-            turn(waiting.next());
+            turn(sorter == null ? nextHeld() : nextSorted(sorter));
         }
-        Tuple tuple = partition.row(row);
+        cancellationCheck.step();
         int width = window.width();
-        @Nullable AttributeValue[] values = Arrays.copyOf(tuple.values(), width + results.size());
+        @Nullable AttributeValue[] values = Arrays.copyOf(partition.row(row).values(), width + results.size());
         for (int i = 0; i < results.size(); i++) {
-            values[width + i] = results.get(i)[row];
+            values[width + i] = results.get(i).apply(row);
         }
         row++;
         return new Tuple(values);
     }
 
-    private void turn(List<WindowPartition.Row> rows) {
-        context.execution().checkRunning();
-        resultMemory.release();
-        partition = new WindowPartition(rows, window.order(), context.arguments(), cancellationCheck);
-        row = 0;
-        results = new ArrayList<>();
-        for (WindowCall call : window.calls()) {
-            MemoryBound beside = new MemoryBound(context.execution(), "for window functions", CURE);
-            try {
-                AttributeValue[] column = WindowColumn.of(call, beside).over(partition);
-                beside.release();
-                results.add(held(call, column));
-            } finally {
-                beside.release();
-            }
-        }
+    private WindowPartition nextHeld() {
+        List<Tuple> rows = waiting.next();
+        rows.sort((left, right) -> {
+            cancellationCheck.step();
+            return order.compare(left.values(), right.values(), window.width());
+        });
+        return new WindowPartition(rows::get, rows.size(), window, context.arguments(), cancellationCheck);
     }
 
-    @SuppressWarnings("ReferenceEquality")
-    private AttributeValue[] held(WindowCall call, AttributeValue[] column) {
-        long bytes = HeapSize.references(column.length);
-        for (int i = 0; i < column.length; i++) {
-            bytes += i > 0 && column[i] == column[i - 1] ? 0 : WindowColumn.heapBytes(call.function(), column[i]);
+    private WindowPartition nextSorted(RowSorter rows) {
+        spooled.close();
+        int width = window.partition().size();
+        @Nullable AttributeValue[] first = rows.keys();
+        for (;
+                firstOfNext != null && Arrays.equals(first, 0, width, rows.keys(), 0, width);
+                firstOfNext = rows.next()) {
+            spooled.add(((Tuple) firstOfNext).with(Arrays.copyOfRange(rows.keys(), width, first.length)));
         }
-        resultMemory.add(bytes);
-        return column;
+        return new WindowPartition(
+                spooled::get, Math.toIntExact(spooled.size()), window, context.arguments(), cancellationCheck);
+    }
+
+    private void turn(WindowPartition next) {
+        partition = next;
+        row = 0;
+        results.clear();
+        for (WindowColumn column : columns) {
+            column.close();
+            results.add(column.over(next));
+        }
     }
 
     @Override
@@ -132,10 +187,15 @@ public final class WindowedTuples implements ItemCursor {
 
     @Override
     public void close() {
-        waiting = List.<List<WindowPartition.Row>>of().iterator();
+        waiting = Collections.emptyIterator();
+        firstOfNext = null;
         partition = null;
-        unread.clear();
-        rowMemory.release();
-        resultMemory.release();
+        held.clear();
+        memory.release();
+        spooled.close();
+        columns.forEach(WindowColumn::close);
+        if (sorter != null) {
+            sorter.close();
+        }
     }
 }

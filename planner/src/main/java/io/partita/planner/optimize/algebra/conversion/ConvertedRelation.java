@@ -112,6 +112,10 @@ sealed interface ConvertedRelation {
                 return constants.rows().isEmpty() ? -1 : constants.rows().get(0).size();
             } else if (node instanceof RowNode.Changes) {
                 return ChangeSource.COLUMNS.size();
+            } else if (node instanceof RowNode.Catalog catalog) {
+                return catalog.view().columns().size();
+            } else if (node instanceof RowNode.CommonUse common) {
+                return common.columns().size();
             } else if (node instanceof RowNode.Qualify qualify) {
                 return width(qualify.input());
             } else if (node instanceof RowNode.Sort sort) {

@@ -3,15 +3,18 @@ package io.partita.planner.optimize.algebra.conversion;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
-import io.partita.planner.model.plan.ChangeSource;
+import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.function.GeneratedSeries;
+import io.partita.planner.model.plan.CatalogView;
 import io.partita.planner.model.plan.JoinKind;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowNode.SetKind;
 import io.partita.planner.model.plan.RowNode.SortTerm;
 import io.partita.planner.model.plan.WindowCall;
-import io.partita.planner.optimize.algebra.node.ChangesRel;
+import io.partita.planner.optimize.algebra.node.ComputedRel;
 import io.partita.planner.optimize.algebra.node.ConstantsRel;
 import io.partita.planner.optimize.algebra.node.ItemsRel;
+import io.partita.planner.optimize.algebra.node.PlannedRel;
 import io.partita.planner.optimize.algebra.node.RexTranslation;
 import io.partita.planner.optimize.algebra.node.RowCounts;
 import io.partita.planner.optimize.algebra.node.SortTranslation;
@@ -63,9 +66,12 @@ public final class RelationConversion {
         this.groups = new GroupConversion(leaves);
     }
 
-    public RowNode convert(RelNode root) {
+    /** A plan, with the rows and the read units that are expected of it. */
+    public record Converted(RowNode node, double rows, double units) {}
+
+    public Converted convert(RelNode root) {
         ConvertedRelation.Rows rows = rows(root);
-        return new RowNode.Project(rows.node(), rows.fields());
+        return new Converted(new RowNode.Project(rows.node(), rows.fields()), rows.rows(), rows.units());
     }
 
     ConvertedRelation.Rows rows(RelNode root) {
@@ -101,7 +107,10 @@ public final class RelationConversion {
             int width = input.fields().size();
             RowNode unnested = new RowNode.Unnest(input.node(), width, collection, unnest.isOuter());
             return new ConvertedRelation.Rows(
-                    unnested, ConvertedRelation.columns(width + 2), input.rows() * GROUP, input.units());
+                    unnested,
+                    ConvertedRelation.columns(width + 2),
+                    input.rows() * GeneratedSeries.size(collection, GROUP),
+                    input.units());
         } else if (node instanceof ConstantsRel constants) {
             int width = constants.getRowType().getFieldCount();
             return new ConvertedRelation.Rows(
@@ -109,12 +118,14 @@ public final class RelationConversion {
                     ConvertedRelation.columns(width),
                     constants.rows().size(),
                     0);
-        } else if (node instanceof ChangesRel changes) {
+        } else if (node instanceof PlannedRel planned) {
             return new ConvertedRelation.Rows(
-                    new RowNode.Changes(changes.source()),
-                    ConvertedRelation.columns(ChangeSource.COLUMNS.size()),
-                    ChangesRel.ROWS,
+                    planned.node(),
+                    ConvertedRelation.columns(planned.getRowType().getFieldCount()),
+                    planned.rows(),
                     0);
+        } else if (node instanceof ComputedRel computed) {
+            return leaves.rows(visit(computed.getInput())).tuples();
         } else if (node instanceof Values values) {
             return values(values);
         }
@@ -140,10 +151,28 @@ public final class RelationConversion {
         ConvertedRelation.Rows input = leaves.rows(part);
         Scalar predicate = RexTranslation.toScalar(filter.getCondition(), input.fields());
         return new ConvertedRelation.Rows(
-                new RowNode.Qualify(input.node(), predicate),
+                new RowNode.Qualify(narrowed(input.node(), predicate), predicate),
                 input.fields(),
                 Math.max(1, input.rows() / QUALIFYING),
                 input.units());
+    }
+
+    /** The catalog describes only the table that a condition names. */
+    private static RowNode narrowed(RowNode node, Scalar predicate) {
+        if (node instanceof RowNode.Catalog catalog && predicate instanceof Scalar.Call call) {
+            if (call.function() == ScalarFunctions.AND) {
+                return call.operands().stream()
+                        .map(conjunct -> narrowed(node, conjunct))
+                        .filter(each -> !each.equals(node))
+                        .findFirst()
+                        .orElse(node);
+            } else if (call.function() == ScalarFunctions.EQUAL
+                    && call.operands().get(0).equals(new Scalar.Column(CatalogView.TABLE_NAME))
+                    && call.operands().get(1).isConstant()) {
+                return new RowNode.Catalog(catalog.view(), call.operands().get(1));
+            }
+        }
+        return node;
     }
 
     // ---- joins ----

@@ -17,9 +17,16 @@ import org.apache.calcite.rex.RexNode;
 /** Scalars over an item to expressions over the hidden document column, and back. */
 public final class RexTranslation {
     private final RexBuilder builder;
+    private final int firstColumn;
 
     public RexTranslation(RexBuilder builder) {
+        this(builder, 0);
+    }
+
+    /** For scalars over a tuple that begins at a column of the input. */
+    public RexTranslation(RexBuilder builder, int firstColumn) {
         this.builder = builder;
+        this.firstColumn = firstColumn;
     }
 
     public List<RexNode> toRex(List<Scalar> scalars) {
@@ -40,6 +47,8 @@ public final class RexTranslation {
     private RexNode toRex(Scalar scalar, RelDataType type) {
         if (scalar instanceof Scalar.Attribute attribute) {
             return builder.makeCall(type, ScalarOperator.of(attribute.path()), List.of(document()));
+        } else if (scalar instanceof Scalar.Column column) {
+            return builder.makeInputRef(type, firstColumn + column.index());
         } else if (scalar instanceof Scalar.WholeItem) {
             return document();
         } else if (scalar instanceof Scalar.Argument argument && !argument.spread()) {

@@ -1,6 +1,7 @@
 package io.partita.planner.optimize.algebra.rule;
 
 import io.partita.planner.optimize.algebra.node.Types;
+import io.partita.planner.optimize.algebra.node.UnnestRel;
 import io.partita.planner.optimize.algebra.node.WindowRel;
 import java.util.List;
 import java.util.Set;
@@ -21,7 +22,7 @@ final class EmptyInputs extends RelHomogeneousShuttle {
         RelNode rebuilt = super.visit(node);
         if (rebuilt instanceof Join join && (isEmpty(join.getLeft()) || isEmpty(join.getRight()))) {
             return columnsFrom(0, join);
-        } else if (rebuilt instanceof WindowRel && isEmpty(rebuilt.getInput(0))) {
+        } else if ((rebuilt instanceof WindowRel || rebuilt instanceof UnnestRel) && isEmpty(rebuilt.getInput(0))) {
             RexNode any = rebuilt.getCluster().getRexBuilder().makeLiteral(true);
             RelNode input = LogicalProject.create(
                     rebuilt.getInput(0), List.of(), List.of(any), Types.row(1).getFieldNames(), Set.of());

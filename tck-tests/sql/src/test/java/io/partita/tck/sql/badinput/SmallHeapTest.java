@@ -15,6 +15,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +58,10 @@ class SmallHeapTest {
         private static final List<String> TOO_LARGE = List.of(
                 "INSERT INTO data (k, v) VALUES " + "(-1, REPEAT('x', 300000)), ".repeat(1_000)
                         + "(-1, '') RETURNING k",
+                "SELECT ARRAY_AGG(k ORDER BY REPEAT(v, 10)) FROM data",
+                "SELECT LISTAGG(k, REPEAT('x', 100000)) FROM data WHERE k < 9000");
+
+        private static final List<String> SPILLED = List.of(
                 "SELECT k FROM data ORDER BY REPEAT(v, 10)",
                 "SELECT k FROM data ORDER BY REPEAT(v, 10) LIMIT 90000",
                 "SELECT DISTINCT " + LIST + " FROM data",
@@ -64,14 +69,11 @@ class SmallHeapTest {
                 "SELECT [1] EXCEPT SELECT " + LIST + " FROM data",
                 "SELECT k, MAX(REPEAT(v, 10)) FROM data GROUP BY k",
                 "SELECT k, ANY_VALUE(" + LIST + ") FROM data GROUP BY k",
-                "SELECT ARRAY_AGG(k ORDER BY REPEAT(v, 10)) FROM data",
                 "SELECT COUNT(DISTINCT " + LIST + ") FROM data",
-                "SELECT LISTAGG(k, REPEAT('x', 100000)) FROM data WHERE k < 9000",
                 "SELECT COUNT(*) FROM data a JOIN data b ON REPEAT(a.v, 10) = REPEAT(b.v, 10)",
                 "SELECT RANK() OVER (ORDER BY REPEAT(v, 10)) FROM data",
-                "SELECT ARRAY_AGG(k) OVER (ORDER BY k) FROM data WHERE k < 20000",
-                "SELECT LAG(REPEAT(v, 1000)) OVER (ORDER BY k) FROM data WHERE k < 9000",
-                "SELECT LAST_VALUE(REPEAT(v, 1000)) OVER (ORDER BY k) FROM data WHERE k < 9000");
+                "SELECT LAG(REPEAT(v, 1000)) OVER (ORDER BY k) FROM data WHERE k < 300",
+                "SELECT LAST_VALUE(REPEAT(v, 1000)) OVER (ORDER BY k) FROM data WHERE k < 300");
 
         private Statements() {}
 
@@ -82,6 +84,18 @@ class SmallHeapTest {
                 statement.execute("CREATE TABLE data (k NUMBER PARTITION KEY, v STRING, l LIST)");
                 batches(connection, rows);
                 parameters(connection);
+                try (Connection inMemory = DriverManager.getConnection(arguments[0] + "&maxSpillBytes=0");
+                        Statement refusing = inMemory.createStatement()) {
+                    for (String text :
+                            Stream.concat(TOO_LARGE.stream(), SPILLED.stream()).toList()) {
+                        System.out.println(text.substring(0, Math.min(text.length(), 80)));
+                        refused(() -> count(refusing, text), "54P03", "maxIntermediateBytes");
+                    }
+                }
+                for (String text : SPILLED) {
+                    System.out.println(text);
+                    assertThat(count(statement, text)).isPositive();
+                }
                 for (String text : TOO_LARGE) {
                     System.out.println(text.substring(0, Math.min(text.length(), 80)));
                     refused(() -> count(statement, text), "54P03", "maxIntermediateBytes");

@@ -11,6 +11,8 @@ final class Databases implements AutoCloseable {
     /** For a query over a few rows: longer than this is a hang. */
     private static final int SECONDS_OF_OURS = 30;
 
+    private static final String LITTLE_MEMORY = "&maxIntermediateBytes=6000";
+
     private final Connection ours;
     private final Connection reference;
 
@@ -19,10 +21,11 @@ final class Databases implements AutoCloseable {
         this.reference = reference;
     }
 
+    /** About half of the databases have so little memory that their statements use temporary files. */
     static Databases of(List<RandomTable> tables, Reference judge) throws SQLException {
         Connection reference = judge.connect();
-        Connection ours =
-                DriverManager.getConnection("jdbc:partita:mem:?scanPolicy=allow&queryTimeout=" + SECONDS_OF_OURS);
+        Connection ours = DriverManager.getConnection("jdbc:partita:mem:?scanPolicy=allow&queryTimeout="
+                + SECONDS_OF_OURS + (tables.get(0).ours().hashCode() % 2 == 0 ? LITTLE_MEMORY : ""));
         for (RandomTable table : tables) {
             execute(ours, List.of(table.ours()));
             execute(ours, table.inserts());

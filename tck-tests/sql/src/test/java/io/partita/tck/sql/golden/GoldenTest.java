@@ -62,6 +62,20 @@ class GoldenTest {
                         Differences.NONE));
     }
 
+    /** Sorts, groups, joins and windows go on in temporary files after a few rows. */
+    @TestFactory
+    List<DynamicContainer> withLittleMemory() throws IOException {
+        Differences differences = Differences.in(Path.of("src/test/resources/differences-little-memory.txt"));
+        return compared(
+                chosen(),
+                file -> new GoldenFile(
+                        file,
+                        Home.at(
+                                "jdbc:partita:mem:tight-" + GoldenFile.name(file),
+                                Map.of("maxIntermediateBytes", "4000")),
+                        differences));
+    }
+
     /** All other tests have the zone of the machine. */
     @TestFactory
     List<DynamicContainer> inTimeZones() throws IOException {

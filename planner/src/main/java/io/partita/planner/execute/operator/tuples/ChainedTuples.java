@@ -1,4 +1,4 @@
-package io.partita.planner.execute.operator.sets;
+package io.partita.planner.execute.operator.tuples;
 
 import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.read.ItemCursor;
@@ -8,14 +8,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of one input after another; an input is opened when the one before has ended. */
-final class ChainedTuples implements ItemCursor {
+public final class ChainedTuples implements ItemCursor {
     private final Iterator<Supplier<ItemCursor>> waiting;
     private ItemCursor current;
 
-    /** Opens the first of them. */
-    ChainedTuples(List<Supplier<ItemCursor>> inputs) {
+    /** Opens the first of them, if there is one. */
+    public ChainedTuples(List<Supplier<ItemCursor>> inputs) {
         this.waiting = inputs.iterator();
-        this.current = waiting.next().get();
+        this.current = waiting.hasNext() ? waiting.next().get() : EMPTY;
     }
 
     @Override

@@ -1,0 +1,133 @@
+package io.partita.planner.bind.query;
+
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Query;
+import io.partita.parser.syntax.Query.CommonTable;
+import io.partita.planner.bind.bound.BoundRelation;
+import io.partita.planner.bind.bound.CommonIdentity;
+import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.type.ColumnDescription;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The tables of WITH that are visible where a query is bound. A common table is bound again wherever it is named. */
+final class CommonTables {
+    private final RelationBinder relations;
+
+    /** The innermost is first. */
+    private List<VisibleTable> visible = List.of();
+
+    private record VisibleTable(Identifier name, UseBinder use) {}
+
+    /** Binds one use of a common table. */
+    @FunctionalInterface
+    private interface UseBinder {
+        /** @param isInSubquery whether the name stands in a subquery of an expression, or a lateral one */
+        BoundRelation.Query bind(Identifier written, boolean isInSubquery);
+    }
+
+    CommonTables(RelationBinder relations) {
+        this.relations = relations;
+    }
+
+    /** Binds something where the common tables of a query are visible too. */
+    <T> T with(Query query, Supplier<T> binder) {
+        List<VisibleTable> all = visible;
+        for (CommonTable table : query.with()) {
+            List<VisibleTable> before = all;
+            CommonIdentity identity =
+                    new CommonIdentity(table.name().text(), table.materialized().orElse(null));
+            all = adding(
+                    before,
+                    table.name(),
+                    (written, isInSubquery) -> use(
+                            identity, query.recursive() ? recursive(table, identity, before) : plain(table, before)));
+        }
+        return seeing(all, binder);
+    }
+
+    /** The common table of this name, if there is one. */
+    Optional<BoundRelation.Query> find(Identifier name, boolean isInSubquery) {
+        return visible.stream()
+                .filter(each -> FromSource.matches(each.name(), name))
+                .findFirst()
+                .map(each -> each.use().bind(name, isInSubquery));
+    }
+
+    private static List<VisibleTable> adding(List<VisibleTable> tables, Identifier name, UseBinder use) {
+        return Stream.concat(Stream.of(new VisibleTable(name, use)), tables.stream())
+                .toList();
+    }
+
+    private <T> T seeing(List<VisibleTable> tables, Supplier<T> binder) {
+        List<VisibleTable> now = visible;
+        visible = tables;
+        T bound = binder.get();
+        visible = now;
+        return bound;
+    }
+
+    private static BoundRelation.Query use(CommonIdentity identity, BoundRelation.Query query) {
+        List<String> labels = Stream.concat(labels(query).stream(), Stream.of("other attributes"))
+                .limit(query.relation().width())
+                .toList();
+        return new BoundRelation.Query(
+                new BoundRelation.CommonUse(identity, labels, query.relation()), query.columns(), query.star());
+    }
+
+    private static List<String> labels(BoundRelation.Query query) {
+        return query.columns().stream().map(ColumnDescription::label).toList();
+    }
+
+    private BoundRelation.Query plain(CommonTable table, List<VisibleTable> before) {
+        return seeing(before, () -> relations.open(table.query(), null)).renamed(table.columns());
+    }
+
+    /** A table of WITH RECURSIVE that does not name itself is a plain one. */
+    private BoundRelation.Query recursive(CommonTable table, CommonIdentity identity, List<VisibleTable> before) {
+        List<VisibleTable> outsideOfStep = adding(before, table.name(), (written, isInSubquery) -> {
+            throw misplaced(written);
+        });
+        Query query = table.query();
+        if (!(query.body() instanceof Query.SetOperation union) || union.operator() != Query.SetOperator.UNION) {
+            return plain(table, outsideOfStep);
+        }
+        Function<Query.QueryBody, Query> part = body -> new Query(
+                query.with(), query.recursive(), body, List.of(), Optional.empty(), Optional.empty(), body.position());
+        BoundRelation.Query seed = seeing(outsideOfStep, () -> relations.bind(part.apply(union.left()), null))
+                .renamed(table.columns());
+        BoundRelation.Latest latest = new BoundRelation.Latest(identity, labels(seed));
+        AtomicBoolean isNamed = new AtomicBoolean();
+        BoundRelation.Query step = seeing(
+                adding(before, table.name(), (written, isInSubquery) -> {
+                    if (isInSubquery || isNamed.getAndSet(true)) {
+                        throw misplaced(written);
+                    }
+                    return new BoundRelation.Query(latest, seed.columns());
+                }),
+                () -> relations.bind(part.apply(union.right()), null));
+        if (!isNamed.get()) {
+            return plain(table, outsideOfStep);
+        } else if (!query.orderBy().isEmpty()
+                || query.limit().isPresent()
+                || query.offset().isPresent()) {
+            throw BindingRefusals.invalid(
+                    "a recursive common table takes no ORDER BY, LIMIT or OFFSET; write them in the query that reads it",
+                    query.position());
+        }
+        return SetOperationBinder.bind(
+                union, seed, step, (first, next) -> new BoundRelation.Recursive(latest, union.all(), first, next));
+    }
+
+    private static QueryException misplaced(Identifier name) {
+        return BindingRefusals.invalid(
+                "a recursive common table names itself once, in FROM of the SELECT after its last UNION: " + name.text()
+                        + " AS (SELECT … UNION ALL SELECT … FROM " + name.text() + " …)",
+                name.position());
+    }
+}

@@ -1,0 +1,270 @@
+package io.partita.planner.bind.query;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Expression.FunctionCall;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Operands;
+import io.partita.parser.syntax.Position;
+import io.partita.parser.syntax.Query;
+import io.partita.parser.syntax.Relation;
+import io.partita.parser.syntax.Relation.Derived;
+import io.partita.parser.syntax.Relation.Join;
+import io.partita.parser.syntax.Relation.TableFunction;
+import io.partita.parser.syntax.Relation.Unnested;
+import io.partita.planner.bind.bound.BoundField;
+import io.partita.planner.bind.bound.BoundRelation;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.expression.ExpressionBinder;
+import io.partita.planner.bind.expression.ScalarTypes;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.function.GeneratedSeries;
+import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.SqlType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** What makes rows for each row before it: the elements of a path, UNNEST, GENERATE_SERIES and lateral subqueries. */
+final class LateralBinder {
+    private static final Scalar ONE = new Scalar.Constant(AttributeValue.of(1));
+
+    private final Binding binding;
+    private final RelationBinder relations;
+    private final RelationScope scope;
+    private final ExpressionBinder expressions;
+
+    /** A collection, and the type of its elements. */
+    private record ElementSource(Scalar collection, SqlType type) {}
+
+    LateralBinder(Binding binding, RelationBinder relations, RelationScope scope) {
+        this.binding = binding;
+        this.relations = relations;
+        this.scope = scope;
+        this.expressions = new ExpressionBinder(binding.fixed(), scope);
+    }
+
+    /** Whether the right side of a join may name the tables before it. */
+    static boolean seesLeft(Relation right) {
+        return right instanceof Unnested
+                || (right instanceof Derived derived && derived.lateral())
+                || (right instanceof TableFunction function
+                        && Operands.anyMatch(function.call(), each -> each instanceof Expression.PathExpression));
+    }
+
+    /** {@code a, b JOIN LATERAL c} as {@code (a, b) JOIN LATERAL c}, so that c is beside all tables that it sees. */
+    static Join leftDeep(Join join) {
+        if (join.kind() != Relation.JoinKind.CROSS || !(join.right() instanceof Join right) || !hasLateral(right)) {
+            return join;
+        }
+        return new Join(
+                right.kind(),
+                new Join(join.kind(), join.left(), right.left(), join.condition(), join.position()),
+                right.right(),
+                right.condition(),
+                join.position());
+    }
+
+    private static boolean hasLateral(Relation relation) {
+        return relation instanceof Join join
+                ? keepsOnlyLeft(join) && (seesLeft(join.right()) || hasLateral(join.left()))
+                : seesLeft(relation);
+    }
+
+    private static boolean keepsOnlyLeft(Join join) {
+        return join.kind() != Relation.JoinKind.RIGHT && join.kind() != Relation.JoinKind.FULL;
+    }
+
+    Supplier<BoundRelation> join(Join join, Supplier<BoundRelation> left) {
+        if (!keepsOnlyLeft(join)) {
+            throw BindingRefusals.invalid(
+                    join.right() instanceof Unnested
+                            ? "the elements of a list or map belong to the row that holds them, so there is no RIGHT or FULL JOIN"
+                                    + " of them; write FROM t, t.list AS x, or FROM t LEFT JOIN t.list AS x ON TRUE"
+                            : "these rows belong to a row before them, so there is no RIGHT or FULL JOIN of them; write LEFT JOIN",
+                    join.position());
+        } else if (join.condition()
+                .filter(condition -> !(condition instanceof Relation.On))
+                .isPresent()) {
+            throw BindingRefusals.invalid(
+                    "a lateral join takes neither USING nor NATURAL; write ON and a condition", join.position());
+        }
+        boolean isOuter = join.kind() == Relation.JoinKind.LEFT;
+        Optional<Expression> on = join.condition()
+                .map(condition -> ((Relation.On) condition).condition())
+                .filter(condition -> !(condition instanceof Expression.BooleanLiteral literal && literal.value()));
+        if (join.right() instanceof Unnested unnested) {
+            if (on.isPresent()) {
+                throw BindingRefusals.notYet(
+                        "conditions other than ON TRUE for the elements of a list or map, which belong into WHERE, are",
+                        join.position());
+            }
+            return path(unnested, left, isOuter);
+        } else if (join.right() instanceof TableFunction function) {
+            return on.isEmpty()
+                    ? function(function, left, isOuter)
+                    : subquery(name(function), where(function, on), left, isOuter);
+        }
+        Derived derived = (Derived) join.right();
+        return subquery(derived.alias().orElse(unnamed(derived.position())), where(derived, on), left, isOuter);
+    }
+
+    private static Query where(Relation relation, Optional<Expression> condition) {
+        return Query.of(Query.Select.of(
+                List.of(new Query.AllColumns(Optional.empty(), relation.position())), relation, condition));
+    }
+
+    private static Identifier unnamed(Position position) {
+        return new Identifier("", true, position);
+    }
+
+    private Supplier<BoundRelation> subquery(
+            Identifier name, Query query, Supplier<BoundRelation> left, boolean isOuter) {
+        BoundRelation.Query bound = relations.open(query, scope);
+        Scalar rows = scope.field(
+                new BoundField.Rows(bound.relation()), SqlType.LIST, new Expression.NullLiteral(query.position()));
+        scope.add(new FromSource.OfColumns(
+                name,
+                bound.columns(),
+                IntStream.range(0, bound.columns().size()).boxed().toList(),
+                bound.star()));
+        List<Scalar> columns = IntStream.range(0, bound.relation().width())
+                .mapToObj(i -> ScalarFunctions.STEP.of(
+                        BoundRelation.Unnested.ELEMENT, new Scalar.Constant(AttributeValue.of(String.valueOf(i)))))
+                .map(column -> isOuter ? nullWithoutRow(column) : column)
+                .toList();
+        return () -> new BoundRelation.Unnested(left.get(), rows, isOuter, columns);
+    }
+
+    private static Scalar nullWithoutRow(Scalar column) {
+        return ScalarFunctions.CASE.of(
+                ScalarFunctions.IS_NULL.of(BoundRelation.Unnested.ELEMENT),
+                new Scalar.Constant(AttributeValue.nullValue()),
+                column);
+    }
+
+    private Supplier<BoundRelation> path(Unnested unnested, Supplier<BoundRelation> left, boolean isOuter) {
+        Scalar collection = scope.resolve(unnested.path());
+        Identifier name = unnested.alias().orElse(new Identifier(lastName(unnested), false, unnested.position()));
+        scope.add(new FromSource.OfColumns(
+                name,
+                List.of(
+                        column(name.text(), SqlType.ANY),
+                        column(unnested.at().map(Identifier::text).orElse(""), SqlType.ANY)),
+                unnested.at().isPresent() ? List.of(0, 1) : List.of(0),
+                null));
+        return () -> new BoundRelation.Unnested(
+                left.get(), collection, isOuter, List.of(BoundRelation.Unnested.ELEMENT, BoundRelation.Unnested.PLACE));
+    }
+
+    private static String lastName(Unnested unnested) {
+        return unnested.path().steps().stream()
+                .filter(Expression.NameStep.class::isInstance)
+                .map(step -> ((Expression.NameStep) step).name())
+                .reduce(unnested.path().root(), (before, last) -> last)
+                .text();
+    }
+
+    private static ColumnDescription column(String label, SqlType type) {
+        return new ColumnDescription(label, type, null, null);
+    }
+
+    private static Identifier name(TableFunction function) {
+        return function.alias()
+                .orElse(new Identifier(
+                        function.call().name().text().toLowerCase(Locale.ROOT), false, function.position()));
+    }
+
+    Supplier<BoundRelation> function(TableFunction function, Supplier<BoundRelation> left, boolean isOuter) {
+        ElementSource source = elements(function.call());
+        List<ColumnDescription> columns =
+                new ArrayList<>(List.of(column(name(function).text(), source.type())));
+        List<Scalar> outputs = new ArrayList<>(List.of(BoundRelation.Unnested.ELEMENT));
+        if (function.ordinality()) {
+            columns.add(column("ordinality", SqlType.BIGINT));
+            outputs.add(ScalarFunctions.PLUS.of(BoundRelation.Unnested.PLACE, ONE));
+        }
+        scope.add(new FromSource.OfColumns(
+                name(function),
+                BoundRelation.renamed(columns, function.columns()),
+                function.ordinality() ? List.of(0, 1) : List.of(0),
+                null));
+        return () -> new BoundRelation.Unnested(left.get(), source.collection(), isOuter, outputs);
+    }
+
+    /** A function that makes rows among the items of a SELECT stands for a hidden last table of its FROM. */
+    Supplier<BoundRelation> ofItems(List<Query.SelectItem> items, Supplier<BoundRelation> from) {
+        List<FunctionCall> calls = new ArrayList<>();
+        items.stream()
+                .filter(Query.Output.class::isInstance)
+                .forEach(item -> collect(((Query.Output) item).expression(), calls));
+        if (calls.isEmpty()) {
+            return from;
+        } else if (calls.size() > 1) {
+            throw BindingRefusals.invalid(
+                    "only one function among the items of a SELECT can make rows; write the others in FROM",
+                    calls.get(1).position());
+        }
+        ElementSource source = elements(calls.get(0));
+        FromSource hidden = new FromSource.OfColumns(
+                unnamed(calls.get(0).position()), List.of(column("", source.type())), List.of(), null);
+        scope.add(hidden);
+        scope.makesRows(calls.get(0), hidden);
+        return () -> new BoundRelation.Unnested(
+                from.get(), source.collection(), false, List.of(BoundRelation.Unnested.ELEMENT));
+    }
+
+    private static void collect(Expression expression, List<FunctionCall> calls) {
+        if (expression instanceof FunctionCall call
+                && GeneratedSeries.makesRows(call.name().text())) {
+            calls.add(call);
+        }
+        Operands.of(expression).forEach(operand -> collect(operand, calls));
+    }
+
+    private ElementSource elements(FunctionCall call) {
+        List<Expression> written = call.arguments();
+        if (!call.name().text().equalsIgnoreCase(GeneratedSeries.NAME)) {
+            if (written.size() != 1) {
+                throw BindingRefusals.invalid("UNNEST takes one list, set or map", call.position());
+            }
+            Scalar collection = expressions.bind(written.get(0));
+            binding.parameters().expect(written.get(0), SqlType.LIST, null);
+            return new ElementSource(collection, SqlType.ANY);
+        } else if (written.size() < 2 || written.size() > 3) {
+            throw BindingRefusals.invalid(
+                    "wrong number of arguments: write " + GeneratedSeries.NAME + "(start, stop [, step])",
+                    call.position());
+        }
+        List<Scalar> operands = new ArrayList<>(expressions.bindAll(written));
+        ScalarTypes types = new ScalarTypes(scope);
+        if (operands.stream()
+                        .map(types::of)
+                        .anyMatch(type -> type == SqlType.DATE || type == SqlType.TIMESTAMP || type == SqlType.INTERVAL)
+                || written.get(written.size() - 1) instanceof Expression.StringLiteral) {
+            if (written.size() == 2) {
+                throw BindingRefusals.invalid(
+                        "a series of dates needs a step, such as INTERVAL '1 day'", call.position());
+            }
+            written.subList(0, 2).forEach(end -> binding.parameters().expect(end, SqlType.TIMESTAMP, null));
+            return new ElementSource(new Scalar.Call(GeneratedSeries.TIMESTAMPS, operands), SqlType.TIMESTAMP);
+        }
+        written.forEach(number -> binding.parameters().expect(number, SqlType.NUMBER, null));
+        if (operands.size() == 2) {
+            operands.add(ONE);
+        }
+        boolean isWhole = Stream.of(operands.get(0), operands.get(2))
+                .allMatch(operand -> operand instanceof Scalar.Constant constant
+                        ? constant.value() instanceof AttributeValue.NumberValue number
+                                && number.value().scale() <= 0
+                        : types.of(operand) == SqlType.INTEGER || types.of(operand) == SqlType.BIGINT);
+        return new ElementSource(
+                new Scalar.Call(GeneratedSeries.NUMBERS, operands), isWhole ? SqlType.BIGINT : SqlType.NUMBER);
+    }
+}

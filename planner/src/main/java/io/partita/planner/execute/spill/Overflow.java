@@ -1,0 +1,85 @@
+package io.partita.planner.execute.spill;
+
+import io.partita.engine.api.item.Item;
+import io.partita.planner.execute.operator.tuples.ChainedTuples;
+import io.partita.planner.execute.read.ItemCursor;
+import io.partita.planner.model.session.Execution;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rows for which a hash table has no room, divided by the hashes of their keys. Each part is worked on by itself
+ * later, and may overflow again. For one thread; must be closed.
+ */
+public final class Overflow implements AutoCloseable {
+    private static final int BITS = 5;
+    public static final int PARTS = 1 << BITS;
+
+    private final Execution execution;
+    private final int level;
+    private @Nullable RowFile @Nullable [] parts;
+    private @Nullable SpillFile file;
+
+    /** @param level how often the rows were divided before; each level divides them differently */
+    public Overflow(Execution execution, int level) {
+        this.execution = execution;
+        this.level = level;
+    }
+
+    public int level() {
+        return level;
+    }
+
+    /** Whether a row was added. */
+    public boolean isUsed() {
+        return parts != null;
+    }
+
+    /** The part of a key. */
+    public int part(Object key) {
+        long mixed = (key.hashCode() + level * 0x9E3779B97F4A7C15L) * 0xBF58476D1CE4E5B9L;
+        return (int) (((mixed ^ (mixed >>> 31)) * 0x94D049BB133111EBL) >>> (Long.SIZE - BITS));
+    }
+
+    public boolean has(int part) {
+        return parts != null && parts[part] != null;
+    }
+
+    public void add(Object key, Item row) {
+        if (parts == null) {
+            parts = new RowFile[PARTS];
+            file = new SpillFile(execution);
+        }
+        int part = part(key);
+        if (parts[part] == null) {
+            parts[part] = new RowFile(file);
+        }
+        parts[part].add(row);
+    }
+
+    /** Ends the adding, and frees its buffers. */
+    public void flush() {
+        IntStream.range(0, PARTS).filter(this::has).forEach(part -> parts[part].flush());
+    }
+
+    /** The rows of a part in the order in which they came. Only once. */
+    public ItemCursor drain(int part) {
+        return has(part) ? parts[part].drain() : ItemCursor.EMPTY;
+    }
+
+    /** What an operator makes of one part after the other. */
+    public ItemCursor eachPart(IntFunction<ItemCursor> operator) {
+        flush();
+        return new ChainedTuples(IntStream.range(0, PARTS)
+                .filter(this::has)
+                .<Supplier<ItemCursor>>mapToObj(part -> () -> operator.apply(part))
+                .toList());
+    }
+
+    @Override
+    public void close() {
+        IntStream.range(0, PARTS).filter(this::has).forEach(part -> parts[part].close());
+    }
+}

@@ -1,0 +1,53 @@
+package io.partita.planner.execute.spill;
+
+import io.partita.engine.api.item.Item;
+import io.partita.planner.execute.memory.HeapSize;
+import io.partita.planner.execute.read.MemoryBound;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A growing list of rows: the first in memory, the others in a temporary file. For one thread; must be closed. */
+public final class RowSpool implements AutoCloseable {
+    private final MemoryBound memory;
+    private final List<Item> held = new ArrayList<>();
+    private @Nullable RowFile rest;
+
+    public RowSpool(MemoryBound memory) {
+        this.memory = memory;
+    }
+
+    public void add(Item row) {
+        if (rest == null && memory.isFull()) {
+            rest = new RowFile(new SpillFile(memory.execution()));
+        }
+        if (rest == null) {
+            memory.add(HeapSize.of(row));
+            held.add(row);
+        } else {
+            rest.add(row);
+        }
+    }
+
+    public long size() {
+        return held.size() + (rest == null ? 0 : rest.size());
+    }
+
+    public Item get(long row) {
+        return row < held.size()
+                ? held.get((int) row)
+                : Objects.requireNonNull(rest).get(row - held.size());
+    }
+
+    /** Forgets all rows. It can be filled again. */
+    @Override
+    public void close() {
+        held.clear();
+        memory.release();
+        if (rest != null) {
+            rest.close();
+            rest = null;
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package io.partita.planner.model.function;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunction;
+import io.partita.planner.model.type.SqlType;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A new value for each row: a UUID of version 4, or a number from 0 to below 1. */
+public record RandomValue(boolean isNumber, Supplier<UUID> source) implements ScalarFunction {
+    /** The names in PostgreSQL, H2 and MySQL. */
+    private static final Set<String> OF_UUIDS = Set.of("GEN_RANDOM_UUID", "UUID_GENERATE_V4", "RANDOM_UUID", "UUID");
+
+    private static final Set<String> OF_NUMBERS = Set.of("RANDOM", "RAND");
+    private static final int DIGITS = 15;
+    private static final long BOUND = 1_000_000_000_000_000L;
+
+    /** The function of a name in capitals, or null. */
+    public static @Nullable RandomValue find(String name, Supplier<UUID> source) {
+        return OF_NUMBERS.contains(name) || OF_UUIDS.contains(name)
+                ? new RandomValue(OF_NUMBERS.contains(name), source)
+                : null;
+    }
+
+    /** Whether a name in any case is that of the random number. */
+    public static boolean isOfNumbers(String name) {
+        return OF_NUMBERS.contains(name.toUpperCase(Locale.ROOT));
+    }
+
+    /** Whether a scalar has such a value in it, so that it must not be evaluated twice for one row. */
+    public static boolean isIn(Scalar scalar) {
+        return scalar instanceof Scalar.Call call
+                && (call.function() instanceof RandomValue
+                        || call.operands().stream().anyMatch(RandomValue::isIn));
+    }
+
+    @Override
+    public String symbol() {
+        return isNumber ? "RANDOM" : "GEN_RANDOM_UUID";
+    }
+
+    @Override
+    public String toString() {
+        return symbol();
+    }
+
+    @Override
+    public boolean isDeterministic() {
+        return false;
+    }
+
+    @Override
+    public SqlType resultType() {
+        return isNumber ? SqlType.NUMBER : SqlType.STRING;
+    }
+
+    @Override
+    public AttributeValue evaluate(List<Scalar> operands, Item item, Arguments arguments) {
+        UUID drawn = source.get();
+        return isNumber
+                ? AttributeValue.of(BigDecimal.valueOf(Math.floorMod(drawn.getLeastSignificantBits(), BOUND), DIGITS))
+                : AttributeValue.of(drawn.toString());
+    }
+}

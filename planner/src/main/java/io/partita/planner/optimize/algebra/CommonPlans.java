@@ -1,0 +1,120 @@
+package io.partita.planner.optimize.algebra;
+
+import io.partita.planner.bind.bound.BoundRelation;
+import io.partita.planner.bind.bound.CommonIdentity;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.SubqueryFunction;
+import io.partita.planner.model.plan.RowNode;
+import io.partita.planner.optimize.algebra.conversion.RelationConversion.Converted;
+import io.partita.planner.optimize.algebra.node.PlannedRel;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.calcite.rel.RelNode;
+
+/**
+ * The common tables of one plan. Each is either planned within the query that uses it, where that query's conditions
+ * reach its tables, or computed once for all its uses.
+ */
+final class CommonPlans {
+    /** The rows that a step of a recursion is assumed to find, and the number of its steps. */
+    private static final double STEP_ROWS = 10;
+
+    private final RelationPlanner planner;
+    private final Set<CommonIdentity> chosen;
+    private final Map<CommonIdentity, SharedTable> shared = new HashMap<>();
+    private final Map<CommonIdentity, RowNode.CommonUse> latest = new HashMap<>();
+    private final Map<CommonIdentity, Integer> uses = new LinkedHashMap<>();
+    private final Set<CommonIdentity> random = new HashSet<>();
+    private int randomValues;
+    private int latestUses;
+
+    private record SharedTable(RowNode.CommonUse node, double rows) {}
+
+    /** @param chosen the tables to compute once, beside those that have to be */
+    CommonPlans(RelationPlanner planner, Set<CommonIdentity> chosen) {
+        this.planner = planner;
+        this.chosen = chosen;
+    }
+
+    RelNode use(BoundRelation.CommonUse common) {
+        CommonIdentity table = common.table();
+        if (!chosen.contains(table)
+                && !Boolean.TRUE.equals(table.materialized())
+                && !(common.query() instanceof BoundRelation.Recursive)) {
+            int randomBefore = randomValues;
+            int latestBefore = latestUses;
+            RelNode rows = new RelationTree(planner).build(common.query(), null);
+            if (randomValues > randomBefore) {
+                random.add(table);
+            }
+            if (latestUses == latestBefore) {
+                uses.merge(table, 1, Integer::sum);
+            }
+            return rows;
+        }
+        SharedTable planned = shared.get(table);
+        if (planned == null) {
+            planned = plan(common);
+            shared.put(table, planned);
+        }
+        return new PlannedRel(planner.relations(), planned.node(), common.width(), planned.rows());
+    }
+
+    RelNode use(BoundRelation.Latest rows) {
+        latestUses++;
+        return new PlannedRel(planner.relations(), latest.get(rows.table()), rows.width(), STEP_ROWS);
+    }
+
+    private SharedTable plan(BoundRelation.CommonUse common) {
+        int latestBefore = latestUses;
+        RowNode.CommonUse node =
+                new RowNode.CommonUse(planner.nextNumber(), common.table().name(), common.columns());
+        Converted rows = common.query() instanceof BoundRelation.Recursive recursive
+                ? recursion(recursive)
+                : planner.convert(common.query(), null, false);
+        if (latestUses > latestBefore) {
+            throw new QueryException(
+                    QueryErrorCode.INVALID_STATEMENT,
+                    "\"" + node.name() + "\" is computed once, so it cannot read the recursive common table around it");
+        }
+        planner.add(
+                new RowNode.Subquery(node.number(), SubqueryFunction.Form.TABLE, List.of(), rows.node()), rows.units());
+        return new SharedTable(node, rows.rows());
+    }
+
+    private Converted recursion(BoundRelation.Recursive recursive) {
+        RowNode.CommonUse node = new RowNode.CommonUse(
+                planner.nextNumber(),
+                recursive.latest().table().name(),
+                recursive.latest().columns());
+        latest.put(recursive.latest().table(), node);
+        Converted seed = planner.convert(recursive.seed(), null, false);
+        Converted step = planner.convert(recursive.step(), null, true);
+        latestUses--;
+        return new Converted(
+                new RowNode.Recursion(node, recursive.all(), seed.node(), step.node()),
+                seed.rows() + STEP_ROWS * step.rows(),
+                seed.units() + step.units());
+    }
+
+    void noteRandomValue() {
+        randomValues++;
+    }
+
+    /** The tables that were planned several times, and may be computed once instead. */
+    List<CommonIdentity> repeated() {
+        return uses.keySet().stream()
+                .filter(table -> uses.get(table) > 1 && table.materialized() == null)
+                .toList();
+    }
+
+    /** Whether two uses of a table would differ unless it is computed once. */
+    boolean isRandom(CommonIdentity table) {
+        return random.contains(table);
+    }
+}
