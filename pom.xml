@@ -96,6 +96,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <spring.version>7.1.0</spring.version>
     <sqlite.version>3.50.3.0</sqlite.version>
+    <duckdb.version>1.4.4.0</duckdb.version>
     <tpch.version>1.2</tpch.version>
 
     <!-- Tools. The adapters are compiled against the versions of this Spring Boot. -->
@@ -526,6 +527,11 @@
         <groupId>org.xerial</groupId>
         <artifactId>sqlite-jdbc</artifactId>
         <version>${sqlite.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.duckdb</groupId>
+        <artifactId>duckdb_jdbc</artifactId>
+        <version>${duckdb.version}</version>
       </dependency>
       <dependency>
         <groupId>io.trino.tpch</groupId>

@@ -143,5 +143,16 @@
         </plugins>
       </build>
     </profile>
+    <profile>
+      <!-- Its jar has 80 MB, so it is not in every build. -->
+      <id>duckdb</id>
+      <dependencies>
+        <dependency>
+          <groupId>org.duckdb</groupId>
+          <artifactId>duckdb_jdbc</artifactId>
+          <scope>runtime</scope>
+        </dependency>
+      </dependencies>
+    </profile>
   </profiles>
 </project>

@@ -64,6 +64,12 @@ public final class Benchmarks {
         if (settings.wants("wide")) {
             new WideRows(settings, report).run();
         }
+        if (settings.wants("reports")) {
+            new ReportQueries(report, directory).run();
+        }
+        if (settings.wants("spill")) {
+            new SpilledQueries(report).run();
+        }
         if (settings.wants("access")) {
             new RequestAccess(settings, report).run();
         }

@@ -11,15 +11,21 @@ import java.util.List;
 final class QueryComparison {
     private static final double MILLISECOND = 1e6;
 
+    /** A database is warm when a round is no faster than this share of the best before it. */
+    private static final double SETTLED = 0.95;
+
+    private static final long ROUND_NANOS = 300_000_000L;
+    private static final int MOST_ROUNDS = 20;
+
     private final Report report;
     private final Connection ours;
     private final Connection theirs;
+    private final String peer;
     private final int runs;
 
-    /**
-     * @param runs of which the median is reported; as many come before, to warm up
-     */
-    QueryComparison(Report report, Connection ours, Connection theirs, int runs) {
+    /** @param runs of which the median is reported, after the times of both databases have settled */
+    QueryComparison(Report report, Connection ours, Connection theirs, int runs) throws SQLException {
+        this.peer = theirs.getMetaData().getDatabaseProductName();
         this.report = report;
         this.ours = ours;
         this.theirs = theirs;
@@ -28,7 +34,7 @@ final class QueryComparison {
 
     void heading(String title) {
         report.heading(title);
-        report.line("  %-34s %12s %12s %12s %8s", "", "rows", "Partita ms", "H2 ms", "H2 / P.");
+        report.line("  %-34s %12s %12s %12s %8s", "", "rows", "Partita ms", peer + " ms", "ratio");
     }
 
     void compare(String name, String text) throws SQLException {
@@ -40,23 +46,45 @@ final class QueryComparison {
         List<Double> our = new ArrayList<>();
         List<Double> their = new ArrayList<>();
         long rows = 0;
-        for (int run = -runs; run < runs; run++) {
+        warmUp(ours, ourText);
+        warmUp(theirs, theirText);
+        for (int run = 0; run < runs; run++) {
             long start = System.nanoTime();
             rows = read(ours, ourText);
             long between = System.nanoTime();
             long expected = read(theirs, theirText);
             long end = System.nanoTime();
             if (rows != expected) {
-                throw new IllegalStateException(name + ": " + rows + " rows, and H2 has " + expected);
+                throw new IllegalStateException(name + ": " + rows + " rows, and " + peer + " has " + expected);
             }
-            if (run >= 0) {
-                our.add((between - start) / MILLISECOND);
-                their.add((end - between) / MILLISECOND);
-            }
+            our.add((between - start) / MILLISECOND);
+            their.add((end - between) / MILLISECOND);
         }
         double median = Series.median(our);
         double other = Series.median(their);
         report.line("  %-34s %,12d %12.2f %12.2f %8.2f", name, rows, median, other, other / median);
+    }
+
+    /** Repeats a query until two rounds in a row have not become faster. */
+    private static void warmUp(Connection connection, String text) throws SQLException {
+        double best = Double.MAX_VALUE;
+        for (int round = 0, settled = 0; settled < 2 && round < MOST_ROUNDS; round++) {
+            long start = System.nanoTime();
+            int count = 0;
+            for (; System.nanoTime() - start < ROUND_NANOS; count++) {
+                read(connection, text);
+            }
+            double each = (double) (System.nanoTime() - start) / count;
+            settled = each > SETTLED * best ? settled + 1 : 0;
+            best = Math.min(best, each);
+        }
+    }
+
+    /** Gives the planner of another database its statistics, which Partita samples by itself. */
+    static void analyze(Connection peer) throws SQLException {
+        try (Statement statement = peer.createStatement()) {
+            statement.execute("ANALYZE");
+        }
     }
 
     /** Reads all cells of all rows. */
