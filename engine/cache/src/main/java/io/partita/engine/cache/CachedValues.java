@@ -1,11 +1,11 @@
 package io.partita.engine.cache;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.Page;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
-import io.partita.engine.storage.item.ItemEncoding;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.partita.faults.world;
 
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.item.Item;
-import io.partita.engine.storage.item.ItemEncoding;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;

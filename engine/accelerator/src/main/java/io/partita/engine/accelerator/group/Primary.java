@@ -1,12 +1,12 @@
 package io.partita.engine.accelerator.group;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.cache.Cache;
 import io.partita.engine.cache.CacheListener;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,12 +1,12 @@
 package io.partita.engine.accelerator.group;
 
+import io.partita.engine.api.encoding.ByteReader;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.cache.CacheListener;
 import io.partita.engine.messaging.Messenger;
-import io.partita.engine.storage.item.ByteReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,9 @@
 package io.partita.engine.accelerator.group;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
+import io.partita.engine.api.encoding.ItemEncoding;
+import io.partita.engine.api.encoding.ValueEncoding;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
@@ -15,10 +19,6 @@ import io.partita.engine.consensus.encoding.ResultEncoding;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.command.encoding.ConditionEncoding;
 import io.partita.engine.partitions.command.encoding.UpdateEncoding;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
-import io.partita.engine.storage.item.ItemEncoding;
-import io.partita.engine.storage.item.ValueEncoding;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

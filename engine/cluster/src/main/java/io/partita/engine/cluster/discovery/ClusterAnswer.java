@@ -1,11 +1,11 @@
 package io.partita.engine.cluster.discovery;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.consensus.encoding.AnswerEncoding;
 import io.partita.engine.consensus.encoding.ResultEncoding;
 import io.partita.engine.partitions.command.Result;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
 
 /**
  * What a process answers to a request about the cluster: a version (1 byte, 0x01), whether it refuses (1 byte, 0 or 1), and what

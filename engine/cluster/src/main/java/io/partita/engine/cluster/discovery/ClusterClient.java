@@ -1,12 +1,12 @@
 package io.partita.engine.cluster.discovery;
 
 import io.partita.engine.api.Pending;
+import io.partita.engine.api.encoding.ByteReader;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.messaging.Messenger;
 import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.metadata.ReplicaDamage;
-import io.partita.engine.storage.item.ByteReader;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

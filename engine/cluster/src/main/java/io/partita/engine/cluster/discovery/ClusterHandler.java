@@ -1,6 +1,7 @@
 package io.partita.engine.cluster.discovery;
 
 import io.partita.engine.api.Pending;
+import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.cluster.discovery.ClusterRequest.Applied;
@@ -12,7 +13,6 @@ import io.partita.engine.cluster.discovery.ClusterRequest.SupportedLevel;
 import io.partita.engine.consensus.encoding.AnswerEncoding;
 import io.partita.engine.messaging.MessageHandler;
 import io.partita.engine.partitions.metadata.FeatureLevel;
-import io.partita.engine.storage.item.ByteWriter;
 import java.util.Set;
 
 /** Answers requests about the cluster. What goes wrong is said in the answer. */

@@ -1,12 +1,12 @@
 package io.partita.engine.cluster.discovery;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.CatalogEncoding;
 import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.metadata.ClusterStateEncoding;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
-import io.partita.engine.storage.item.ItemEncoding;
 
 /** What a process knows of the cluster: its state and its catalog, each of some moment. */
 public record ClusterKnowledge(ClusterState state, Catalog catalog) {

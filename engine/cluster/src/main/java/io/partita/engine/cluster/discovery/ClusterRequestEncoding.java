@@ -1,5 +1,7 @@
 package io.partita.engine.cluster.discovery;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.cluster.discovery.ClusterRequest.Applied;
 import io.partita.engine.cluster.discovery.ClusterRequest.ChangeMembers;
@@ -8,8 +10,6 @@ import io.partita.engine.cluster.discovery.ClusterRequest.Replicas;
 import io.partita.engine.cluster.discovery.ClusterRequest.Report;
 import io.partita.engine.cluster.discovery.ClusterRequest.SupportedLevel;
 import io.partita.engine.partitions.metadata.ReplicaDamage;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.partita.engine.cluster.replicaset;
 
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
 import java.util.OptionalLong;
 
 /** A count as bytes: nothing at all if it is not known. */

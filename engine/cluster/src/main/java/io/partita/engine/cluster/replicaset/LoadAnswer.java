@@ -1,10 +1,10 @@
 package io.partita.engine.cluster.replicaset;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.api.table.TableDescription.Size;
 import io.partita.engine.partitions.replicaset.PartitionLoad;
 import io.partita.engine.partitions.replicaset.PartitionLoad.Demand;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
 /**

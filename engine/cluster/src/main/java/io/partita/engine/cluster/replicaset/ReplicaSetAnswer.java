@@ -1,12 +1,12 @@
 package io.partita.engine.cluster.replicaset;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.consensus.encoding.AnswerEncoding;
 import io.partita.engine.consensus.encoding.ResultEncoding;
 import io.partita.engine.partitions.command.Result;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
 /**

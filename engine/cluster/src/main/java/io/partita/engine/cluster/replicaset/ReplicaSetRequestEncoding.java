@@ -1,5 +1,7 @@
 package io.partita.engine.cluster.replicaset;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.cluster.replicaset.ReplicaSetRequest.AwaitIndexes;
 import io.partita.engine.cluster.replicaset.ReplicaSetRequest.CatchUpIndexes;
 import io.partita.engine.cluster.replicaset.ReplicaSetRequest.Count;
@@ -15,8 +17,6 @@ import io.partita.engine.consensus.encoding.ReadEncoding;
 import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.partition.shards.ShardRead;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
 import java.util.List;
 
 /**

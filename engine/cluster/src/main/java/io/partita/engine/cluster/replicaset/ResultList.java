@@ -1,10 +1,10 @@
 package io.partita.engine.cluster.replicaset;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.consensus.encoding.AnswerEncoding;
 import io.partita.engine.consensus.encoding.ResultEncoding;
 import io.partita.engine.partitions.command.Result;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
 import java.util.List;
 
 /**

@@ -1,8 +1,8 @@
 package io.partita.engine.cluster.replicaset;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.api.table.TableDescription.Size;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
 import java.util.HashMap;
 import java.util.Map;
 

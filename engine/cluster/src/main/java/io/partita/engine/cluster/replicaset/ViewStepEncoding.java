@@ -1,9 +1,9 @@
 package io.partita.engine.cluster.replicaset;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.replicaset.ViewStep;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
 import java.time.Duration;
 
 /** Steps of views as bytes: the id, the kind, and the other parts in the order of their declaration. Durations are milliseconds. */

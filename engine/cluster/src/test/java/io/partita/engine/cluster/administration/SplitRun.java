@@ -3,6 +3,7 @@ package io.partita.engine.cluster.administration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.engine.api.contract.Samples;
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
@@ -29,7 +30,6 @@ import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.storage.OrderedStore;
-import io.partita.engine.storage.item.ItemEncoding;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,5 +1,8 @@
 package io.partita.engine.consensus.encoding;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.partitions.catalog.DefinitionEncoding;
 import io.partita.engine.partitions.catalog.Placement;
 import io.partita.engine.partitions.catalog.TableEncoding;
@@ -24,9 +27,6 @@ import io.partita.engine.partitions.command.CatalogCommand.SplitPartition;
 import io.partita.engine.partitions.command.CatalogCommand.SwitchTimeToLive;
 import io.partita.engine.partitions.command.CatalogCommand.TruncateTable;
 import io.partita.engine.partitions.command.encoding.Envelope;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
-import io.partita.engine.storage.item.ItemEncoding;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

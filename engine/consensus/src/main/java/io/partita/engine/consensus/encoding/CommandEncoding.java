@@ -1,5 +1,7 @@
 package io.partita.engine.consensus.encoding;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.IndexCommand;
@@ -12,8 +14,6 @@ import io.partita.engine.partitions.command.TransactionCommand;
 import io.partita.engine.partitions.command.UpkeepCommand;
 import io.partita.engine.partitions.command.encoding.Envelope;
 import io.partita.engine.partitions.command.encoding.ItemCommandEncoding;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
 
 /**
  * Commands as bytes, one entry of a log each; {@link Envelope} says what is around them. Items and index entries stay

@@ -1,5 +1,7 @@
 package io.partita.engine.consensus.encoding;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.partitions.command.IndexCommand;
 import io.partita.engine.partitions.command.IndexCommand.ApplyChanges;
 import io.partita.engine.partitions.command.IndexCommand.BeginChanges;
@@ -13,8 +15,6 @@ import io.partita.engine.partitions.command.IndexCommand.SkipChanges;
 import io.partita.engine.partitions.command.IndexCommand.TrimChanges;
 import io.partita.engine.partitions.command.encoding.Envelope;
 import io.partita.engine.partitions.keyspace.HashRange;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
 

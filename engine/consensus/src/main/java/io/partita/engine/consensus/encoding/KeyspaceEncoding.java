@@ -1,13 +1,13 @@
 package io.partita.engine.consensus.encoding;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.validation.TableValidation;
 import io.partita.engine.partitions.command.encoding.TypeCodes;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.keyspace.Space;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package io.partita.engine.consensus.encoding;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.partitions.command.MeasureRows;
 import io.partita.engine.partitions.command.Result.Measured;
 import io.partita.engine.partitions.command.encoding.Envelope;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
 
 /** What replicas are compared by: the parts in the order of their declaration. */
 final class MeasureEncoding {

@@ -1,5 +1,8 @@
 package io.partita.engine.consensus.encoding;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.partitions.command.MetadataCommand;
 import io.partita.engine.partitions.command.MetadataCommand.AddTask;
@@ -19,9 +22,6 @@ import io.partita.engine.partitions.metadata.ClusterStateEncoding;
 import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
 import io.partita.engine.partitions.metadata.TokenHomes;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
-import io.partita.engine.storage.item.ItemEncoding;
 import java.util.ArrayList;
 import java.util.List;
 

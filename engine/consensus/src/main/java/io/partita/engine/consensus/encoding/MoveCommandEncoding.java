@@ -1,5 +1,7 @@
 package io.partita.engine.consensus.encoding;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.partitions.command.MoveCommand;
 import io.partita.engine.partitions.command.MoveCommand.Arrival;
 import io.partita.engine.partitions.command.MoveCommand.BeginMove;
@@ -10,8 +12,6 @@ import io.partita.engine.partitions.command.MoveCommand.Entry;
 import io.partita.engine.partitions.command.MoveCommand.MoveEntries;
 import io.partita.engine.partitions.command.MoveCommand.Progress;
 import io.partita.engine.partitions.command.encoding.Envelope;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,5 +1,7 @@
 package io.partita.engine.consensus.encoding;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.expression.Projection;
@@ -10,8 +12,6 @@ import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.pages.PageRequest.Bounds;
 import io.partita.engine.partitions.partition.pages.PageRequest.Evaluation;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
 import java.util.List;
 
 /**

@@ -1,11 +1,11 @@
 package io.partita.engine.consensus.encoding;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.partitions.command.encoding.Envelope;
 import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.pages.PartialPage;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

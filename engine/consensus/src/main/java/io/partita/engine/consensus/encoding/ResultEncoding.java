@@ -1,5 +1,7 @@
 package io.partita.engine.consensus.encoding;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.partitions.command.Result;
@@ -16,8 +18,6 @@ import io.partita.engine.partitions.command.Result.Written;
 import io.partita.engine.partitions.command.Result.WrittenTogether;
 import io.partita.engine.partitions.command.ShareState;
 import io.partita.engine.partitions.command.encoding.Envelope;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,7 @@
 package io.partita.engine.consensus.encoding;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.partitions.command.RepeatableRequest;
 import io.partita.engine.partitions.command.TransactionCommand;
 import io.partita.engine.partitions.command.TransactionCommand.AskShare;
@@ -13,8 +15,6 @@ import io.partita.engine.partitions.command.TransactionCommand.SharePlan;
 import io.partita.engine.partitions.command.TransactionId;
 import io.partita.engine.partitions.command.encoding.Envelope;
 import io.partita.engine.partitions.keyspace.KeyRanges;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
 import java.util.List;
 
 /** The steps of transactions from feature level 3 on: their parts in the order of their declaration. A step within another is a whole command. */

@@ -1,5 +1,7 @@
 package io.partita.engine.consensus.encoding;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.command.RepeatableRequest;
@@ -19,8 +21,6 @@ import io.partita.engine.partitions.command.TransactionCommand.WriteClaimed;
 import io.partita.engine.partitions.command.TransactionCommand.WriteTogether;
 import io.partita.engine.partitions.command.TransactionId;
 import io.partita.engine.partitions.command.encoding.Envelope;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
 

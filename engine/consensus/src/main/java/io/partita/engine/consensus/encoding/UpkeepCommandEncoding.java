@@ -1,5 +1,7 @@
 package io.partita.engine.consensus.encoding;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.partitions.command.UpkeepCommand;
 import io.partita.engine.partitions.command.UpkeepCommand.ExpireItems;
 import io.partita.engine.partitions.command.UpkeepCommand.RemoveShard;
@@ -7,8 +9,6 @@ import io.partita.engine.partitions.command.UpkeepCommand.TrimShard;
 import io.partita.engine.partitions.command.encoding.Envelope;
 import io.partita.engine.partitions.keyspace.Journal;
 import io.partita.engine.partitions.keyspace.ShardKeys;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
 
 /** Removals of what has become too old: their parts in the order of their declaration. */
 final class UpkeepCommandEncoding {

@@ -2,6 +2,7 @@ package io.partita.engine.consensus.encoding;
 
 import com.sun.management.ThreadMXBean;
 import io.partita.engine.api.contract.Samples;
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.expression.Update;
@@ -15,7 +16,6 @@ import io.partita.engine.partitions.command.ItemCommand.UpdateItem;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.partition.pages.PartialPage;
-import io.partita.engine.storage.item.ItemEncoding;
 import java.lang.management.ManagementFactory;
 import java.math.BigDecimal;
 import java.util.Collections;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.partita.engine.api.contract.Samples;
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Condition;
@@ -25,7 +26,6 @@ import io.partita.engine.partitions.command.ItemCommand.UpdateItem;
 import io.partita.engine.partitions.command.encoding.ExpressionDepth;
 import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.metadata.Work;
-import io.partita.engine.storage.item.ItemEncoding;
 import io.partita.tck.fixtures.Seeds;
 import java.util.HashSet;
 import java.util.HexFormat;

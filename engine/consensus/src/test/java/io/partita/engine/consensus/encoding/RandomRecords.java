@@ -1,5 +1,6 @@
 package io.partita.engine.consensus.encoding;
 
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
@@ -17,7 +18,6 @@ import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.keyspace.Space;
 import io.partita.engine.partitions.metadata.NodeRegistration;
-import io.partita.engine.storage.item.ItemEncoding;
 import io.partita.tck.fixtures.RandomItems;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.partita.engine.api.contract.Samples;
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Condition;
@@ -15,7 +16,6 @@ import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.pages.PartialPage;
-import io.partita.engine.storage.item.ItemEncoding;
 import io.partita.tck.fixtures.Seeds;
 import java.util.ArrayList;
 import java.util.HexFormat;

@@ -2,13 +2,13 @@ package io.partita.engine.partitions.archive;
 
 import io.partita.engine.api.backup.SourceTable;
 import io.partita.engine.api.document.StoredMap;
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.partitions.catalog.DefinitionEncoding;
-import io.partita.engine.storage.item.ItemEncoding;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.partita.engine.partitions.archive;
 
 import io.partita.engine.api.backup.Archive;
 import io.partita.engine.api.backup.SourceTable;
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.partitions.keyspace.Keyspace;
-import io.partita.engine.storage.item.ItemEncoding;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;

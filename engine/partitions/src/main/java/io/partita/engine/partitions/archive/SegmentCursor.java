@@ -1,6 +1,6 @@
 package io.partita.engine.partitions.archive;
 
-import io.partita.engine.storage.item.ByteReader;
+import io.partita.engine.api.encoding.ByteReader;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the records of a segment, one file at a time. */

@@ -1,7 +1,7 @@
 package io.partita.engine.partitions.archive;
 
 import io.partita.engine.api.backup.SourceTable;
-import io.partita.engine.storage.item.ByteWriter;
+import io.partita.engine.api.encoding.ByteWriter;
 
 /**
  * Writes the data files of a segment. A record is an item's key, its commit time, and the item, which has no bytes if it was deleted. The records of a

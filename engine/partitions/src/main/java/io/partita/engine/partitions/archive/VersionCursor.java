@@ -1,7 +1,7 @@
 package io.partita.engine.partitions.archive;
 
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.item.Item;
-import io.partita.engine.storage.item.ItemEncoding;
 import org.jspecify.annotations.Nullable;
 
 /** Walks over versions of items. It starts before the first. For one thread. */

@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.backup;
 
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
@@ -13,7 +14,6 @@ import io.partita.engine.partitions.archive.VersionCursor;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.keyspace.Journal;
 import io.partita.engine.partitions.routing.Cut;
-import io.partita.engine.storage.item.ItemEncoding;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Objects;

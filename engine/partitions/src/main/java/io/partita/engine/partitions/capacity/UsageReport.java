@@ -1,9 +1,9 @@
 package io.partita.engine.partitions.capacity;
 
 import io.partita.engine.api.capacity.Direction;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
-import io.partita.engine.storage.item.ValueEncoding;
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
+import io.partita.engine.api.encoding.ValueEncoding;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

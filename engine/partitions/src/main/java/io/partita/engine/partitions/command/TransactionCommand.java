@@ -1,8 +1,8 @@
 package io.partita.engine.partitions.command;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.partitions.keyspace.KeyRanges;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

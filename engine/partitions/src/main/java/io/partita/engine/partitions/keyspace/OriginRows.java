@@ -1,6 +1,7 @@
 package io.partita.engine.partitions.keyspace;
 
 import io.partita.engine.api.document.StoredMap;
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Operand;
 import io.partita.engine.api.expression.Path;
@@ -8,7 +9,6 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
-import io.partita.engine.storage.item.ItemEncoding;
 import io.partita.engine.storage.key.KeyEncoding;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;

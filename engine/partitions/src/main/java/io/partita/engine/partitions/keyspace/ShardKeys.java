@@ -1,7 +1,7 @@
 package io.partita.engine.partitions.keyspace;
 
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
 import java.nio.ByteBuffer;
 
 /**

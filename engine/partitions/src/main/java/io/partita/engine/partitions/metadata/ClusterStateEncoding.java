@@ -1,6 +1,7 @@
 package io.partita.engine.partitions.metadata;
 
 import io.partita.engine.api.document.StoredMap;
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
@@ -9,7 +10,6 @@ import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.SystemKeys;
 import io.partita.engine.storage.OrderedStore;
 import io.partita.engine.storage.WriteBatch;
-import io.partita.engine.storage.item.ItemEncoding;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

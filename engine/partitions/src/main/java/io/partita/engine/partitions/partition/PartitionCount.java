@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.partition;
 
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.partitions.catalog.PartitionPlace;
 import io.partita.engine.partitions.command.IndexCommand.CorrectSizes;
 import io.partita.engine.partitions.command.IndexCommand.Correction;
@@ -9,7 +10,6 @@ import io.partita.engine.partitions.keyspace.SystemKeys;
 import io.partita.engine.partitions.partition.changes.SplitRecord;
 import io.partita.engine.partitions.partition.sizes.PartitionSize;
 import io.partita.engine.storage.OrderedStore;
-import io.partita.engine.storage.item.ItemEncoding;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.routing;
 
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.ConditionLimits;
@@ -15,7 +16,6 @@ import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.keyspace.Keyspace;
-import io.partita.engine.storage.item.ItemEncoding;
 import org.jspecify.annotations.Nullable;
 
 /** A write that has been checked, with the command that does it. What it costs to make is not paid in the log. */

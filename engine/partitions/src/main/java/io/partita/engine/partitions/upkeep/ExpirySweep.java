@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.upkeep;
 
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Expiry;
 import io.partita.engine.partitions.catalog.Partition;
@@ -10,7 +11,6 @@ import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import io.partita.engine.storage.OrderedStore;
-import io.partita.engine.storage.item.ItemEncoding;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.partita.engine.api.contract.Samples;
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
@@ -20,7 +21,6 @@ import io.partita.engine.api.table.TableSettings.Throughput;
 import io.partita.engine.partitions.keyspace.SystemKeys;
 import io.partita.engine.storage.OrderedStore;
 import io.partita.engine.storage.WriteBatch;
-import io.partita.engine.storage.item.ItemEncoding;
 import io.partita.engine.storage.open.OrderedStores;
 import java.time.Instant;
 import java.util.LinkedHashMap;

@@ -3,6 +3,7 @@ package io.partita.engine.partitions.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.engine.api.contract.Samples;
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
@@ -37,7 +38,6 @@ import io.partita.engine.partitions.command.MoveCommand.Entry;
 import io.partita.engine.partitions.command.MoveCommand.MoveEntries;
 import io.partita.engine.partitions.command.MoveCommand.Progress;
 import io.partita.engine.partitions.index.IndexEntry;
-import io.partita.engine.storage.item.ItemEncoding;
 import io.partita.engine.storage.open.OrderedStores;
 import java.time.Instant;
 import java.util.ArrayList;

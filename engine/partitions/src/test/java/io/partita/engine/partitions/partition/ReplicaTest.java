@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.partita.engine.api.contract.Samples;
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Condition;
@@ -31,7 +32,6 @@ import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.keyspace.SystemKeys;
 import io.partita.engine.storage.OrderedStore;
-import io.partita.engine.storage.item.ItemEncoding;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;

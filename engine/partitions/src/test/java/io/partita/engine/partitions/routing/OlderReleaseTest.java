@@ -3,6 +3,7 @@ package io.partita.engine.partitions.routing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.engine.api.contract.Samples;
+import io.partita.engine.api.encoding.ByteReader;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Operand;
 import io.partita.engine.api.expression.Path;
@@ -20,7 +21,6 @@ import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.command.encoding.ItemCommandEncoding;
 import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.partition.Replica;
-import io.partita.engine.storage.item.ByteReader;
 import io.partita.engine.storage.open.OrderedStores;
 import java.time.Instant;
 import java.util.List;

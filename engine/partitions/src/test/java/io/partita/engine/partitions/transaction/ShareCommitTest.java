@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.contract.Samples;
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.KeyCondition;
@@ -28,7 +29,6 @@ import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.metadata.TokenHomes;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.replicaset.ViewStep;
-import io.partita.engine.storage.item.ItemEncoding;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

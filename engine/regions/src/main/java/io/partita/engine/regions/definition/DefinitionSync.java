@@ -1,12 +1,12 @@
 package io.partita.engine.regions.definition;
 
+import io.partita.engine.api.encoding.ByteWriter;
+import io.partita.engine.api.encoding.ValueEncoding;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.routing.RoutedStore;
-import io.partita.engine.storage.item.ByteWriter;
-import io.partita.engine.storage.item.ValueEncoding;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.partita.engine.regions.definition;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
+import io.partita.engine.api.encoding.ValueEncoding;
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
-import io.partita.engine.storage.item.ValueEncoding;
 import io.partita.engine.storage.key.KeyEncoding;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,9 +1,9 @@
 package io.partita.engine.regions.link;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.api.region.RegionReplica;
 import io.partita.engine.regions.definition.GlobalTable;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,15 +1,15 @@
 package io.partita.engine.regions.message;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
+import io.partita.engine.api.encoding.ItemEncoding;
+import io.partita.engine.api.encoding.ValueEncoding;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.partitions.keyspace.Origin;
 import io.partita.engine.partitions.routing.ItemState;
 import io.partita.engine.regions.definition.SharedDefinition;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
-import io.partita.engine.storage.item.ItemEncoding;
-import io.partita.engine.storage.item.ValueEncoding;
 
 /** Requests and replies as bytes: the version, and then their parts in the order of their declaration. */
 public final class RegionMessages {

@@ -1,5 +1,6 @@
 package io.partita.engine.remote.item;
 
+import io.partita.engine.api.encoding.EncodedPage;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Projection;
@@ -22,6 +23,7 @@ import io.partita.engine.remote.value.EngineValues;
 import io.partita.engine.remote.value.WireValues;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +62,7 @@ public final class RemotePageReads {
         QueryResponse response =
                 nodes.call(CallEffect.READ, resource(request.table(), request.index()), client -> client.query(wire));
         return page(
-                LongProjections.apply(options.projection(), EngineValues.items(response.items())),
+                LongProjections.apply(options.projection(), EncodedPage.unwrap(EngineValues.items(response.items()))),
                 response.count(),
                 response.scannedCount(),
                 response.lastEvaluatedKey(),
@@ -99,7 +101,7 @@ public final class RemotePageReads {
         ScanResponse response =
                 nodes.call(CallEffect.READ, resource(request.table(), request.index()), client -> client.scan(wire));
         return page(
-                LongProjections.apply(options.projection(), EngineValues.items(response.items())),
+                LongProjections.apply(options.projection(), EncodedPage.unwrap(EngineValues.items(response.items()))),
                 response.count(),
                 response.scannedCount(),
                 response.lastEvaluatedKey(),
@@ -155,16 +157,18 @@ public final class RemotePageReads {
         }
     }
 
-    /** Partita's own Query and Scan read a global index consistently. Null for a plain request of the protocol. */
-    private @Nullable AwsRequestOverrideConfiguration target(
+    /** Asks for encoded pages. Partita's own Query and Scan read a global index consistently. */
+    private AwsRequestOverrideConfiguration target(
             String operation, String table, @Nullable String index, ReadOptions options) {
+        Consumer<AwsRequestOverrideConfiguration.Builder> plain = OtherTarget.in(options.snapshot())
+                .andThen(call -> call.putHeader(EncodedPage.HEADER, EncodedPage.FORM));
         if (index == null
                 || !options.consistent()
                 || !probe.get().consistentIndexes()
                 || knownKeys.of(table).localIndexes().contains(index)) {
-            return OtherTarget.reading(options.snapshot());
+            return OtherTarget.built(plain);
         }
-        return OtherTarget.built(OtherTarget.own(operation).andThen(OtherTarget.in(options.snapshot())));
+        return OtherTarget.built(OtherTarget.own(operation).andThen(plain));
     }
 
     /** Who only counts may not project. */

@@ -19,7 +19,7 @@ public final class Call {
     private final TableNames names;
 
     /** What the headers of a request say of its sender. */
-    public record Client(@Nullable String host, boolean isDriver) {}
+    public record Client(@Nullable String host, boolean isDriver, boolean readsEncodedPages) {}
 
     @FunctionalInterface
     private interface Request {
@@ -113,6 +113,11 @@ public final class Call {
     /** Whether the caller says that it is Partita's driver. */
     public boolean isOfDriver() {
         return client.isDriver();
+    }
+
+    /** Whether the caller takes the items of a page in their encoding, instead of JSON. */
+    public boolean readsEncodedPages() {
+        return client.readsEncodedPages();
     }
 
     /** The snapshot to read, or null for the current state. */

@@ -6,9 +6,9 @@ import io.partita.engine.server.call.Answer;
 import io.partita.engine.server.wire.Parameters;
 
 /** A Query or Scan that the caller may do, and what it asks of the store. */
-record CheckedPage<R>(Parameters request, TableDefinition table, R read, boolean countOnly) {
+record CheckedPage<R>(Parameters request, TableDefinition table, R read, PageAnswer.Items items) {
 
     Answer answer(Page page) {
-        return new PageAnswer(request, table, page, countOnly);
+        return new PageAnswer(request, table, page, items);
     }
 }

@@ -134,7 +134,7 @@ final class QueryOperation implements Operation {
                 .options(request, request.get(LIMIT, 0L), filter, startKey)
                 .in(call.snapshot());
         QueryRequest query = new QueryRequest(table.name(), index, condition, request.get(FORWARD, true), options);
-        return new CheckedPage<>(request, table, query, selection.countOnly());
+        return new CheckedPage<>(request, table, query, PageAnswer.Items.of(selection, call));
     }
 
     /** Null if it is not there. */

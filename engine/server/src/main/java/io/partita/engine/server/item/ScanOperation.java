@@ -126,7 +126,7 @@ final class ScanOperation implements Operation {
                 request.get(SEGMENT, 0L).intValue(),
                 request.get(TOTAL_SEGMENTS, 1L).intValue(),
                 options);
-        return new CheckedPage<>(request, table, scan, selection.countOnly());
+        return new CheckedPage<>(request, table, scan, PageAnswer.Items.of(selection, call));
     }
 
     private static void checkSegment(Parameters request) {

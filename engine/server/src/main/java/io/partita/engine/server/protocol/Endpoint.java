@@ -2,6 +2,7 @@ package io.partita.engine.server.protocol;
 
 import com.fasterxml.jackson.core.JsonParser;
 import io.partita.engine.api.Pending;
+import io.partita.engine.api.encoding.EncodedPage;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.Snapshot;
@@ -265,7 +266,10 @@ public final class Endpoint implements HttpService {
                         json,
                         caller.permission(),
                         mayWait,
-                        new Call.Client(call.header("Host"), isOfDriver(call)),
+                        new Call.Client(
+                                call.header("Host"),
+                                isOfDriver(call),
+                                EncodedPage.FORM.equals(call.header(EncodedPage.HEADER))),
                         resources);
                 String snapshot = call.header(SNAPSHOT_HEADER);
                 if (snapshot != null && !operation.readsSnapshots()) {

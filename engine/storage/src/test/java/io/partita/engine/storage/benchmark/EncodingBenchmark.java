@@ -1,8 +1,8 @@
 package io.partita.engine.storage.benchmark;
 
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
-import io.partita.engine.storage.item.ItemEncoding;
 import io.partita.engine.storage.key.KeyBuffer;
 import io.partita.engine.storage.key.KeyEncoding;
 import java.lang.management.ManagementFactory;

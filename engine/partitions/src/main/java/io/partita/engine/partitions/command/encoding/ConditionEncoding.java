@@ -1,10 +1,10 @@
 package io.partita.engine.partitions.command.encoding;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Condition.Comparator;
 import io.partita.engine.api.expression.Operand;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.partita.engine.partitions.command.encoding;
 
+import io.partita.engine.api.encoding.ByteReader;
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.storage.item.ByteReader;
 
 /** How deep expressions may lie in each other: as deep as so many operators as the language allows can make them. */
 public final class ExpressionDepth {

@@ -1,5 +1,9 @@
 package io.partita.engine.partitions.command.encoding;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
+import io.partita.engine.api.encoding.ItemEncoding;
+import io.partita.engine.api.encoding.ValueEncoding;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.PrimaryKey;
@@ -9,10 +13,6 @@ import io.partita.engine.partitions.command.ItemCommand.DeleteItem;
 import io.partita.engine.partitions.command.ItemCommand.PutItem;
 import io.partita.engine.partitions.command.ItemCommand.UpdateItem;
 import io.partita.engine.partitions.keyspace.Origin;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
-import io.partita.engine.storage.item.ItemEncoding;
-import io.partita.engine.storage.item.ValueEncoding;
 import org.jspecify.annotations.Nullable;
 
 /**

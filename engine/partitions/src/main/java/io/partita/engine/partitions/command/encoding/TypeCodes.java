@@ -1,7 +1,7 @@
 package io.partita.engine.partitions.command.encoding;
 
+import io.partita.engine.api.encoding.ByteReader;
 import io.partita.engine.api.item.AttributeType;
-import io.partita.engine.storage.item.ByteReader;
 
 /** Attribute types, a byte each. */
 public final class TypeCodes {

@@ -1,9 +1,9 @@
 package io.partita.engine.partitions.command.encoding;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
+import io.partita.engine.api.encoding.ValueEncoding;
 import io.partita.engine.api.expression.Update;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
-import io.partita.engine.storage.item.ValueEncoding;
 import java.util.ArrayList;
 import java.util.List;
 

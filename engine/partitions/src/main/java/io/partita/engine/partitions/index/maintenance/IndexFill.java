@@ -1,6 +1,7 @@
 package io.partita.engine.partitions.index.maintenance;
 
 import io.partita.engine.api.Pending;
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.TableDescription.Status;
@@ -13,7 +14,6 @@ import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.SystemKeys;
 import io.partita.engine.partitions.partition.changes.ChangeRecord;
 import io.partita.engine.storage.OrderedStore;
-import io.partita.engine.storage.item.ItemEncoding;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

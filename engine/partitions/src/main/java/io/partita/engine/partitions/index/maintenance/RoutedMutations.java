@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.index.maintenance;
 
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.validation.KeyValidation;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Partition;
@@ -12,7 +13,6 @@ import io.partita.engine.partitions.index.IndexEntry;
 import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.partition.changes.ChangeRecord;
-import io.partita.engine.storage.item.ItemEncoding;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.partita.engine.partitions.partition.changes;
 
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.partitions.command.TransactionId;
-import io.partita.engine.storage.item.ItemEncoding;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;

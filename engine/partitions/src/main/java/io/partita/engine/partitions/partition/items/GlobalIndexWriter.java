@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.partition.items;
 
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.partitions.catalog.PartitionPlace;
 import io.partita.engine.partitions.command.IndexCommand;
 import io.partita.engine.partitions.command.IndexCommand.Mutation;
@@ -17,7 +18,6 @@ import io.partita.engine.partitions.partition.staging.CatalogRefusals;
 import io.partita.engine.partitions.partition.staging.StagedCatalog;
 import io.partita.engine.partitions.partition.staging.StagedTime;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
-import io.partita.engine.storage.item.ItemEncoding;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

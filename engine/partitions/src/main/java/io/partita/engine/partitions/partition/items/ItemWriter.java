@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.partition.items;
 
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Expiry;
 import io.partita.engine.api.item.AttributeValue;
@@ -25,7 +26,6 @@ import io.partita.engine.partitions.partition.staging.CatalogRefusals;
 import io.partita.engine.partitions.partition.staging.StagedCatalog;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
 import io.partita.engine.storage.WriteBatch;
-import io.partita.engine.storage.item.ItemEncoding;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

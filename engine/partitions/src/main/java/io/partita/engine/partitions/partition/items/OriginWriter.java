@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.partition.items;
 
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.partitions.catalog.PartitionPlace;
@@ -10,7 +11,6 @@ import io.partita.engine.partitions.keyspace.OriginRows;
 import io.partita.engine.partitions.partition.changes.ChangeRecord;
 import io.partita.engine.partitions.partition.changes.DirtyKeys;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
-import io.partita.engine.storage.item.ItemEncoding;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
 package io.partita.engine.partitions.partition.items;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.partitions.command.RepeatableRequest;
 import io.partita.engine.partitions.command.ShareState;
 import io.partita.engine.partitions.command.TransactionCommand.SharePlan;
 import io.partita.engine.partitions.command.TransactionId;
 import io.partita.engine.partitions.keyspace.KeyRanges;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

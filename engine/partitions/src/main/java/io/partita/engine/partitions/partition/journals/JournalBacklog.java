@@ -1,9 +1,9 @@
 package io.partita.engine.partitions.partition.journals;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.partitions.keyspace.Journal;
 import io.partita.engine.storage.OrderedStore;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.partition.moves;
 
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.catalog.PartitionMap;
 import io.partita.engine.partitions.catalog.PartitionPlace;
@@ -23,7 +24,6 @@ import io.partita.engine.partitions.partition.staging.CatalogRefusals;
 import io.partita.engine.partitions.partition.staging.StagedCatalog;
 import io.partita.engine.partitions.partition.staging.StagedTime;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
-import io.partita.engine.storage.item.ItemEncoding;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 

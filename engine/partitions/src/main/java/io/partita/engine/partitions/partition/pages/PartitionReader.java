@@ -1,10 +1,10 @@
 package io.partita.engine.partitions.partition.pages;
 
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.storage.OrderedReads;
 import io.partita.engine.storage.OrderedStore;
-import io.partita.engine.storage.item.ItemEncoding;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

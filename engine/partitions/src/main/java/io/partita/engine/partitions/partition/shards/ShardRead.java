@@ -1,12 +1,12 @@
 package io.partita.engine.partitions.partition.shards;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.ShardKeys;
 import io.partita.engine.storage.OrderedStore;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

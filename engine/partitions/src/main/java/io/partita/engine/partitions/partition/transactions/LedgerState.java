@@ -1,10 +1,10 @@
 package io.partita.engine.partitions.partition.transactions;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.partitions.keyspace.SystemKeys;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
 import io.partita.engine.storage.OrderedStore;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
 package io.partita.engine.partitions.partition.transactions;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.partitions.command.RepeatableRequest;
 import io.partita.engine.partitions.command.TransactionId;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.SystemKeys;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

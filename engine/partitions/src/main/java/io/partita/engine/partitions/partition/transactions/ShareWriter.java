@@ -1,5 +1,7 @@
 package io.partita.engine.partitions.partition.transactions;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.partitions.command.ItemCommand;
@@ -21,8 +23,6 @@ import io.partita.engine.partitions.partition.staging.ServedRanges;
 import io.partita.engine.partitions.partition.staging.StagedCatalog;
 import io.partita.engine.partitions.partition.staging.StagedTime;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
-import io.partita.engine.storage.item.ByteReader;
-import io.partita.engine.storage.item.ByteWriter;
 import java.util.List;
 import java.util.Objects;
 

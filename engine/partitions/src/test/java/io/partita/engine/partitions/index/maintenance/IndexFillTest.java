@@ -3,6 +3,7 @@ package io.partita.engine.partitions.index.maintenance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.engine.api.contract.Samples;
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.IndexProjection;
@@ -26,7 +27,6 @@ import io.partita.engine.partitions.replicaset.LocalReplicaSet;
 import io.partita.engine.partitions.replication.GroupLimits;
 import io.partita.engine.partitions.replication.SingleReplicaGroup;
 import io.partita.engine.storage.OrderedStore;
-import io.partita.engine.storage.item.ItemEncoding;
 import io.partita.engine.storage.open.OrderedStores;
 import java.time.Instant;
 import java.util.List;

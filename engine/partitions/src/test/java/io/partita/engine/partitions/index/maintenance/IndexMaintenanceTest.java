@@ -3,6 +3,7 @@ package io.partita.engine.partitions.index.maintenance;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.partita.engine.api.contract.Samples;
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.TableDefinition;
@@ -18,7 +19,6 @@ import io.partita.engine.partitions.replicaset.IndexBacklog;
 import io.partita.engine.partitions.replicaset.LocalReplicaSet;
 import io.partita.engine.partitions.replication.GroupLimits;
 import io.partita.engine.partitions.replication.SingleReplicaGroup;
-import io.partita.engine.storage.item.ItemEncoding;
 import io.partita.engine.storage.open.OrderedStores;
 import java.time.Duration;
 import java.time.Instant;

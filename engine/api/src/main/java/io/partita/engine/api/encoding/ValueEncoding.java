@@ -1,4 +1,4 @@
-package io.partita.engine.storage.item;
+package io.partita.engine.api.encoding;
 
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;

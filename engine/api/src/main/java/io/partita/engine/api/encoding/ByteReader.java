@@ -1,4 +1,4 @@
-package io.partita.engine.storage.item;
+package io.partita.engine.api.encoding;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -78,6 +78,9 @@ public final class ByteReader {
     }
 
     public long readVariableLong() {
+        if (position < limit && bytes[position] >= 0) {
+            return bytes[position++];
+        }
         long value = 0;
         for (int shift = 0; shift < Long.SIZE; shift += 7) {
             byte b = readByte();

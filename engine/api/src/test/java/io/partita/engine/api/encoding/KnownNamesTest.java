@@ -1,4 +1,4 @@
-package io.partita.engine.storage.item;
+package io.partita.engine.api.encoding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,8 +1,9 @@
-package io.partita.engine.storage.item;
+package io.partita.engine.api.encoding;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Map;
 
 /**
@@ -84,5 +85,16 @@ public final class ItemEncoding {
         return item instanceof EncodedItem encoded && encoded.bytes()[0] == STAMPED
                 ? ByteBuffer.wrap(encoded.bytes()).getLong(1)
                 : 0;
+    }
+
+    /** The bytes of an item in version 1, also if it was read with its commit time. */
+    static byte[] encodeWithoutTime(Item item) {
+        byte[] bytes = encode(item);
+        if (bytes[0] != STAMPED) {
+            return bytes;
+        }
+        byte[] plain = Arrays.copyOfRange(bytes, Long.BYTES, bytes.length);
+        plain[0] = VERSION;
+        return plain;
     }
 }

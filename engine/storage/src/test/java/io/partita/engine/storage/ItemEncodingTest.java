@@ -1,8 +1,9 @@
-package io.partita.engine.storage.item;
+package io.partita.engine.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
@@ -141,7 +142,7 @@ class ItemEncodingTest {
             byte[] noise = new byte[random.nextInt(60)];
             random.nextBytes(noise);
             if (noise.length > 0) {
-                noise[0] = ItemEncoding.VERSION;
+                noise[0] = 1;
             }
             isItem(noise);
         }
