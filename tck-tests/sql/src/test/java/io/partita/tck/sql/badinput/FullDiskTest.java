@@ -1,4 +1,5 @@
 package io.partita.tck.sql.badinput;
+import java.nio.charset.StandardCharsets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatObject;
@@ -69,6 +70,39 @@ class FullDiskTest {
             assertThat(count(connection)).isEqualTo(acknowledged);
             insert(insert, acknowledged);
             assertThat(count(connection)).isEqualTo(acknowledged + 1);
+        }
+    }
+
+    @Test
+    void aSortWithoutRoomForItsFilesSaysWhereTheyAreAndLeavesNone() throws Exception {
+        Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Djava.io.tmpdir=" + device, "-cp", System.getProperty("java.class.path"), LargeSort.class.getName())
+                .redirectErrorStream(true).start();
+
+        assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                .contains("53100", "a temporary file in " + device, "java.io.tmpdir", "a smaller sort works");
+        assertThat(process.waitFor()).isZero();
+        assertThat(device).isEmptyDirectory();
+    }
+
+    /** The directory of temporary files is that of a whole process. */
+    static final class LargeSort {
+        private static final String SORT = "SELECT g, REPEAT('x', 1000) || g AS s FROM GENERATE_SERIES(1, %d) g ORDER BY s";
+
+        private LargeSort() {}
+
+        public static void main(String[] arguments) throws SQLException {
+            try (Connection connection = DriverManager.getConnection("jdbc:partita:mem:?maxIntermediateBytes=1000000");
+                    var statement = connection.createStatement()) {
+                try {
+                    statement.executeQuery(SORT.formatted(100_000)).next();
+                } catch (SQLException full) {
+                    System.out.println(full.getSQLState() + " " + full.getMessage());
+                }
+                if (statement.executeQuery(SORT.formatted(5_000)).next()) {
+                    System.out.println("a smaller sort works");
+                }
+            }
         }
     }
 

@@ -73,7 +73,7 @@ class MetamorphicTest {
                 String predicate = new MetamorphicPredicate(chance, values, table, dialect, items).text();
                 MetamorphicQuery query = MetamorphicQuery.of(table, dialect, predicate, chance);
                 for (String hint : MetamorphicQuery.hints(table, chance)) {
-                    String complaint = ask(database, query, hint, stored);
+                    String complaint = ask(database, query, hint, stored, seed % 3 == 0);
                     assertThat(complaint)
                             .as(
                                     "seed %d, %s: %s\n%s\n%s",
@@ -100,10 +100,10 @@ class MetamorphicTest {
     }
 
     /** What is wrong with the answer, or nothing. */
-    private static String ask(Database database, MetamorphicQuery query, String hint, List<Map<String, Object>> stored)
+    private static String ask(Database database, MetamorphicQuery query, String hint, List<Map<String, Object>> stored, boolean hasLittleMemory)
             throws SQLException {
         Map<String, String> properties =
-                Map.of("dialect", query.dialect().name().toLowerCase(Locale.ROOT), "scanPolicy", "allow");
+                Map.of("dialect", query.dialect().name().toLowerCase(Locale.ROOT), "scanPolicy", "allow", "maxIntermediateBytes", hasLittleMemory ? "2000" : "10000000");
         String text = query.text(hint);
         Answer answer = Answer.of(database.connection(properties), text, List.of());
         if (answer.error().isPresent()) {
