@@ -55,7 +55,7 @@ class BadStatementTest {
         SELECT 1e200 AS x                                            | 22003 | magnitude larger
         SELECT CAST('x' AS NUMBER) AS x                              | 22023 | is no NUMBER
         SELECT * FROM orders WHERE customer = ?                      | 07001 | 1 parameter
-        WITH RECURSIVE r AS (SELECT 1 AS x) SELECT x FROM r          | 42P99 | not supported yet
+        WITH RECURSIVE r AS (SELECT x FROM r) SELECT x FROM r        | 42000 | names itself once
         """)
     void isRefusedWithItsReason(String sql, String state, String reason) {
         assertRefused(state, () -> executeAndRead(sql)).hasMessageContaining(reason);

@@ -203,12 +203,12 @@ relation
     ;
 
 pivot
-    : PIVOT LPAREN aggregates+=pivotItem (COMMA aggregates+=pivotItem)* FOR column=operand
+    : PIVOT LPAREN aggregates+=pivotItem (COMMA aggregates+=pivotItem)* (FOR | LOCK_FOR) column=operand
       IN LPAREN cases+=pivotItem (COMMA cases+=pivotItem)* RPAREN (GROUP BY expressions)? RPAREN alias=tableAlias?
     ;
 
 unpivot
-    : UNPIVOT ((INCLUDE | EXCLUDE) NULLS)? LPAREN value=identifier FOR name=identifier
+    : UNPIVOT ((INCLUDE | EXCLUDE) NULLS)? LPAREN value=identifier (FOR | LOCK_FOR) name=identifier
       IN LPAREN pivotItem (COMMA pivotItem)* RPAREN RPAREN alias=tableAlias?
     ;
 

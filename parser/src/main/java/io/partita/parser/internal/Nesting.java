@@ -89,6 +89,7 @@ final class Nesting {
         int outer = opener.getTokenIndex() - 1;
         if (opener.getType() == PartitaLexer.QUERY_OPEN
                 && tokens.type(outer) == PartitaLexer.LPAREN
+                && tokens.type(outer - 1) != PartitaLexer.DISTINCT_ON
                 && ContextualWords.continuesQuery(tokens.type(closer.getTokenIndex() + 1))) {
             tokens.setType(outer, PartitaLexer.QUERY_OPEN);
         }

@@ -16,8 +16,7 @@ final class ReportWords {
     private final TokenList tokens;
     private final BitSet dropped;
 
-    /** For each open parenthesis, the clause that the text around it is in. */
-    private final Deque<Clause> around = new ArrayDeque<>();
+    private final Deque<Opening> around = new ArrayDeque<>();
 
     private Clause clause = Clause.OTHER;
 
@@ -26,6 +25,9 @@ final class ReportWords {
         AFTER_FROM,
         OTHER
     }
+
+    /** An open parenthesis, and the clause that the text around it is in. */
+    private record Opening(Clause clause, boolean isOfDistinctOn) {}
 
     private ReportWords(TokenList tokens, BitSet dropped) {
         this.tokens = tokens;
@@ -45,14 +47,15 @@ final class ReportWords {
     private void resolve(int at) {
         switch (tokens.type(at)) {
             case PartitaLexer.LPAREN -> {
-                around.push(clause);
+                around.push(new Opening(clause, tokens.type(at - 2) == PartitaLexer.DISTINCT_ON));
                 clause = beginsRelation(at) ? Clause.FROM : Clause.OTHER;
             }
-            case PartitaLexer.RPAREN -> clause = around.isEmpty() ? Clause.OTHER : around.pop();
-            case PartitaLexer.FROM -> clause = tokens.type(at - 1) == PartitaLexer.DISTINCT ? clause : Clause.FROM;
+            case PartitaLexer.RPAREN -> close(at);
+            case PartitaLexer.FROM -> clause = isOfComparison(at) ? clause : Clause.FROM;
             case PartitaLexer.USING -> clause = Clause.FROM;
             case PartitaLexer.WHERE, PartitaLexer.GROUP, PartitaLexer.HAVING -> clause = Clause.AFTER_FROM;
-            case PartitaLexer.SELECT, PartitaLexer.ORDER, PartitaLexer.SET -> clause = Clause.OTHER;
+            case PartitaLexer.SELECT, PartitaLexer.VALUES, PartitaLexer.ORDER -> clause = Clause.OTHER;
+            case PartitaLexer.SET -> clause = isAliasOrType(at) ? clause : Clause.OTHER;
             case PartitaLexer.AT -> join(at, PartitaLexer.AT_ZONE, PartitaLexer.TIME, PartitaLexer.ZONE);
             case PartitaLexer.DISTINCT -> join(at, PartitaLexer.DISTINCT_ON, PartitaLexer.ON);
             case PartitaLexer.WITH -> with(at);
@@ -61,6 +64,32 @@ final class ReportWords {
             case PartitaLexer.UNNEST, PartitaLexer.IDENTIFIER -> name(at);
             default -> {}
         }
+    }
+
+    private void close(int at) {
+        Opening opening = around.isEmpty() ? new Opening(Clause.OTHER, false) : around.pop();
+        clause = opening.clause();
+        if (opening.isOfDistinctOn() && tokens.type(at + 1) == PartitaLexer.ARRAY_BRACKETS) {
+            // The first item is an empty list, and the parenthesis has not ended a type.
+            tokens.setType(at + 1, PartitaLexer.LBRACKET);
+            dropped.clear(at + 2);
+        }
+    }
+
+    /** {@code AS set}, {@code IS [NOT] NUMBER SET} and {@code ::NUMBER SET} begin no clause. */
+    private boolean isAliasOrType(int set) {
+        int earlier = tokens.type(set - 2);
+        return tokens.type(set - 1) == PartitaLexer.AS
+                || earlier == PartitaLexer.IS
+                || earlier == PartitaLexer.NOT
+                || earlier == PartitaLexer.DOUBLE_COLON;
+    }
+
+    /** {@code IS [NOT] DISTINCT FROM}; in {@code AS distinct FROM} the first word is a name. */
+    private boolean isOfComparison(int from) {
+        return tokens.type(from - 1) == PartitaLexer.DISTINCT
+                && tokens.type(from - 2) != PartitaLexer.AS
+                && tokens.type(from - 2) != PartitaLexer.DOT;
     }
 
     /** Makes one token of a word and those after it, if they are the given ones. */
@@ -72,7 +101,9 @@ final class ReportWords {
     }
 
     private void with(int at) {
-        if (tokens.type(at - 1) == PartitaLexer.ROW || tokens.type(at - 1) == PartitaLexer.ROWS) {
+        if (tokens.type(at - 1) == PartitaLexer.LPAREN) {
+            clause = Clause.OTHER;
+        } else if (tokens.type(at - 1) == PartitaLexer.ROW || tokens.type(at - 1) == PartitaLexer.ROWS) {
             join(at, PartitaLexer.WITH_TIES, PartitaLexer.TIES);
         } else if (clause == Clause.FROM
                 && tokens.type(at - 1) == PartitaLexer.RPAREN
@@ -162,7 +193,11 @@ final class ReportWords {
                     PartitaLexer.ARRAY_BRACKETS -> true;
             default -> Nesting.endsOperand(before);
         };
-        if (fits && followsOperand) {
+        int earlier = tokens.type(at - 2);
+        boolean followsName = earlier == PartitaLexer.DOT
+                || earlier == PartitaLexer.AS
+                || (beginsRelation(at - 1) && before != PartitaLexer.LPAREN && !beginsRelation(at));
+        if (fits && (followsOperand || (followsName && type != PartitaLexer.QUALIFY))) {
             tokens.setType(at, type);
         }
     }

@@ -1,11 +1,11 @@
 package io.partita.tck.sql.badinput;
-import java.nio.charset.StandardCharsets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatObject;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -75,9 +75,14 @@ class FullDiskTest {
 
     @Test
     void aSortWithoutRoomForItsFilesSaysWhereTheyAreAndLeavesNone() throws Exception {
-        Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Djava.io.tmpdir=" + device, "-cp", System.getProperty("java.class.path"), LargeSort.class.getName())
-                .redirectErrorStream(true).start();
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Djava.io.tmpdir=" + device,
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        LargeSort.class.getName())
+                .redirectErrorStream(true)
+                .start();
 
         assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
                 .contains("53100", "a temporary file in " + device, "java.io.tmpdir", "a smaller sort works");
@@ -87,7 +92,8 @@ class FullDiskTest {
 
     /** The directory of temporary files is that of a whole process. */
     static final class LargeSort {
-        private static final String SORT = "SELECT g, REPEAT('x', 1000) || g AS s FROM GENERATE_SERIES(1, %d) g ORDER BY s";
+        private static final String SORT =
+                "SELECT g, REPEAT('x', 1000) || g AS s FROM GENERATE_SERIES(1, %d) g ORDER BY s";
 
         private LargeSort() {}
 

@@ -28,7 +28,20 @@ final class Answer {
 
     /** What the statement gives here, asked with its hints or without. */
     static Rows ofOurs(Databases databases, RandomStatement statement, String text) throws SQLException {
-        Connection connection = databases.ours();
+        try {
+            return ofOurs(databases.ours(), statement, text);
+        } catch (SQLException refused) {
+            if (!"54P03".equals(refused.getSQLState())) {
+                throw refused;
+            }
+            // The rows of a subquery and the collected values of one group do not go into files.
+            try (Connection roomy = databases.connectWithRoom()) {
+                return ofOurs(roomy, statement, text);
+            }
+        }
+    }
+
+    private static Rows ofOurs(Connection connection, RandomStatement statement, String text) throws SQLException {
         RandomTable written = statement.written();
         if (written == null) {
             return ordered(Rows.of(connection, text, statement.rounded()), statement);

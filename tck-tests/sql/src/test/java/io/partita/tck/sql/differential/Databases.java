@@ -13,10 +13,12 @@ final class Databases implements AutoCloseable {
 
     private static final String LITTLE_MEMORY = "&maxIntermediateBytes=6000";
 
+    private final List<RandomTable> tables;
     private final Connection ours;
     private final Connection reference;
 
-    private Databases(Connection ours, Connection reference) {
+    private Databases(List<RandomTable> tables, Connection ours, Connection reference) {
+        this.tables = tables;
         this.ours = ours;
         this.reference = reference;
     }
@@ -24,15 +26,28 @@ final class Databases implements AutoCloseable {
     /** About half of the databases have so little memory that their statements use temporary files. */
     static Databases of(List<RandomTable> tables, Reference judge) throws SQLException {
         Connection reference = judge.connect();
-        Connection ours = DriverManager.getConnection("jdbc:partita:mem:?scanPolicy=allow&queryTimeout="
-                + SECONDS_OF_OURS + (tables.get(0).ours().hashCode() % 2 == 0 ? LITTLE_MEMORY : ""));
+        Connection ours = filled(tables, tables.get(0).ours().hashCode() % 2 == 0 ? LITTLE_MEMORY : "");
         for (RandomTable table : tables) {
-            execute(ours, List.of(table.ours()));
-            execute(ours, table.inserts());
+
             execute(reference, List.of(table.definition(judge)));
             execute(reference, table.referenceInserts());
         }
-        return new Databases(ours, reference);
+        return new Databases(tables, ours, reference);
+    }
+
+    private static Connection filled(List<RandomTable> tables, String properties) throws SQLException {
+        Connection ours = DriverManager.getConnection(
+                "jdbc:partita:mem:?scanPolicy=allow&queryTimeout=" + SECONDS_OF_OURS + properties);
+        for (RandomTable table : tables) {
+            execute(ours, List.of(table.ours()));
+            execute(ours, table.inserts());
+        }
+        return ours;
+    }
+
+    /** A copy of our tables, with the usual memory. */
+    Connection connectWithRoom() throws SQLException {
+        return filled(tables, "");
     }
 
     static void execute(Connection connection, List<String> statements) throws SQLException {

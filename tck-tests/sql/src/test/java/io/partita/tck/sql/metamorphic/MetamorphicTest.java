@@ -100,10 +100,20 @@ class MetamorphicTest {
     }
 
     /** What is wrong with the answer, or nothing. */
-    private static String ask(Database database, MetamorphicQuery query, String hint, List<Map<String, Object>> stored, boolean hasLittleMemory)
+    private static String ask(
+            Database database,
+            MetamorphicQuery query,
+            String hint,
+            List<Map<String, Object>> stored,
+            boolean hasLittleMemory)
             throws SQLException {
-        Map<String, String> properties =
-                Map.of("dialect", query.dialect().name().toLowerCase(Locale.ROOT), "scanPolicy", "allow", "maxIntermediateBytes", hasLittleMemory ? "2000" : "10000000");
+        Map<String, String> properties = Map.of(
+                "dialect",
+                query.dialect().name().toLowerCase(Locale.ROOT),
+                "scanPolicy",
+                "allow",
+                "maxIntermediateBytes",
+                hasLittleMemory ? "2000" : "10000000");
         String text = query.text(hint);
         Answer answer = Answer.of(database.connection(properties), text, List.of());
         if (answer.error().isPresent()) {
