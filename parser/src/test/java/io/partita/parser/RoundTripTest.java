@@ -14,6 +14,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Any tree is printed so that it reads the same again. The seed is in the message of a failure; -Dpartita.seed=N runs
@@ -29,6 +31,23 @@ class RoundTripTest {
             String printed = StatementFormatter.format(statement);
             assertThat(shapeOf(printed, seed)).as("seed %d: %s", seed, printed).isEqualTo(Shape.of(statement));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT * FROM over UNPIVOT (v FOR n IN (a, b))",
+                "SELECT * FROM t PIVOT (SUM(x) FOR share IN (1, 2))",
+                "SELECT a AS distinct FROM t UNPIVOT (v FOR update IN (a, b))",
+                "SELECT DISTINCT ON ((SELECT 1)) a FROM t",
+                "SELECT DISTINCT ON (a) [] FROM t",
+                "SELECT a FROM t WHERE b IS NUMBER SET QUALIFY RANK() OVER () = 1",
+                "SELECT * FROM (WITH a AS (SELECT 1), unnest (x) AS (SELECT 2) SELECT * FROM a) d"
+            })
+    void wordsOfReportsAreToldFromNames(String text) {
+        Statement statement = StatementParser.parse(text);
+
+        assertThat(shapeOf(StatementFormatter.format(statement), 0)).isEqualTo(Shape.of(statement));
     }
 
     private static Object shapeOf(String text, long seed) {
