@@ -48,7 +48,6 @@ final class PageRoutes {
             String task = query.getOrDefault("task", "");
             switch (route) {
                 case "about" -> reply.json(Map.of("url", database.url().replaceFirst("(?s)[?;].*", "")));
-
                 case "more" -> reply.json(page(task, query));
                 case "progress" ->
                     reply.json(running.getOrDefault(task, new PageProgress()).document());

@@ -34,7 +34,6 @@ final class JoinQueries {
                 Connection theirs = DriverManager.getConnection("jdbc:h2:mem:joins;OPTIMIZE_REUSE_RESULTS=0")) {
             load(ours, "CREATE GLOBAL INDEX by_city ON customers (city PARTITION KEY) PROJECTION ALL", customers);
             load(theirs, "CREATE INDEX by_city ON customers (city)", customers);
-            QueryComparison.analyze(theirs);
             QueryComparison comparison = new QueryComparison(report, ours, theirs, RUNS);
             shapes(comparison, customers);
             crossover(ours, customers);

@@ -23,13 +23,17 @@ final class QueryComparison {
     private final String peer;
     private final int runs;
 
-    /** @param runs of which the median is reported, after the times of both databases have settled */
+    /**
+     * @param theirs has its rows already
+     * @param runs of which the median is reported, after the times of both databases have settled
+     */
     QueryComparison(Report report, Connection ours, Connection theirs, int runs) throws SQLException {
         this.peer = theirs.getMetaData().getDatabaseProductName();
         this.report = report;
         this.ours = ours;
         this.theirs = theirs;
         this.runs = runs;
+        analyze(theirs);
     }
 
     void heading(String title) {
@@ -81,7 +85,7 @@ final class QueryComparison {
     }
 
     /** Gives the planner of another database its statistics, which Partita samples by itself. */
-    static void analyze(Connection peer) throws SQLException {
+    private static void analyze(Connection peer) throws SQLException {
         try (Statement statement = peer.createStatement()) {
             statement.execute("ANALYZE");
         }

@@ -52,7 +52,6 @@ final class ReportQueries {
 
     private void compare(String place, Connection ours, Connection empty) throws SQLException {
         try (Connection theirs = loaded(empty)) {
-            QueryComparison.analyze(theirs);
             QueryComparison comparison = new QueryComparison(report, ours, theirs, RUNS);
             comparison.heading(SALES + " rows, " + place);
             comparison.compare("filter", "SELECT id, amount FROM sales WHERE quantity = 7 AND amount > 900");

@@ -24,7 +24,6 @@ final class TpchQueries {
                 Connection theirs = DriverManager.getConnection("jdbc:h2:mem:tpch;OPTIMIZE_REUSE_RESULTS=0")) {
             load(ours, "CREATE GLOBAL INDEX %s ON %s (%s PARTITION KEY) PROJECTION ALL", scale);
             load(theirs, "CREATE INDEX %s ON %s (%s)", scale);
-            QueryComparison.analyze(theirs);
             QueryComparison comparison = new QueryComparison(report, ours, theirs, RUNS);
             comparison.heading("TPC-H, scale " + scale + ", in memory");
             for (int query = 1; query <= Queries.COUNT; query++) {

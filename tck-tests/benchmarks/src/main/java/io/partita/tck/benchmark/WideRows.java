@@ -28,7 +28,6 @@ final class WideRows {
                 Connection theirs = DriverManager.getConnection("jdbc:h2:mem:wide;OPTIMIZE_REUSE_RESULTS=0")) {
             load(ours, rows);
             load(theirs, rows);
-            QueryComparison.analyze(theirs);
             QueryComparison comparison = new QueryComparison(report, ours, theirs, RUNS);
             comparison.heading(rows + " rows of " + COLUMNS + " columns, in memory");
             comparison.compare("SELECT *", "SELECT * FROM wide");

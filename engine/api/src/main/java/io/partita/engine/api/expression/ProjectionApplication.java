@@ -12,18 +12,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Takes the parts of items that paths lead to. */
 final class ProjectionApplication {
-    private static final int FEW_PATHS = 12;
-
     private ProjectionApplication() {}
 
     static Item apply(List<Path> paths, Item item) {
-        boolean areTopLevel = areTopLevel(paths);
-        if (areTopLevel && paths.size() <= FEW_PATHS) {
-            return new ProjectedItem(paths, item);
+        if (paths.size() == 1 && paths.get(0).isTopLevel()) {
+            String name = paths.get(0).attribute();
+            AttributeValue value = item.get(name);
+            return value == null ? Item.EMPTY : Item.of(Map.of(name, value));
         }
         Map<String, AttributeValue> parts = new LinkedHashMap<>(paths.size() * 2);
-        if (areTopLevel) {
-
+        if (areTopLevel(paths)) {
             for (Path path : paths) {
                 put(parts, path.attribute(), item.get(path.attribute()));
             }

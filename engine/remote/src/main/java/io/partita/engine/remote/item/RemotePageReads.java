@@ -62,7 +62,7 @@ public final class RemotePageReads {
         QueryResponse response =
                 nodes.call(CallEffect.READ, resource(request.table(), request.index()), client -> client.query(wire));
         return page(
-                LongProjections.apply(options.projection(), EncodedPage.unwrap(EngineValues.items(response.items()))),
+                items(options, response.items()),
                 response.count(),
                 response.scannedCount(),
                 response.lastEvaluatedKey(),
@@ -101,7 +101,7 @@ public final class RemotePageReads {
         ScanResponse response =
                 nodes.call(CallEffect.READ, resource(request.table(), request.index()), client -> client.scan(wire));
         return page(
-                LongProjections.apply(options.projection(), EncodedPage.unwrap(EngineValues.items(response.items()))),
+                items(options, response.items()),
                 response.count(),
                 response.scannedCount(),
                 response.lastEvaluatedKey(),
@@ -169,6 +169,10 @@ public final class RemotePageReads {
             return OtherTarget.built(plain);
         }
         return OtherTarget.built(OtherTarget.own(operation).andThen(plain));
+    }
+
+    private static List<Item> items(ReadOptions options, List<Map<String, AttributeValue>> answer) {
+        return LongProjections.apply(options.projection(), EncodedPage.unwrap(EngineValues.items(answer)));
     }
 
     /** Who only counts may not project. */
