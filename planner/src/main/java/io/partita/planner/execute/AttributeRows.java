@@ -2,7 +2,7 @@ package io.partita.planner.execute;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
-import io.partita.planner.execute.read.ItemCursor;
+import io.partita.planner.execute.read.Cursor;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.InferredTypes;
 import io.partita.planner.model.catalog.SqlTable;
@@ -22,14 +22,14 @@ final class AttributeRows implements RowCursor {
     /** The most items that are looked at for columns before the first row is returned. */
     private static final int MAX_EXAMINED = 1_000;
 
-    private final ItemCursor items;
+    private final Cursor<Item> items;
     private final HiddenAttributes hidden;
     private final Deque<Item> examined;
     private final List<ColumnDescription> columns = new ArrayList<>();
     private final Set<String> names = new HashSet<>();
     private Item item = Item.EMPTY;
 
-    AttributeRows(ItemCursor items, SqlTable table, Execution execution) {
+    AttributeRows(Cursor<Item> items, SqlTable table, Execution execution) {
         this.items = items;
 
         this.examined = firstPage(items);
@@ -43,7 +43,7 @@ final class AttributeRows implements RowCursor {
         }
     }
 
-    private static Deque<Item> firstPage(ItemCursor items) {
+    private static Deque<Item> firstPage(Cursor<Item> items) {
         Deque<Item> page = new ArrayDeque<>();
         Item next = items.next();
         while (next != null) {

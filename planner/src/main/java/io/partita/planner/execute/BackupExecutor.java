@@ -25,6 +25,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Moments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import java.util.List;
@@ -120,7 +121,7 @@ record BackupExecutor(ItemStore store, SqlCatalog catalog, Arguments arguments, 
         if (plan.time() != null) {
             return RestoreRequest.at(
                     plan.source(),
-                    Moments.instant(plan.time().evaluate(Item.EMPTY, arguments), arguments, "AT"),
+                    Moments.instant(plan.time().evaluate(Row.EMPTY, arguments), arguments, "AT"),
                     plan.target());
         } else if (plan.backup() == null
                 && catalog.hasTable(plan.source())

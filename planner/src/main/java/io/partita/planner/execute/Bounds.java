@@ -3,11 +3,11 @@ package io.partita.planner.execute;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NullValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.read.Demand;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.type.ValueJson;
@@ -43,7 +43,7 @@ record Bounds(long skipped, long kept, boolean limited) {
     }
 
     static long value(@Nullable Scalar scalar, String clause, long otherwise, Arguments arguments) {
-        AttributeValue value = scalar == null ? null : scalar.evaluate(Item.EMPTY, arguments);
+        AttributeValue value = scalar == null ? null : scalar.evaluate(Row.EMPTY, arguments);
         if (value == null || value == NullValue.NULL) {
             return otherwise;
         }

@@ -3,10 +3,9 @@ package io.partita.planner.execute;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.planner.execute.operator.tuples.ListedTuples;
-import io.partita.planner.execute.read.ItemCursor;
+import io.partita.planner.execute.read.Cursor;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SystemTables;
@@ -14,6 +13,7 @@ import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.plan.CatalogView;
 import io.partita.planner.model.plan.RowNode;
@@ -37,8 +37,8 @@ final class CatalogTuples {
         this.catalog = catalog;
     }
 
-    static ItemCursor open(RowNode.Catalog node, SqlCatalog catalog, Arguments arguments) {
-        AttributeValue only = node.table() == null ? null : node.table().evaluate(Item.EMPTY, arguments);
+    static Cursor<Row> open(RowNode.Catalog node, SqlCatalog catalog, Arguments arguments) {
+        AttributeValue only = node.table() == null ? null : node.table().evaluate(Row.EMPTY, arguments);
         Predicate<String> isWanted =
                 name -> !SystemTables.contains(name) && (only == null || only.equals(AttributeValue.of(name)));
         CatalogTuples tuples = new CatalogTuples(catalog);

@@ -14,17 +14,21 @@ final class HiddenAttributes {
     private final Set<String> shown = new HashSet<>();
     private final Execution execution;
     private boolean hasWarned;
+    private Set<String> checked = Set.of();
 
     HiddenAttributes(List<ColumnDescription> columns, Execution execution) {
         columns.forEach(column -> shown.add(column.label()));
         this.execution = execution;
     }
 
+    @SuppressWarnings("ReferenceEquality") // Items of one shape share their names.
     void check(Item item) {
-        if (hasWarned) {
+        Set<String> names = hasWarned ? checked : item.attributes().keySet();
+        if (names == checked) {
             return;
         }
-        for (String name : item.attributes().keySet()) {
+        checked = names;
+        for (String name : names) {
             if (!shown.contains(name) && !Hidden.isName(name)) {
                 hasWarned = true;
                 execution.warn(new Warning(

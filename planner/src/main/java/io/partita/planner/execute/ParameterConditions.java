@@ -1,8 +1,8 @@
 package io.partita.planner.execute;
 
-import io.partita.engine.api.item.Item;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.RowNode;
 
@@ -16,7 +16,7 @@ final class ParameterConditions {
 
     private static boolean isPossible(Scalar condition, Arguments arguments) {
         try {
-            return condition.isTrue(Item.EMPTY, arguments);
+            return condition.isTrue(Row.EMPTY, arguments);
         } catch (QueryException refused) {
             // The input will refuse it too, if it comes to that.
             return true;

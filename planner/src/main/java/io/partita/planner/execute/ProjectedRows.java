@@ -1,9 +1,9 @@
 package io.partita.planner.execute;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
-import io.partita.planner.execute.read.ItemCursor;
+import io.partita.planner.execute.read.Cursor;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.type.ColumnDescription;
 import java.util.List;
@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
 
 /** One column for each output, evaluated when it is asked for. */
 final class ProjectedRows implements RowCursor {
-    private final ItemCursor items;
+    private final Cursor<Row> items;
     private final List<Scalar> outputs;
     private final Arguments arguments;
     private final List<ColumnDescription> columns;
-    private Item item = Item.EMPTY;
+    private Row item = Row.EMPTY;
 
-    ProjectedRows(ItemCursor items, List<Scalar> outputs, Arguments arguments, List<ColumnDescription> columns) {
+    ProjectedRows(Cursor<Row> items, List<Scalar> outputs, Arguments arguments, List<ColumnDescription> columns) {
         this.items = items;
         this.outputs = outputs;
         this.arguments = arguments;
@@ -31,7 +31,7 @@ final class ProjectedRows implements RowCursor {
 
     @Override
     public boolean next() {
-        Item next = items.next();
+        Row next = items.next();
         if (next == null) {
             return false;
         }

@@ -3,14 +3,16 @@ package io.partita.planner.execute;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.memory.HeapSize;
-import io.partita.planner.execute.memory.PackedRow;
+import io.partita.planner.execute.memory.PackedItem;
 import io.partita.planner.execute.operator.tuples.Columns;
 import io.partita.planner.execute.read.MemoryBound;
 import io.partita.planner.execute.read.ReadContext;
-import io.partita.planner.execute.read.UnpackedItems;
+import io.partita.planner.execute.read.UnpackedRows;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.InferredTypes;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.expression.ItemRow;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.WritePlan.Image;
 import io.partita.planner.model.plan.WritePlan.Returned;
@@ -34,14 +36,14 @@ final class ReturnedRows {
         HiddenAttributes hidden = new HiddenAttributes(columns, context.execution());
         MemoryBound memory =
                 new MemoryBound(context.execution(), "to return the items that it has written", "return fewer columns");
-        List<Item> rows = new ArrayList<>();
+        List<Row> rows = new ArrayList<>();
         try {
             for (Item held : images) {
-                Item image = PackedRow.unpacked(held);
+                ItemRow image = PackedItem.unpacked(held);
                 if (isStar) {
-                    hidden.check(image);
+                    hidden.check(image.item());
                 }
-                Item row = memory.compact(outputs.of(image));
+                Row row = memory.compact(outputs.of(image));
                 memory.grow(HeapSize.of(row));
                 rows.add(row);
             }
@@ -51,7 +53,7 @@ final class ReturnedRows {
         List<Scalar> each = IntStream.range(0, columns.size())
                 .<Scalar>mapToObj(Scalar.Column::new)
                 .toList();
-        return new ProjectedRows(new UnpackedItems(rows.iterator()), each, context.arguments(), columns);
+        return new ProjectedRows(new UnpackedRows(rows.iterator()), each, context.arguments(), columns);
     }
 
     private static List<Scalar> attributes(List<ColumnDescription> columns) {

@@ -1,14 +1,15 @@
 package io.partita.planner.execute;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.explain.StepRows;
 import io.partita.planner.execute.operator.subqueries.ExecutedSubqueries;
+import io.partita.planner.execute.read.Cursor;
 import io.partita.planner.execute.read.Demand;
-import io.partita.planner.execute.read.ItemCursor;
 import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.execute.read.TableReader;
 import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.expression.ItemRow;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.RowNode;
@@ -22,7 +23,7 @@ final class RowOpener {
     private final SqlCatalog catalog;
     private final ReadContext context;
     private final List<ColumnDescription> columns;
-    private final ItemOpener items;
+    private final OperatorOpener items;
     private final @Nullable StepRows steps;
 
     private RowOpener(
@@ -35,7 +36,7 @@ final class RowOpener {
         this.context = context;
         this.columns = columns;
         this.steps = steps;
-        this.items = new ItemOpener(catalog, context, steps, subqueries);
+        this.items = new OperatorOpener(catalog, context, steps, subqueries);
     }
 
     /** The rows of a plan, no more of them than the execution allows. */
@@ -87,7 +88,7 @@ final class RowOpener {
             return new ListedRows(
                     columns,
                     constants.rows().size(),
-                    (row, column) -> constants.rows().get(row).get(column).evaluate(Item.EMPTY, context.arguments()));
+                    (row, column) -> constants.rows().get(row).get(column).evaluate(Row.EMPTY, context.arguments()));
         }
         return projected(items.open(node, demand), allColumns());
     }
@@ -96,7 +97,7 @@ final class RowOpener {
         ExecutedSubqueries subqueries = new ExecutedSubqueries(
                 with.subqueries(),
                 context,
-                (query, inside, all, needed) -> new ItemOpener(catalog, inside, steps, all).open(query, needed));
+                (query, inside, all, needed) -> new OperatorOpener(catalog, inside, steps, all).open(query, needed));
         try {
             RowOpener around = new RowOpener(catalog, subqueries.around(), columns, steps, subqueries);
             return new RowsWithSubqueries(subqueries, around.rows(with.input(), demand));
@@ -106,7 +107,7 @@ final class RowOpener {
         }
     }
 
-    private RowCursor projected(ItemCursor input, List<Scalar> outputs) {
+    private RowCursor projected(Cursor<Row> input, List<Scalar> outputs) {
         return new ProjectedRows(input, outputs, context.arguments(), columns);
     }
 
@@ -117,9 +118,10 @@ final class RowOpener {
     }
 
     private RowCursor attributes(RowNode.AllAttributes node, Demand demand) {
-        ItemCursor input = items.open(node.input(), demand);
+        Cursor<Row> input = items.open(node.input(), demand);
         try {
-            return new AttributeRows(input, catalog.withSample(node.table()), context.execution());
+            return new AttributeRows(
+                    input.map(row -> ((ItemRow) row).item()), catalog.withSample(node.table()), context.execution());
         } catch (RuntimeException failure) {
             input.close();
             throw failure;

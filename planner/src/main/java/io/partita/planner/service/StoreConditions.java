@@ -9,6 +9,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.AttributeTypes;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.predicate.PredicateSimplifier;
@@ -82,6 +83,6 @@ final class StoreConditions {
     }
 
     static AttributeValue value(Scalar constant) {
-        return Objects.requireNonNull(constant.evaluate(Item.EMPTY, Arguments.NONE));
+        return Objects.requireNonNull(constant.evaluate(Row.EMPTY, Arguments.NONE));
     }
 }

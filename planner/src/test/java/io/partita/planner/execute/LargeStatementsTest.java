@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.planner.QueryEngine;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.session.Execution;
@@ -107,7 +107,7 @@ final class LargeStatementsTest {
                         .toList());
         Arguments arguments = new Arguments(values);
         for (int row = 0; row < 1_000; row++) {
-            assertThat(in.isTrue(Item.EMPTY, arguments)).isFalse();
+            assertThat(in.isTrue(Row.EMPTY, arguments)).isFalse();
         }
         assertThat(reads).hasValueLessThan(3_000);
     }

@@ -2,7 +2,6 @@ package io.partita.planner.bind.definition;
 
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.ColumnDefinition.Nullability;
@@ -18,6 +17,7 @@ import io.partita.planner.model.column.ColumnRules;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.FoldedCase;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -93,7 +93,7 @@ final class ColumnBinder {
     private static void tryDefault(ColumnDefinition changed, Scalar scalar, Position position) {
         Arguments arguments = new Arguments(List.of(), Instant.EPOCH, ZoneOffset.UTC, Arguments.NONE.stopCheck());
         try {
-            AttributeValue result = scalar.isConstant() ? scalar.evaluate(Item.EMPTY, arguments) : null;
+            AttributeValue result = scalar.isConstant() ? scalar.evaluate(Row.EMPTY, arguments) : null;
             if (result != null && result.type() != AttributeType.NULL) {
                 ColumnRules.ofPlain(changed).assign(result, arguments);
             }

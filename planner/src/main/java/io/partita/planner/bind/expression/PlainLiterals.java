@@ -1,11 +1,11 @@
 package io.partita.planner.bind.expression;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.parser.syntax.Expression;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import java.math.BigDecimal;
 import java.util.HexFormat;
@@ -43,7 +43,7 @@ public final class PlainLiterals {
     /** A map, list or set as one constant, if it is made of constants. */
     public static Scalar folded(Scalar.Call collection) {
         return collection.operands().stream().allMatch(Scalar.Constant.class::isInstance)
-                ? new Scalar.Constant(Objects.requireNonNull(collection.evaluate(Item.EMPTY, Arguments.NONE)))
+                ? new Scalar.Constant(Objects.requireNonNull(collection.evaluate(Row.EMPTY, Arguments.NONE)))
                 : collection;
     }
 }

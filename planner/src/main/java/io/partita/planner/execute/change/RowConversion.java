@@ -13,6 +13,7 @@ import io.partita.planner.model.column.IdentityColumn;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarText;
 import io.partita.planner.model.expression.Truth;
@@ -43,7 +44,7 @@ final class RowConversion {
         this.sequences = context.catalog().sequences();
         this.numbers = new IdentityValues(sequences, context.execution(), 1);
         rewrite.filled().forEach((column, value) -> {
-            AttributeValue constant = value.isConstant() ? value.evaluate(Item.EMPTY, arguments) : null;
+            AttributeValue constant = value.isConstant() ? value.evaluate(Row.EMPTY, arguments) : null;
             if (Truth.isKnown(constant)) {
                 constants.put(column, columns.of(column).assign(constant, arguments));
             }
@@ -97,7 +98,7 @@ final class RowConversion {
 
     private @Nullable AttributeValue drawn(Scalar value) {
         String sequence = SequenceFunction.numbering(value, arguments);
-        return sequence == null ? value.evaluate(Item.EMPTY, arguments) : AttributeValue.of(numbers.next(sequence));
+        return sequence == null ? value.evaluate(Row.EMPTY, arguments) : AttributeValue.of(numbers.next(sequence));
     }
 
     private @Nullable AttributeValue assigned(String column, @Nullable AttributeValue value) {

@@ -8,14 +8,15 @@ import io.partita.engine.api.stream.StreamDescription;
 import io.partita.engine.api.stream.StreamId;
 import io.partita.engine.api.stream.StreamRecord;
 import io.partita.engine.api.stream.Streams;
+import io.partita.planner.execute.read.Cursor;
 import io.partita.planner.execute.read.Demand;
-import io.partita.planner.execute.read.ItemCursor;
 import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.model.catalog.DefinitionText;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.Moments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.StoredTimeText;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.plan.ChangeSource;
@@ -27,7 +28,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of {@code CHANGES(table)}. */
-public final class ChangeTuples implements ItemCursor {
+public final class ChangeTuples implements Cursor<Row> {
     /** The pause before shards without new records are asked again. It doubles while there are none. */
     private static final long FIRST_PAUSE_MILLIS = 25;
 
@@ -46,7 +47,7 @@ public final class ChangeTuples implements ItemCursor {
      *
      * @throws QueryException if the table has no stream, or if the stream does not reach back to the time
      */
-    public static ItemCursor open(ChangeSource source, ReadContext context, Demand demand) {
+    public static Cursor<Row> open(ChangeSource source, ReadContext context, Demand demand) {
         if (source.follows() && demand.waitsForEnd()) {
             throw new QueryException(
                     QueryErrorCode.INVALID_STATEMENT,
@@ -55,7 +56,7 @@ public final class ChangeTuples implements ItemCursor {
         Instant since = source.since() == null
                 ? null
                 : Moments.instant(
-                        source.since().evaluate(Item.EMPTY, context.arguments()), context.arguments(), "SINCE");
+                        source.since().evaluate(Row.EMPTY, context.arguments()), context.arguments(), "SINCE");
         return asking(context, () -> {
             Streams streams = context.store().streams();
             List<StreamId> all = streams.list(source.table());
@@ -100,7 +101,7 @@ public final class ChangeTuples implements ItemCursor {
     }
 
     @Override
-    public @Nullable Item next() {
+    public @Nullable Row next() {
         for (long pause = FIRST_PAUSE_MILLIS; ; pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS)) {
             StreamRecord record = asking(context, merge::next);
             if (record != null) {

@@ -17,6 +17,7 @@ import io.partita.planner.model.column.ColumnRules;
 import io.partita.planner.model.column.RowDefaults;
 import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -134,7 +135,7 @@ final class ForeignKeys {
                     defaults.apply(child)
                             .values()
                             .getOrDefault(column, new Scalar.Missing())
-                            .evaluate(Item.EMPTY, arguments);
+                            .evaluate(Row.EMPTY, arguments);
                 default -> null;
             };
             AttributeValue stored =

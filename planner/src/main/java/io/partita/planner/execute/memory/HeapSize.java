@@ -10,6 +10,8 @@ import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringSetValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.engine.api.item.Item;
+import io.partita.planner.model.expression.ItemRow;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Tuple;
 import java.math.BigDecimal;
 import java.util.Collection;
@@ -27,6 +29,7 @@ public final class HeapSize {
 
     private static final int REFERENCE = 4;
     private static final int STRING = 24;
+    private static final int NUMBER = 32;
     private static final int DECIMAL = 40;
     private static final int BIG_INTEGER = 72;
     private static final int LONG_DIGITS = 18;
@@ -39,14 +42,18 @@ public final class HeapSize {
 
     private HeapSize() {}
 
-    /** Decodes an item that is still encoded, and counts both forms. */
-    public static long of(Item row) {
+    public static long of(Row row) {
         if (row instanceof Tuple tuple) {
             return OBJECT + of(tuple.values());
         } else if (row instanceof PackedRow packed) {
             return OBJECT + array(packed.bytes().length);
         }
-        return OBJECT + map(row.attributes()) + row.sizeBytes();
+        return OBJECT + of(((ItemRow) row).item());
+    }
+
+    /** Decodes an item that is still encoded, and counts both forms. */
+    public static long of(Item item) {
+        return OBJECT + map(item.attributes()) + item.sizeBytes();
     }
 
     /** The array and its values. */
@@ -65,7 +72,7 @@ public final class HeapSize {
         return switch (value.type()) {
             case BOOL, NULL -> 0;
             case S -> OBJECT + text(((StringValue) value).value());
-            case N -> OBJECT + number(((NumberValue) value).value());
+            case N -> ((NumberValue) value).isCompact() ? NUMBER : NUMBER + DECIMAL + BIG_INTEGER;
             case B -> OBJECT + array(((BinaryValue) value).bytes().length);
             case M -> OBJECT + map(((MapValue) value).entries());
             case L -> 2 * OBJECT + LIST + sum(((ListValue) value).elements(), REFERENCE, HeapSize::of);
@@ -76,7 +83,7 @@ public final class HeapSize {
     }
 
     /** An array of values computed from a row, without the values that are columns of the row. */
-    public static long beside(Item row, @Nullable AttributeValue[] values) {
+    public static long beside(Row row, @Nullable AttributeValue[] values) {
         long size = references(values.length);
         for (AttributeValue value : values) {
             size += beside(row, value);
@@ -86,7 +93,7 @@ public final class HeapSize {
 
     /** A value computed from a row; nothing if it is a column of the row. */
     @SuppressWarnings("ReferenceEquality")
-    public static long beside(Item row, @Nullable AttributeValue value) {
+    public static long beside(Row row, @Nullable AttributeValue value) {
         if (row instanceof Tuple tuple) {
             for (AttributeValue column : tuple.values()) {
                 if (column == value) {

@@ -12,6 +12,8 @@ import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringSetValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.engine.api.item.Item;
+import io.partita.planner.model.expression.ItemRow;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Tuple;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -35,7 +37,6 @@ public final class PackedValues {
     private static final AttributeType[] TYPES = AttributeType.values();
     private static final int MISSING = TYPES.length;
     private static final int MAX_COUNT_BYTES = 5;
-    private static final int INT_DIGITS = 9;
 
     private byte[] bytes;
     private int position;
@@ -46,7 +47,7 @@ public final class PackedValues {
     }
 
     /** Appends an item, a tuple or a packed row. */
-    public void put(Item row) {
+    public void put(Row row) {
         if (row instanceof PackedRow packed) {
             reserve(packed.bytes().length);
             System.arraycopy(packed.bytes(), 0, bytes, position, packed.bytes().length);
@@ -58,15 +59,15 @@ public final class PackedValues {
             }
         } else {
             putCount(0);
-            putEntries(row.attributes());
+            putEntries(((ItemRow) row).item().attributes());
         }
     }
 
     /** Reads the next row. */
-    public Item take() {
+    public Row take() {
         int width = takeCount() - 1;
         if (width < 0) {
-            return Item.of(takeEntries());
+            return new ItemRow(Item.of(takeEntries()));
         }
         @Nullable AttributeValue[] values = new AttributeValue[width];
         for (int i = 0; i < width; i++) {
@@ -110,11 +111,11 @@ public final class PackedValues {
             case NULL -> {}
             case BOOL -> putCount(((BooleanValue) value).value() ? 1 : 0);
             case S -> putText(((StringValue) value).value());
-            case N -> putNumber(((NumberValue) value).value());
+            case N -> putNumber((NumberValue) value);
             case B -> putBytes(((BinaryValue) value).bytes());
             case L -> putAll(((ListValue) value).elements(), this::putValue);
             case SS -> putAll(((StringSetValue) value).elements(), this::putText);
-            case NS -> putAll(((NumberSetValue) value).elements(), this::putNumber);
+            case NS -> putAll(((NumberSetValue) value).elements(), element -> putNumber(new NumberValue(element)));
             case BS -> putAll(((BinarySetValue) value).elements(), element -> putBytes(element.bytes()));
             case M -> putEntries(((MapValue) value).entries());
         }
@@ -136,11 +137,11 @@ public final class PackedValues {
             case NULL -> AttributeValue.nullValue();
             case BOOL -> AttributeValue.of(takeCount() == 1);
             case S -> AttributeValue.of(takeText());
-            case N -> AttributeValue.of(takeNumber());
+            case N -> takeNumber();
             case B -> AttributeValue.of(takeBytes());
             case L -> new ListValue(takeAll(() -> Objects.requireNonNull(takeValue())));
             case SS -> StringSetValue.of(takeAll(this::takeText));
-            case NS -> NumberSetValue.of(takeAll(this::takeNumber));
+            case NS -> NumberSetValue.of(takeAll(() -> takeNumber().value()));
             case BS -> BinarySetValue.of(takeAll(() -> new BinaryValue(takeBytes())));
             case M -> AttributeValue.of(takeEntries());
         };
@@ -183,26 +184,25 @@ public final class PackedValues {
         return new String(text);
     }
 
-    private void putNumber(BigDecimal number) {
-        boolean isSmall = number.precision() <= INT_DIGITS;
-        putCount(number.scale() << 1 | (isSmall ? 1 : 0));
-        if (isSmall) {
-            putCount(number.scaleByPowerOfTen(number.scale()).intValue());
+    private void putNumber(NumberValue number) {
+        putCount(number.scale() << 1 | (number.isCompact() ? 1 : 0));
+        if (number.isCompact()) {
+            long folded = (number.digits() << 1) ^ (number.digits() >> (Long.SIZE - 1));
+            putCount((int) folded);
+            putCount((int) (folded >>> Integer.SIZE));
         } else {
-            putBytes(number.unscaledValue().toByteArray());
+            putBytes(number.value().unscaledValue().toByteArray());
         }
     }
 
-    private BigDecimal takeNumber() {
+    private NumberValue takeNumber() {
         int head = takeCount();
         int scale = head >> 1;
-        if ((head & 1) == 1) {
-            return BigDecimal.valueOf(takeCount(), scale);
+        if ((head & 1) == 0) {
+            return new NumberValue(new BigDecimal(new BigInteger(takeBytes()), scale));
         }
-        BigInteger digits = new BigInteger(takeBytes());
-        return digits.bitLength() < Long.SIZE
-                ? BigDecimal.valueOf(digits.longValue(), scale)
-                : new BigDecimal(digits, scale);
+        long folded = Integer.toUnsignedLong(takeCount()) | (long) takeCount() << Integer.SIZE;
+        return NumberValue.of((folded >>> 1) ^ -(folded & 1), scale);
     }
 
     private void putBytes(byte[] value) {

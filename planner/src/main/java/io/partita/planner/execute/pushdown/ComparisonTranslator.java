@@ -7,10 +7,10 @@ import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.expression.Values;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Moments;
 import io.partita.planner.model.expression.OperandTypes;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.Spread;
@@ -87,7 +87,7 @@ final class ComparisonTranslator {
     }
 
     private boolean isAmbiguous(Scalar operand) {
-        return UntypedText.isMarked(operand) && UntypedText.isAmbiguous(operand.evaluate(Item.EMPTY, arguments));
+        return UntypedText.isMarked(operand) && UntypedText.isAmbiguous(operand.evaluate(Row.EMPTY, arguments));
     }
 
     /** The store orders only values of one type, so at most one reading of the text applies to an item. */
@@ -183,7 +183,7 @@ final class ComparisonTranslator {
     private List<AttributeValue> candidates(List<Scalar> operands, @Nullable AttributeValue forMissing) {
         List<AttributeValue> candidates = new ArrayList<>(operands.size());
         for (Scalar candidate : operands.subList(1, operands.size())) {
-            AttributeValue value = candidate.evaluate(Item.EMPTY, arguments);
+            AttributeValue value = candidate.evaluate(Row.EMPTY, arguments);
             if (Spread.isSpread(candidate)) {
                 Spread.elements(value)
                         .forEach(each -> candidates.addAll(UntypedText.equalValues(candidate, each, arguments)));
@@ -198,18 +198,18 @@ final class ComparisonTranslator {
 
     /** The value of a constant operand, unless it is NULL or MISSING. */
     Optional<AttributeValue> known(Scalar constant) {
-        AttributeValue value = constant.evaluate(Item.EMPTY, arguments);
+        AttributeValue value = constant.evaluate(Row.EMPTY, arguments);
         return value == null || value.type() == AttributeType.NULL ? Optional.empty() : Optional.of(value);
     }
 
     /** Lets the function itself refuse operands that it does not take. */
     void check(ScalarFunctions function, List<Scalar> operands) {
-        function.evaluate(operands, Item.EMPTY, arguments);
+        function.evaluate(operands, Row.EMPTY, arguments);
     }
 
     private void checkOrdered(String operator, Scalar operand) {
         if (operand.isConstant()) {
-            AttributeValue value = operand.evaluate(Item.EMPTY, arguments);
+            AttributeValue value = operand.evaluate(Row.EMPTY, arguments);
             if (value != null) {
                 OperandTypes.requireOrdered(operator, value);
             }
@@ -226,14 +226,14 @@ final class ComparisonTranslator {
     }
 
     private boolean isMissing(Scalar operand) {
-        return operand.isConstant() && operand.evaluate(Item.EMPTY, arguments) == null;
+        return operand.isConstant() && operand.evaluate(Row.EMPTY, arguments) == null;
     }
 
     private Operand operand(Scalar scalar) {
         if (scalar instanceof Scalar.Attribute attribute) {
             return attribute.path();
         } else if (scalar.isConstant()) {
-            AttributeValue value = scalar.evaluate(Item.EMPTY, arguments);
+            AttributeValue value = scalar.evaluate(Row.EMPTY, arguments);
             return Operand.of(value == null ? AttributeValue.nullValue() : value);
         } else if (scalar instanceof Scalar.Call call
                 && call.function() == ScalarFunctions.SIZE

@@ -8,11 +8,11 @@ import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.BooleanValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.AttributeTypes;
 import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.LikePattern;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import java.util.ArrayList;
@@ -64,7 +64,7 @@ public final class ConditionTranslator {
     /** The condition that the predicate is TRUE, or that it is FALSE. */
     private Condition when(boolean wanted, Scalar predicate) {
         if (predicate.isConstant()) {
-            AttributeValue value = predicate.evaluate(Item.EMPTY, arguments);
+            AttributeValue value = predicate.evaluate(Row.EMPTY, arguments);
             return Conditions.of(value instanceof BooleanValue bool && bool.value() == wanted);
         } else if (predicate instanceof Scalar.Attribute attribute) {
             return Condition.equal(attribute.path(), AttributeValue.of(wanted));
@@ -170,7 +170,7 @@ public final class ConditionTranslator {
 
     /** A list may contain NULL, so NULL is looked for like any other value. */
     private Condition contains(boolean wanted, Path path, List<Scalar> operands) {
-        AttributeValue element = operands.get(1).evaluate(Item.EMPTY, arguments);
+        AttributeValue element = operands.get(1).evaluate(Row.EMPTY, arguments);
         if (element == null) {
             return Conditions.NEVER;
         }
@@ -205,7 +205,7 @@ public final class ConditionTranslator {
     }
 
     private AttributeValue constant(Scalar scalar) {
-        AttributeValue value = scalar.evaluate(Item.EMPTY, arguments);
+        AttributeValue value = scalar.evaluate(Row.EMPTY, arguments);
         return value == null ? AttributeValue.nullValue() : value;
     }
 }

@@ -13,6 +13,7 @@ import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Spread;
 import io.partita.planner.model.expression.TimeKeys;
@@ -34,14 +35,14 @@ final class BatchKeyReader {
 
     private BatchKeyReader() {}
 
-    static ItemCursor open(AccessRead read, BatchKeyLookup path) {
+    static Cursor<Item> open(AccessRead read, BatchKeyLookup path) {
         KeySchema schema = path.table().description().definition().key();
         Set<PrimaryKey> keys = new LinkedHashSet<>();
         for (KeyGroup group : path.groups()) {
             addKeys(keys, schema, group, read.arguments());
         }
         if (keys.isEmpty()) {
-            return ItemCursor.EMPTY;
+            return Cursor.empty();
         } else if (keys.size() == 1) {
             return KeyLookupReader.open(read, path.table(), keys.iterator().next());
         } else if (isOneKey(path)) {
@@ -66,9 +67,9 @@ final class BatchKeyReader {
                 schema,
                 chunk -> new BatchGetRequest(path.table().name(), chunk, projection, consistent));
         int ahead = read.workers().parallelism();
-        ItemCursor items = new BatchedItems(chunks(keys), batch, read.workers(), ahead).opened();
+        Cursor<Item> items = new BatchedItems(chunks(keys), batch, read.workers(), ahead).opened();
         boolean allQualify = access.filter() == null && access.remainder() == null;
-        return allQualify ? items : new QualifiedItems(items, read::qualifies);
+        return allQualify ? items : new QualifiedCursor<>(items, read::qualifies);
     }
 
     /**
@@ -167,7 +168,7 @@ final class BatchKeyReader {
             KeyAttribute attribute, int maxBytes, List<Scalar> scalars, Arguments arguments) {
         List<AttributeValue> values = new ArrayList<>(scalars.size());
         for (Scalar scalar : scalars) {
-            AttributeValue bound = scalar.evaluate(Item.EMPTY, arguments);
+            AttributeValue bound = scalar.evaluate(Row.EMPTY, arguments);
             Iterable<AttributeValue> spread = Spread.isSpread(scalar)
                     ? Spread.elements(bound)
                     : List.of(bound == null ? AttributeValue.nullValue() : bound);

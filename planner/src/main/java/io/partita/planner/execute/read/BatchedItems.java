@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Items by batches of keys, in their order, with several batches under way. */
-final class BatchedItems implements ItemCursor {
+final class BatchedItems implements Cursor<Item> {
     private final Iterator<List<PrimaryKey>> chunks;
     private final BatchRead batch;
     private final Workers workers;

@@ -14,6 +14,7 @@ import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Spread;
 import io.partita.planner.model.path.AccessPath;
@@ -211,7 +212,7 @@ record Branch(SqlTable table, @Nullable IndexDefinition index, KeyCondition key,
         }
 
         private static Collection<AttributeValue> values(Scalar scalar, Arguments arguments) {
-            AttributeValue value = scalar.evaluate(Item.EMPTY, arguments);
+            AttributeValue value = scalar.evaluate(Row.EMPTY, arguments);
             if (Spread.isSpread(scalar)) {
                 return new LinkedHashSet<>(Spread.elements(value));
             }

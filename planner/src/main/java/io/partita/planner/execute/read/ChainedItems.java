@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The items of one branch after another, while the first pages of the next branches are being read. */
-final class ChainedItems implements ItemCursor {
+final class ChainedItems implements Cursor<Item> {
     private final Iterator<AheadPages> waiting;
     private final int ahead;
     private final Deque<AheadPages> started = new ArrayDeque<>();

@@ -10,13 +10,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Each item once, by its primary key. */
-final class DeduplicatedItems implements ItemCursor {
-    private final ItemCursor input;
+final class DeduplicatedItems implements Cursor<Item> {
+    private final Cursor<Item> input;
     private final KeySchema schema;
     private final MemoryBound memory;
     private final Set<PrimaryKey> seen = new HashSet<>();
 
-    DeduplicatedItems(ItemCursor input, KeySchema schema, Execution execution) {
+    DeduplicatedItems(Cursor<Item> input, KeySchema schema, Execution execution) {
         this.input = input;
         this.schema = schema;
         this.memory = new MemoryBound(

@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
  * The items behind index entries, read from the table by key in batches, in the order of the entries. An index may
  * lag behind its table, so what comes back is asked again whether it is still what the entry said.
  */
-final class FetchedItems implements ItemCursor {
-    private final ItemCursor entries;
-    private final ItemCursor items;
+final class FetchedItems implements Cursor<Item> {
+    private final Cursor<Item> entries;
+    private final Cursor<Item> items;
 
-    private FetchedItems(ItemCursor entries, ItemCursor items) {
+    private FetchedItems(Cursor<Item> entries, Cursor<Item> items) {
         this.entries = entries;
         this.items = items;
     }
@@ -37,11 +37,11 @@ final class FetchedItems implements ItemCursor {
      * @param indexes those that the entries come from
      * @param isStillThere whether an item has the key by which its entry was found
      */
-    static ItemCursor of(
+    static Cursor<Item> of(
             AccessRead read,
             SqlTable table,
             Collection<IndexDefinition> indexes,
-            ItemCursor entries,
+            Cursor<Item> entries,
             Predicate<Item> isStillThere) {
         TableAccess access = read.access();
         KeySchema schema = table.description().definition().key();
@@ -63,8 +63,8 @@ final class FetchedItems implements ItemCursor {
                 Math.min(BatchGetRequest.MAX_KEYS, Math.max(1, read.demand().items()));
         int ahead = read.demand().isAll() ? read.workers().parallelism() : 1;
         Chunks chunks = new Chunks(entries, schema, chunk);
-        ItemCursor fetched = new BatchedItems(chunks, batch, read.workers(), ahead);
-        return new QualifiedItems(
+        Cursor<Item> fetched = new BatchedItems(chunks, batch, read.workers(), ahead);
+        return new QualifiedCursor<>(
                 new FetchedItems(entries, fetched),
                 item -> isStillThere.test(item) && read.isTrue(access.filter(), item));
     }
@@ -87,13 +87,13 @@ final class FetchedItems implements ItemCursor {
 
     /** The keys of entries, by so many; one that stands twice in a chunk counts once. */
     private static final class Chunks implements Iterator<List<PrimaryKey>> {
-        private final ItemCursor entries;
+        private final Cursor<Item> entries;
         private final KeySchema schema;
         private final int size;
         private Set<PrimaryKey> chunk = new LinkedHashSet<>();
         private boolean ended;
 
-        Chunks(ItemCursor entries, KeySchema schema, int size) {
+        Chunks(Cursor<Item> entries, KeySchema schema, int size) {
             this.entries = entries;
             this.schema = schema;
             this.size = size;

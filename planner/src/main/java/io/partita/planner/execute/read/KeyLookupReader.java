@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
 final class KeyLookupReader {
     private KeyLookupReader() {}
 
-    static ItemCursor open(AccessRead read, KeyLookup path) {
+    static Cursor<Item> open(AccessRead read, KeyLookup path) {
         PrimaryKey key = KeyValues.primaryKey(
                 path.table().description().definition().key(), path.partition(), path.sort(), read.arguments());
-        return key == null ? ItemCursor.EMPTY : open(read, path.table(), key);
+        return key == null ? Cursor.empty() : open(read, path.table(), key);
     }
 
-    static ItemCursor open(AccessRead read, SqlTable table, PrimaryKey key) {
+    static Cursor<Item> open(AccessRead read, SqlTable table, PrimaryKey key) {
         return cursor(read, item(read, table, key));
     }
 
@@ -28,11 +28,11 @@ final class KeyLookupReader {
         return read.store().get(request).item();
     }
 
-    static ItemCursor cursor(AccessRead read, @Nullable Item item) {
-        return item != null && read.qualifies(item) ? new SingleItem(item) : ItemCursor.EMPTY;
+    static Cursor<Item> cursor(AccessRead read, @Nullable Item item) {
+        return item != null && read.qualifies(item) ? new SingleItem(item) : Cursor.empty();
     }
 
-    private static final class SingleItem implements ItemCursor {
+    private static final class SingleItem implements Cursor<Item> {
         private @Nullable Item item;
 
         SingleItem(Item item) {

@@ -12,6 +12,7 @@ import io.partita.engine.api.validation.KeyValidation;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Spread;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,7 @@ public final class KeyValues {
      * @throws QueryException TYPE_MISMATCH if it does not have the type of the key
      */
     static @Nullable AttributeValue of(KeyAttribute attribute, Scalar scalar, Arguments arguments) {
-        return checked(attribute, scalar.evaluate(Item.EMPTY, arguments));
+        return checked(attribute, scalar.evaluate(Row.EMPTY, arguments));
     }
 
     /** As {@link #of}, of a value. */

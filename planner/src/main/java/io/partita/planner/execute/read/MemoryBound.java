@@ -1,11 +1,11 @@
 package io.partita.planner.execute.read;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.memory.HeapSize;
 import io.partita.planner.execute.memory.PackedRow;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.session.Execution;
 import org.jspecify.annotations.Nullable;
 
@@ -97,7 +97,7 @@ public final class MemoryBound {
     }
 
     /** The form in which to hold a row: a {@link PackedRow} if the operator holds much already. Counts nothing. */
-    public Item compact(Item row) {
+    public Row compact(Row row) {
         return held + OVERHEAD > execution.options().maxIntermediateBytes() / UNPACKED_SHARE ? new PackedRow(row) : row;
     }
 

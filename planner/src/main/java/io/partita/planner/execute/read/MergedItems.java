@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The items of several branches in the order of their sort key, each branch being in that order. A branch is not asked for
  * an item before the one that it gave last has been taken and another is wanted.
  */
-final class MergedItems implements ItemCursor {
+final class MergedItems implements Cursor<Item> {
     private final List<AheadPages> branches;
     private final List<PagedItems> cursors = new ArrayList<>();
     private final String sortKey;

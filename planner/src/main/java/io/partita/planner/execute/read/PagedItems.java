@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The items of pages. */
-final class PagedItems implements ItemCursor {
+final class PagedItems implements Cursor<Item> {
     private final PageStream pages;
     private Iterator<Item> items = List.<Item>of().iterator();
     private boolean ended;

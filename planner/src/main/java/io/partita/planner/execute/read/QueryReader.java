@@ -49,11 +49,11 @@ final class QueryReader {
         this.overlaps = overlap(branches);
     }
 
-    static ItemCursor open(AccessRead read, List<AccessPath> paths, boolean merged) {
+    static Cursor<Item> open(AccessRead read, List<AccessPath> paths, boolean merged) {
         List<Branch> branches = Branch.of(paths, read.arguments());
         Condition filter = read.filter();
         if (branches.isEmpty() || (filter != null && ConditionTranslator.isNever(filter))) {
-            return ItemCursor.EMPTY;
+            return Cursor.empty();
         }
         return new QueryReader(read, branches, paths.stream().anyMatch(QueryReader::fetches), merged).items(filter);
     }
@@ -83,10 +83,10 @@ final class QueryReader {
         return path instanceof AccessPath.IndexQuery query && query.fetchesItems();
     }
 
-    private ItemCursor items(@Nullable Condition filter) {
+    private Cursor<Item> items(@Nullable Condition filter) {
         ReadOptions options = ReadOptions.DEFAULT.withFilter(filter).withProjection(projection());
         PageSize size = pageSize(filter);
-        ItemCursor items = branches.size() == 1
+        Cursor<Item> items = branches.size() == 1
                 ? new PagedItems(pages(branches.get(0), options, size)).opened()
                 : manyBranches(options, size);
         KeySchema key = table().description().definition().key();
@@ -98,10 +98,10 @@ final class QueryReader {
         }
         return read.access().remainder() == null
                 ? items
-                : new QualifiedItems(items, item -> read.isTrue(read.access().remainder(), item));
+                : new QualifiedCursor<>(items, item -> read.isTrue(read.access().remainder(), item));
     }
 
-    private ItemCursor manyBranches(ReadOptions options, PageSize size) {
+    private Cursor<Item> manyBranches(ReadOptions options, PageSize size) {
         List<AheadPages> pages = new ArrayList<>(branches.size());
         branches.forEach(branch -> pages.add(pages(branch, options, size)));
         boolean isQuick = branches.size() <= FEW_BRANCHES && read.store().isInThisProcess();

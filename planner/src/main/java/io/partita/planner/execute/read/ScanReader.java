@@ -51,10 +51,10 @@ final class ScanReader {
                 read.context().execution());
     }
 
-    static ItemCursor open(AccessRead read, SegmentedScan scan) {
+    static Cursor<Item> open(AccessRead read, SegmentedScan scan) {
         ScanReader reader = new ScanReader(read, scan);
         if (reader.filter != null && ConditionTranslator.isNever(reader.filter)) {
-            return ItemCursor.EMPTY;
+            return Cursor.empty();
         }
         return reader.items();
     }
@@ -104,15 +104,15 @@ final class ScanReader {
                         .toList();
     }
 
-    private ItemCursor items() {
-        ItemCursor items = new PagedItems(pages(options().withProjection(projection()))).opened();
+    private Cursor<Item> items() {
+        Cursor<Item> items = new PagedItems(pages(options().withProjection(projection()))).opened();
         if (index != null && scan.fetchesItems()) {
             KeySchema key = index.key();
             items = FetchedItems.of(read, scan.table(), List.of(index), items, item -> isIn(key, item));
         }
         return read.access().remainder() == null
                 ? items
-                : new QualifiedItems(items, item -> read.isTrue(read.access().remainder(), item));
+                : new QualifiedCursor<>(items, item -> read.isTrue(read.access().remainder(), item));
     }
 
     private ReadOptions options() {

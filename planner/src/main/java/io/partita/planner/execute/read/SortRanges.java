@@ -7,12 +7,12 @@ import io.partita.engine.api.expression.Values;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NullValue;
-import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.validation.KeyValidation;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.path.QueryRange;
 import org.jspecify.annotations.Nullable;
@@ -54,13 +54,13 @@ final class SortRanges {
 
     private static boolean fits(KeyAttribute attribute, QueryRange.SortRange range, Arguments arguments) {
         if (range instanceof QueryRange.Compare compare) {
-            return KeyValues.fits(attribute, compare.value().evaluate(Item.EMPTY, arguments));
+            return KeyValues.fits(attribute, compare.value().evaluate(Row.EMPTY, arguments));
         } else if (range instanceof QueryRange.Between between) {
-            return KeyValues.fits(attribute, between.low().evaluate(Item.EMPTY, arguments))
-                    && KeyValues.fits(attribute, between.high().evaluate(Item.EMPTY, arguments));
+            return KeyValues.fits(attribute, between.low().evaluate(Row.EMPTY, arguments))
+                    && KeyValues.fits(attribute, between.high().evaluate(Row.EMPTY, arguments));
         } else if (range instanceof QueryRange.BeginsWith beginsWith) {
             return attribute.type() != AttributeType.N
-                    && KeyValues.fits(attribute, beginsWith.prefix().evaluate(Item.EMPTY, arguments));
+                    && KeyValues.fits(attribute, beginsWith.prefix().evaluate(Row.EMPTY, arguments));
         }
         throw new IllegalArgumentException("no sort key range: " + range);
     }
@@ -103,7 +103,7 @@ final class SortRanges {
     }
 
     private static @Nullable AttributeValue value(KeyAttribute attribute, Scalar scalar, Arguments arguments) {
-        AttributeValue value = scalar.evaluate(Item.EMPTY, arguments);
+        AttributeValue value = scalar.evaluate(Row.EMPTY, arguments);
         if (value == null || value == NullValue.NULL) {
             return null;
         }

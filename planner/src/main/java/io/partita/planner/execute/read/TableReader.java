@@ -26,11 +26,11 @@ public final class TableReader {
      * @throws io.partita.planner.model.error.QueryException if a key has the wrong type, the scan policy refuses, or the
      *     store fails
      */
-    public static ItemCursor open(TableAccess access, ReadContext context, Demand demand) {
+    public static Cursor<Item> open(TableAccess access, ReadContext context, Demand demand) {
         AccessPath path = access.path();
         AccessRead read = new AccessRead(access, context, context.metered(access.hints()), demand);
         if (isOfOtherSegment(access)) {
-            return ItemCursor.EMPTY;
+            return Cursor.empty();
         } else if (path instanceof KeyLookup lookup) {
             return KeyLookupReader.open(read, lookup);
         } else if (path instanceof BatchKeyLookup lookup) {
@@ -40,7 +40,7 @@ public final class TableReader {
         } else if (path instanceof SegmentedScan scan) {
             return ScanReader.open(read, scan);
         } else if (path instanceof AccessPath.Nothing) {
-            return ItemCursor.EMPTY;
+            return Cursor.empty();
         }
         return QueryReader.open(read, List.of(path), true);
     }
@@ -61,7 +61,7 @@ public final class TableReader {
                 return count;
             }
         }
-        try (ItemCursor items = open(access, context, demand.ofAllItems())) {
+        try (Cursor<Item> items = open(access, context, demand.ofAllItems())) {
             long count = 0;
             while (items.next() != null) {
                 count++;

@@ -5,8 +5,8 @@ import io.partita.engine.api.expression.KeyCondition;
 import io.partita.engine.api.expression.KeyCondition.SortCondition;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.TimeKeys;
 import io.partita.planner.model.expression.TimeKeys.TextRange;
@@ -39,6 +39,6 @@ final class TimeRanges {
     }
 
     private static @Nullable String text(@Nullable Scalar bound, Arguments arguments) {
-        return bound != null && bound.evaluate(Item.EMPTY, arguments) instanceof StringValue text ? text.value() : null;
+        return bound != null && bound.evaluate(Row.EMPTY, arguments) instanceof StringValue text ? text.value() : null;
     }
 }

@@ -1,8 +1,8 @@
 package io.partita.planner.execute.spill;
 
-import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.operator.tuples.ChainedTuples;
-import io.partita.planner.execute.read.ItemCursor;
+import io.partita.planner.execute.read.Cursor;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.session.Execution;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -47,7 +47,7 @@ public final class Overflow implements AutoCloseable {
         return parts != null && parts[part] != null;
     }
 
-    public void add(Object key, Item row) {
+    public void add(Object key, Row row) {
         if (parts == null) {
             parts = new RowFile[PARTS];
             file = new SpillFile(execution);
@@ -65,16 +65,16 @@ public final class Overflow implements AutoCloseable {
     }
 
     /** The rows of a part in the order in which they came. Only once. */
-    public ItemCursor drain(int part) {
-        return has(part) ? parts[part].drain() : ItemCursor.EMPTY;
+    public Cursor<Row> drain(int part) {
+        return has(part) ? parts[part].drain() : Cursor.empty();
     }
 
     /** What an operator makes of one part after the other. */
-    public ItemCursor eachPart(IntFunction<ItemCursor> operator) {
+    public Cursor<Row> eachPart(IntFunction<Cursor<Row>> operator) {
         flush();
         return new ChainedTuples(IntStream.range(0, PARTS)
                 .filter(this::has)
-                .<Supplier<ItemCursor>>mapToObj(part -> () -> operator.apply(part))
+                .<Supplier<Cursor<Row>>>mapToObj(part -> () -> operator.apply(part))
                 .toList());
     }
 

@@ -1,8 +1,8 @@
 package io.partita.planner.execute.spill;
 
-import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.memory.PackedValues;
-import io.partita.planner.execute.read.ItemCursor;
+import io.partita.planner.execute.read.Cursor;
+import io.partita.planner.model.expression.Row;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,14 +30,14 @@ public final class RowFile implements AutoCloseable {
 
     private record Chunk(long firstRow, int rows, long start, int length) {}
 
-    private record DecodedChunk(long firstRow, List<Item> rows) {}
+    private record DecodedChunk(long firstRow, List<Row> rows) {}
 
     public RowFile(SpillFile file) {
         this.file = file;
         file.retain();
     }
 
-    public void add(Item row) {
+    public void add(Row row) {
         unwritten.put(row);
         if (++size - written == CHUNK_ROWS || unwritten.length() >= CHUNK_BYTES) {
             writeChunk();
@@ -63,7 +63,7 @@ public final class RowFile implements AutoCloseable {
     }
 
     /** A row by its number. Rows near those that were read lately need no read of the file. */
-    Item get(long row) {
+    Row get(long row) {
         for (DecodedChunk near : cached) {
             if (row >= near.firstRow && row < near.firstRow + near.rows.size()) {
                 return near.rows.get((int) (row - near.firstRow));
@@ -89,15 +89,15 @@ public final class RowFile implements AutoCloseable {
     }
 
     /** All rows in their order. Closing the cursor closes this. */
-    public ItemCursor drain() {
+    public Cursor<Row> drain() {
         flush();
-        return new ItemCursor() {
+        return new Cursor<Row>() {
             private int nextChunk;
             private int left;
             private PackedValues bytes = unwritten;
 
             @Override
-            public @Nullable Item next() {
+            public @Nullable Row next() {
                 if (left == 0) {
                     if (nextChunk >= chunks.size()) {
                         return null;

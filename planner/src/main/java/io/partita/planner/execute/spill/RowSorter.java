@@ -1,12 +1,12 @@
 package io.partita.planner.execute.spill;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.memory.HeapSize;
 import io.partita.planner.execute.memory.PackedRow;
 import io.partita.planner.execute.operator.tuples.CancellationCheck;
-import io.partita.planner.execute.read.ItemCursor;
+import io.partita.planner.execute.read.Cursor;
 import io.partita.planner.execute.read.MemoryBound;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Tuple;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A stable sort that writes sorted runs when its memory is full, and merges them. For one thread; must be closed. */
-public final class RowSorter implements ItemCursor {
+public final class RowSorter implements Cursor<Row> {
     /** Up to so many wanted rows are kept in a heap. */
     private static final int MAX_HEAP = 100_000;
 
@@ -48,8 +48,8 @@ public final class RowSorter implements ItemCursor {
     private record SortedRow(
             @Nullable AttributeValue[] keys,
             long number,
-            Item row,
-            @Nullable ItemCursor rest) {
+            Row row,
+            @Nullable Cursor<Row> rest) {
         long heapBytes() {
             return HeapSize.of(row) + HeapSize.beside(row, keys);
         }
@@ -72,7 +72,7 @@ public final class RowSorter implements ItemCursor {
     }
 
     /** Takes a row, before the first is asked for. */
-    public void add(@Nullable AttributeValue[] keys, Item row) {
+    public void add(@Nullable AttributeValue[] keys, Row row) {
         cancellationCheck.step();
         if (top != null && top.size() == kept) {
             if (keyOrder.compare(keys, top.element().keys) >= 0) {
@@ -89,9 +89,9 @@ public final class RowSorter implements ItemCursor {
     }
 
     /** Takes all rows of a cursor, and sorts them. If that fails, this is closed. */
-    public RowSorter addAll(ItemCursor rows, Function<Item, @Nullable AttributeValue[]> keys) {
+    public RowSorter addAll(Cursor<Row> rows, Function<Row, @Nullable AttributeValue[]> keys) {
         try {
-            for (Item row = rows.next(); row != null; row = rows.next()) {
+            for (Row row = rows.next(); row != null; row = rows.next()) {
                 add(keys.apply(row), row);
             }
             sorted = sort();
@@ -166,14 +166,14 @@ public final class RowSorter implements ItemCursor {
         };
     }
 
-    private static void readHead(ItemCursor run, long number, Queue<SortedRow> heads) {
+    private static void readHead(Cursor<Row> run, long number, Queue<SortedRow> heads) {
         if (run.next() instanceof Tuple keys) {
             heads.add(new SortedRow(keys.values(), number, Objects.requireNonNull(run.next()), run));
         }
     }
 
     @Override
-    public @Nullable Item next() {
+    public @Nullable Row next() {
         if (sorted == null) {
             sorted = sort();
         }

@@ -1,8 +1,8 @@
 package io.partita.planner.execute.spill;
 
-import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.memory.HeapSize;
 import io.partita.planner.execute.read.MemoryBound;
+import io.partita.planner.model.expression.Row;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 /** A growing list of rows: the first in memory, the others in a temporary file. For one thread; must be closed. */
 public final class RowSpool implements AutoCloseable {
     private final MemoryBound memory;
-    private final List<Item> held = new ArrayList<>();
+    private final List<Row> held = new ArrayList<>();
     private @Nullable RowFile rest;
 
     public RowSpool(MemoryBound memory) {
         this.memory = memory;
     }
 
-    public void add(Item row) {
+    public void add(Row row) {
         if (rest == null && memory.isFull()) {
             rest = new RowFile(new SpillFile(memory.execution()));
         }
@@ -34,7 +34,7 @@ public final class RowSpool implements AutoCloseable {
         return held.size() + (rest == null ? 0 : rest.size());
     }
 
-    public Item get(long row) {
+    public Row get(long row) {
         return row < held.size()
                 ? held.get((int) row)
                 : Objects.requireNonNull(rest).get(row - held.size());

@@ -2,10 +2,13 @@ package io.partita.planner.execute.write;
 
 import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.memory.HeapSize;
+import io.partita.planner.execute.memory.PackedItem;
 import io.partita.planner.execute.read.MemoryBound;
 import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.execute.read.UndoingStore;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.ItemRow;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.session.Execution.Warning;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,9 +95,9 @@ final class ChunkedWrites implements AutoCloseable {
 
     private void holdImages(Written done) {
         for (Item image : done.images()) {
-            Item kept = memory.compact(image);
+            Row kept = memory.compact(new ItemRow(image));
             memory.add(HeapSize.of(kept));
-            images.add(kept);
+            images.add(PackedItem.of(kept));
         }
     }
 

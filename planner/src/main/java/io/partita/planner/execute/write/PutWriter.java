@@ -15,6 +15,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Hidden;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.plan.WritePlan.Conflict;
@@ -58,7 +59,7 @@ final class PutWriter {
      * @throws QueryException TYPE_MISMATCH or NULL_KEY if the row cannot be an item of the table
      */
     PendingWrite prepare(Scalar row) {
-        return prepare(row.evaluate(Item.EMPTY, arguments));
+        return prepare(row.evaluate(Row.EMPTY, arguments));
     }
 
     /** The same for the value of a row. */

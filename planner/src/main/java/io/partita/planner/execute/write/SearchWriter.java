@@ -2,8 +2,8 @@ package io.partita.planner.execute.write;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.planner.execute.read.Cursor;
 import io.partita.planner.execute.read.Demand;
-import io.partita.planner.execute.read.ItemCursor;
 import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.execute.read.TableReader;
 import io.partita.planner.model.error.QueryException;
@@ -56,7 +56,7 @@ final class SearchWriter {
 
     Written execute() {
         try (ChunkedWrites chunks = new ChunkedWrites(context, verb)) {
-            try (ItemCursor found = TableReader.open(search.access(), context, Demand.ALL)) {
+            try (Cursor<Item> found = TableReader.open(search.access(), context, Demand.ALL)) {
                 if (search.allFirst() || context.scans().mayBeStopped()) {
                     CollectedRows.forEach(
                             () -> nextRow(found), chunks.memory(), row -> write(CollectedRows.item(row), chunks));
@@ -72,7 +72,7 @@ final class SearchWriter {
         }
     }
 
-    private static @Nullable AttributeValue nextRow(ItemCursor found) {
+    private static @Nullable AttributeValue nextRow(Cursor<Item> found) {
         Item item = found.next();
         return item == null ? null : AttributeValue.of(item.attributes());
     }

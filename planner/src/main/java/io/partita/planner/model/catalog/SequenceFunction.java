@@ -1,7 +1,6 @@
 package io.partita.planner.model.catalog;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
@@ -9,6 +8,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Conversions;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.Truth;
@@ -44,7 +44,7 @@ public record SequenceFunction(Kind kind, SqlCatalog catalog) implements ScalarF
         return scalar instanceof Scalar.Call call
                         && call.function() instanceof SequenceFunction function
                         && function.kind() == Kind.NEXTVAL
-                ? name(call.operands().get(0).evaluate(Item.EMPTY, arguments))
+                ? name(call.operands().get(0).evaluate(Row.EMPTY, arguments))
                 : null;
     }
 
@@ -80,9 +80,9 @@ public record SequenceFunction(Kind kind, SqlCatalog catalog) implements ScalarF
     }
 
     @Override
-    public AttributeValue evaluate(List<Scalar> operands, Item item, Arguments arguments) {
+    public AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
         List<AttributeValue> values = new ArrayList<>();
-        operands.forEach(operand -> values.add(operand.evaluate(item, arguments)));
+        operands.forEach(operand -> values.add(operand.evaluate(row, arguments)));
         if (!values.stream().allMatch(Truth::isKnown)) {
             return AttributeValue.nullValue();
         }

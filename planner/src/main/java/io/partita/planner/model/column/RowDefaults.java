@@ -2,9 +2,9 @@ package io.partita.planner.model.column;
 
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.model.catalog.SequenceFunction;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.TextReadings;
 import java.math.BigDecimal;
@@ -63,7 +63,7 @@ public record RowDefaults(
         Map<String, AttributeValue> filled = new HashMap<>(row);
         values.forEach((column, value) -> filled.computeIfAbsent(column, absent -> {
             String sequence = SequenceFunction.numbering(value, arguments);
-            return sequence == null ? value.evaluate(Item.EMPTY, arguments) : AttributeValue.of(numbers.next(sequence));
+            return sequence == null ? value.evaluate(Row.EMPTY, arguments) : AttributeValue.of(numbers.next(sequence));
         }));
         if (identity != null) {
             AttributeValue given = row.get(identity.name());

@@ -7,10 +7,10 @@ import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.ListValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.TextReadings;
@@ -64,8 +64,8 @@ public record StoredForm(String name, SqlType shown, Origin origin) implements S
     }
 
     @Override
-    public @Nullable AttributeValue evaluate(List<Scalar> operands, Item item, Arguments arguments) {
-        AttributeValue value = operands.get(0).evaluate(item, arguments);
+    public @Nullable AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
+        AttributeValue value = operands.get(0).evaluate(row, arguments);
         return value instanceof StringValue text ? replacing(text, null, arguments) : value;
     }
 

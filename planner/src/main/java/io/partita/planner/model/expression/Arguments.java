@@ -1,7 +1,6 @@
 package io.partita.planner.model.expression;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
@@ -129,7 +128,7 @@ public record Arguments(
      * @param expected the name of the type that the expression takes
      */
     public void reportType(
-            Item row, Object expression, Scalar operand, @Nullable AttributeValue value, String expected) {
+            Row row, Object expression, Scalar operand, @Nullable AttributeValue value, String expected) {
         if (execution == null || !Truth.isKnown(value)) {
             return;
         }
@@ -141,7 +140,11 @@ public record Arguments(
                             + " could not be used, because it is not of type " + expected
                             + "; correct the literal or the parameter"));
         } else {
-            execution.countOtherType(name(operand), expected, List.of(expression, operand), row);
+            execution.countOtherType(
+                    name(operand),
+                    expected,
+                    List.of(expression, operand),
+                    row instanceof ItemRow stored ? stored.item() : row);
         }
     }
 

@@ -2,7 +2,6 @@ package io.partita.planner.model.expression;
 
 import io.partita.engine.api.expression.Values;
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -31,10 +30,10 @@ public enum BoundFunction implements ScalarFunction {
     }
 
     @Override
-    public @Nullable AttributeValue evaluate(List<Scalar> operands, Item item, Arguments arguments) {
+    public @Nullable AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
         AttributeValue narrowest = null;
         for (Scalar operand : operands) {
-            AttributeValue value = operand.evaluate(item, arguments);
+            AttributeValue value = operand.evaluate(row, arguments);
             if (value == null || !value.type().isOrdered() || (narrowest != null && narrowest.type() != value.type())) {
                 return null;
             }

@@ -1,7 +1,6 @@
 package io.partita.planner.model.expression;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.ItemSize;
 import io.partita.planner.model.error.QueryException;
 import java.util.ArrayList;
@@ -52,14 +51,14 @@ public final class CandidateSets {
      * is bound; null if the alternatives have to be evaluated one by one.
      */
     @Nullable
-    AttributeValue anyOf(List<Scalar> alternatives, Item item, Arguments arguments) {
+    AttributeValue anyOf(List<Scalar> alternatives, Row row, Arguments arguments) {
         Set<AttributeValue> rows = alternatives.size() < MIN_OPERANDS
                 ? null
                 : remembered(alternatives, () -> rows(alternatives, arguments));
         if (rows == null) {
             return null;
         }
-        AttributeValue sought = row(sides(alternatives.get(0), 0), item, arguments);
+        AttributeValue sought = row(sides(alternatives.get(0), 0), row, arguments);
         return sought == null ? null : Truth.of(rows.contains(sought));
     }
 
@@ -75,7 +74,7 @@ public final class CandidateSets {
             List<Scalar> values = sides(alternative, 1);
             boolean fits =
                     sides(alternative, 0).equals(subjects) && values.stream().allMatch(CandidateSets::isFixed);
-            AttributeValue row = fits ? row(values, Item.EMPTY, arguments) : null;
+            AttributeValue row = fits ? row(values, Row.EMPTY, arguments) : null;
             if (row == null) {
                 return null;
             }
@@ -100,10 +99,10 @@ public final class CandidateSets {
     }
 
     /** The list of the values, or null if one is unknown. */
-    private static @Nullable AttributeValue row(List<Scalar> scalars, Item item, Arguments arguments) {
+    private static @Nullable AttributeValue row(List<Scalar> scalars, Row row, Arguments arguments) {
         List<AttributeValue> values = new ArrayList<>(scalars.size());
         for (Scalar scalar : scalars) {
-            AttributeValue value = scalar.evaluate(item, arguments);
+            AttributeValue value = scalar.evaluate(row, arguments);
             if (!Truth.isKnown(value)
                     || isLongResult(scalar, value)
                     || (UntypedText.isMarked(scalar) && UntypedText.isAmbiguous(value))) {
@@ -142,7 +141,7 @@ public final class CandidateSets {
     private static @Nullable Set<AttributeValue> evaluate(List<Scalar> operands, Arguments arguments) {
         Set<AttributeValue> candidates = new HashSet<>();
         for (Scalar operand : operands) {
-            AttributeValue value = isFixed(operand) ? operand.evaluate(Item.EMPTY, arguments) : null;
+            AttributeValue value = isFixed(operand) ? operand.evaluate(Row.EMPTY, arguments) : null;
             if (value == null || isLongResult(operand, value)) {
                 return null;
             }

@@ -4,7 +4,6 @@ import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.type.SqlType;
@@ -71,35 +70,35 @@ public enum Coercion implements ScalarFunction {
     }
 
     @Override
-    public @Nullable AttributeValue evaluate(List<Scalar> operands, Item item, Arguments arguments) {
+    public @Nullable AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
         Scalar operand = operands.get(0);
         // Every lookup by a number parameter passes here, so this path is short enough to be inlined.
-        AttributeValue value = SourceName.strip(operand).evaluate(item, arguments);
+        AttributeValue value = SourceName.strip(operand).evaluate(row, arguments);
         return value == null || (this == NUMBER && value instanceof NumberValue)
                 ? value
-                : coerce(operands, value, item, arguments);
+                : coerce(operands, value, row, arguments);
     }
 
-    private AttributeValue coerce(List<Scalar> operands, AttributeValue value, Item item, Arguments arguments) {
+    private AttributeValue coerce(List<Scalar> operands, AttributeValue value, Row row, Arguments arguments) {
         Scalar operand = operands.get(0);
         if (value.type() == type.stored() || this == ELEMENTS) {
             return value;
         } else if (this == AS_PARAMETER) {
-            Coercion coercion = Spread.elements(operands.get(1).evaluate(item, arguments)).stream()
+            Coercion coercion = Spread.elements(operands.get(1).evaluate(row, arguments)).stream()
                     .filter(Truth::isKnown)
                     .findFirst()
                     .map(first -> between(SqlType.STRING, SqlType.of(first.type())))
                     .orElse(null);
-            return coercion == null ? value : coercion.convert(operand, value, item, arguments);
+            return coercion == null ? value : coercion.convert(operand, value, row, arguments);
         }
         return Spread.isSpread(operand)
                 ? AttributeValue.of(Spread.elements(value).stream()
-                        .map(each -> convert(operand, each, item, arguments))
+                        .map(each -> convert(operand, each, row, arguments))
                         .toList())
-                : convert(operand, value, item, arguments);
+                : convert(operand, value, row, arguments);
     }
 
-    private AttributeValue convert(Scalar operand, AttributeValue value, Item item, Arguments arguments) {
+    private AttributeValue convert(Scalar operand, AttributeValue value, Row row, Arguments arguments) {
         AttributeValue converted = value.type() == type.stored() ? value : read(value);
         if (converted != null) {
             return converted;
@@ -115,7 +114,7 @@ public enum Coercion implements ScalarFunction {
                             "a number is expected, and this is a time; write CAST(? AS TIMESTAMP) to subtract times,"
                                     + " or UNIX_TIMESTAMP(?) for seconds since 1970");
         } else if (this != FLAG) {
-            arguments.reportType(item, this, operand, value, type.sqlName());
+            arguments.reportType(row, this, operand, value, type.sqlName());
         }
         return value;
     }

@@ -2,7 +2,6 @@ package io.partita.planner.model.expression;
 
 import io.partita.engine.api.expression.Condition.Comparator;
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -14,9 +13,9 @@ public final class Comparisons {
     private Comparisons() {}
 
     static Evaluation equal(boolean whenEqual) {
-        return (operands, item, arguments) -> {
-            AttributeValue left = operands.get(0).evaluate(item, arguments);
-            AttributeValue right = operands.get(1).evaluate(item, arguments);
+        return (operands, row, arguments) -> {
+            AttributeValue left = operands.get(0).evaluate(row, arguments);
+            AttributeValue right = operands.get(1).evaluate(row, arguments);
             if (!Truth.isKnown(left) || !Truth.isKnown(right)) {
                 return Truth.UNKNOWN;
             }
@@ -33,19 +32,19 @@ public final class Comparisons {
     }
 
     static Evaluation equalExact(boolean whenEqual) {
-        return (operands, item, arguments) -> {
-            AttributeValue left = operands.get(0).evaluate(item, arguments);
-            AttributeValue right = operands.get(1).evaluate(item, arguments);
+        return (operands, row, arguments) -> {
+            AttributeValue left = operands.get(0).evaluate(row, arguments);
+            AttributeValue right = operands.get(1).evaluate(row, arguments);
             return Truth.of((left != null && left.equals(right)) == whenEqual);
         };
     }
 
     static Evaluation ordered(Comparator comparator) {
-        return (operands, item, arguments) -> {
+        return (operands, row, arguments) -> {
             Scalar left = operands.get(0);
             Scalar right = operands.get(1);
-            AttributeValue leftValue = left.evaluate(item, arguments);
-            AttributeValue rightValue = right.evaluate(item, arguments);
+            AttributeValue leftValue = left.evaluate(row, arguments);
+            AttributeValue rightValue = right.evaluate(row, arguments);
             Integer order = order(left, leftValue, right, rightValue, arguments);
             if (order != null) {
                 return Truth.of(holds(comparator, order));
@@ -58,10 +57,10 @@ public final class Comparisons {
 
     /** {@code low <= value AND value <= high}, three-valued. */
     static Evaluation between() {
-        return (operands, item, arguments) -> {
-            AttributeValue value = operands.get(0).evaluate(item, arguments);
-            AttributeValue low = bound(operands.get(1), item, arguments);
-            AttributeValue high = bound(operands.get(2), item, arguments);
+        return (operands, row, arguments) -> {
+            AttributeValue value = operands.get(0).evaluate(row, arguments);
+            AttributeValue low = bound(operands.get(1), row, arguments);
+            AttributeValue high = bound(operands.get(2), row, arguments);
             Integer toLow = order(operands.get(0), value, operands.get(1), low, arguments);
             Integer toHigh = order(operands.get(0), value, operands.get(2), high, arguments);
             if ((toLow != null && toLow < 0) || (toHigh != null && toHigh > 0)) {
@@ -90,8 +89,8 @@ public final class Comparisons {
         }
     }
 
-    private static @Nullable AttributeValue bound(Scalar operand, Item item, Arguments arguments) {
-        AttributeValue value = operand.evaluate(item, arguments);
+    private static @Nullable AttributeValue bound(Scalar operand, Row row, Arguments arguments) {
+        AttributeValue value = operand.evaluate(row, arguments);
         refuseUnordered("BETWEEN", operand, value);
         return value;
     }

@@ -6,7 +6,6 @@ import io.partita.engine.api.item.AttributeValue.BooleanValue;
 import io.partita.engine.api.item.AttributeValue.ListValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.interval.Interval;
@@ -34,8 +33,8 @@ public final class Conversions {
      * Operand, the name of a type, and its bounds: the length of a string, the precision and scale of a number, or the
      * name of a narrower type.
      */
-    static @Nullable AttributeValue cast(List<Scalar> operands, Item item, Arguments arguments) {
-        AttributeValue value = operands.get(0).evaluate(item, arguments);
+    static @Nullable AttributeValue cast(List<Scalar> operands, Row row, Arguments arguments) {
+        AttributeValue value = operands.get(0).evaluate(row, arguments);
         if (!Truth.isKnown(value)) {
             return value;
         }
@@ -58,15 +57,15 @@ public final class Conversions {
     }
 
     /** NULL for what cannot be converted; an operand that fails by itself still does. */
-    static @Nullable AttributeValue tryCast(List<Scalar> operands, Item item, Arguments arguments) {
-        AttributeValue value = operands.get(0).evaluate(item, arguments);
+    static @Nullable AttributeValue tryCast(List<Scalar> operands, Row row, Arguments arguments) {
+        AttributeValue value = operands.get(0).evaluate(row, arguments);
         if (!Truth.isKnown(value)) {
             return value;
         }
         List<Scalar> known = new ArrayList<>(operands);
         known.set(0, new Scalar.Constant(value));
         try {
-            return cast(known, item, arguments);
+            return cast(known, row, arguments);
         } catch (QueryException unfit) {
             return Truth.UNKNOWN;
         }

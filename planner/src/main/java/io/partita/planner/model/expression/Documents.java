@@ -8,7 +8,6 @@ import io.partita.engine.api.item.AttributeValue.ListValue;
 import io.partita.engine.api.item.AttributeValue.MapValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import java.math.BigDecimal;
@@ -26,12 +25,12 @@ final class Documents {
     private Documents() {}
 
     /** Names and values by turns; an entry whose value is MISSING is left out. */
-    static AttributeValue map(List<Scalar> operands, Item item, Arguments arguments) {
+    static AttributeValue map(List<Scalar> operands, Row row, Arguments arguments) {
         requireSize(operands.size() / 2);
         Map<String, AttributeValue> entries = new LinkedHashMap<>();
         for (int i = 0; i + 1 < operands.size(); i += 2) {
-            AttributeValue name = operands.get(i).evaluate(item, arguments);
-            AttributeValue value = operands.get(i + 1).evaluate(item, arguments);
+            AttributeValue name = operands.get(i).evaluate(row, arguments);
+            AttributeValue value = operands.get(i + 1).evaluate(row, arguments);
             if (!(name instanceof StringValue text)) {
                 throw new QueryException(QueryErrorCode.TYPE_MISMATCH, "the name of a map entry must be a string");
             }
@@ -43,21 +42,21 @@ final class Documents {
     }
 
     /** MISSING becomes NULL, so that every element keeps its place. */
-    static AttributeValue list(List<Scalar> operands, Item item, Arguments arguments) {
+    static AttributeValue list(List<Scalar> operands, Row row, Arguments arguments) {
         requireSize(operands.size());
         List<AttributeValue> elements = new ArrayList<>(operands.size());
         for (Scalar operand : operands) {
-            AttributeValue value = operand.evaluate(item, arguments);
+            AttributeValue value = operand.evaluate(row, arguments);
             elements.add(value == null ? Truth.UNKNOWN : value);
         }
         return AttributeValue.of(elements);
     }
 
-    static AttributeValue set(List<Scalar> operands, Item item, Arguments arguments) {
+    static AttributeValue set(List<Scalar> operands, Row row, Arguments arguments) {
         requireSize(operands.size());
         List<AttributeValue> elements = new ArrayList<>(operands.size());
         for (Scalar operand : operands) {
-            AttributeValue value = operand.evaluate(item, arguments);
+            AttributeValue value = operand.evaluate(row, arguments);
             elements.add(value == null ? Truth.UNKNOWN : value);
         }
         return setOf(elements);
@@ -127,10 +126,10 @@ final class Documents {
     }
 
     /** Base, and the steps below it: a string into a map, a number into a list. */
-    static @Nullable AttributeValue step(List<Scalar> operands, Item item, Arguments arguments) {
-        AttributeValue value = operands.get(0).evaluate(item, arguments);
+    static @Nullable AttributeValue step(List<Scalar> operands, Row row, Arguments arguments) {
+        AttributeValue value = operands.get(0).evaluate(row, arguments);
         for (int i = 1; i < operands.size() && value != null; i++) {
-            value = stepInto(value, operands.get(i).evaluate(item, arguments));
+            value = stepInto(value, operands.get(i).evaluate(row, arguments));
         }
         return value;
     }
@@ -149,15 +148,15 @@ final class Documents {
     }
 
     /** {@code attribute_type}: false for MISSING. */
-    static AttributeValue hasType(List<Scalar> operands, Item item, Arguments arguments) {
-        AttributeValue value = operands.get(0).evaluate(item, arguments);
-        AttributeType type = AttributeTypes.named(operands.get(1).evaluate(item, arguments));
+    static AttributeValue hasType(List<Scalar> operands, Row row, Arguments arguments) {
+        AttributeValue value = operands.get(0).evaluate(row, arguments);
+        AttributeType type = AttributeTypes.named(operands.get(1).evaluate(row, arguments));
         return Truth.of(value != null && value.type() == type);
     }
 
     /** MISSING for a value that has no size, NULL among them. */
-    static @Nullable AttributeValue size(List<Scalar> operands, Item item, Arguments arguments) {
-        AttributeValue value = operands.get(0).evaluate(item, arguments);
+    static @Nullable AttributeValue size(List<Scalar> operands, Row row, Arguments arguments) {
+        AttributeValue value = operands.get(0).evaluate(row, arguments);
         return value == null ? null : Values.size(value);
     }
 

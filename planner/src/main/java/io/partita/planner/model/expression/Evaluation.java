@@ -2,7 +2,6 @@ package io.partita.planner.model.expression;
 
 import com.google.errorprone.annotations.Immutable;
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +12,7 @@ interface Evaluation {
 
     /** The value, or null for MISSING. */
     @Nullable
-    AttributeValue of(List<Scalar> operands, Item item, Arguments arguments);
+    AttributeValue of(List<Scalar> operands, Row row, Arguments arguments);
 
     /**
      * A function of two values: MISSING on one side gives MISSING, otherwise NULL on one side gives NULL. An operand that
@@ -23,19 +22,19 @@ interface Evaluation {
      * @param function returns MISSING for an operand of another type
      */
     static Evaluation strict(String expected, TypeTest takes, OfTwo function) {
-        return (operands, item, arguments) -> {
-            AttributeValue left = operands.get(0).evaluate(item, arguments);
-            AttributeValue right = operands.get(1).evaluate(item, arguments);
+        return (operands, row, arguments) -> {
+            AttributeValue left = operands.get(0).evaluate(row, arguments);
+            AttributeValue right = operands.get(1).evaluate(row, arguments);
             if (left == null || right == null) {
                 return null;
             }
             AttributeValue result =
                     Truth.isKnown(left) && Truth.isKnown(right) ? function.of(left, right) : Truth.UNKNOWN;
             if (result == null && !takes.test(left)) {
-                arguments.reportType(item, List.of(function, operands), operands.get(0), left, expected);
+                arguments.reportType(row, List.of(function, operands), operands.get(0), left, expected);
             }
             if (result == null && !takes.test(right) && !operands.get(1).equals(operands.get(0))) {
-                arguments.reportType(item, List.of(function, operands), operands.get(1), right, expected);
+                arguments.reportType(row, List.of(function, operands), operands.get(1), right, expected);
             }
             return result;
         };

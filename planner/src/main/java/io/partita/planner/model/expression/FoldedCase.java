@@ -1,7 +1,6 @@
 package io.partita.planner.model.expression;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +22,8 @@ public enum FoldedCase implements ScalarFunction {
     }
 
     @Override
-    public @Nullable AttributeValue evaluate(List<Scalar> operands, Item item, Arguments arguments) {
-        return Spread.map(operands.get(0), item, arguments, FoldedCase::fold);
+    public @Nullable AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
+        return Spread.map(operands.get(0), row, arguments, FoldedCase::fold);
     }
 
     private static AttributeValue fold(AttributeValue value) {

@@ -1,7 +1,6 @@
 package io.partita.planner.model.expression;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -12,8 +11,8 @@ final class InPredicate {
 
     /** True if a candidate is equal; otherwise unknown if the operand or a candidate is, unless there is none. */
     static Evaluation in() {
-        return (operands, item, arguments) -> {
-            AttributeValue value = operands.get(0).evaluate(item, arguments);
+        return (operands, row, arguments) -> {
+            AttributeValue value = operands.get(0).evaluate(row, arguments);
             Set<AttributeValue> candidates = arguments.candidates().of(operands, arguments);
             if (candidates != null) {
                 return lookUp(value, candidates);
@@ -22,7 +21,7 @@ final class InPredicate {
             boolean unknown = false;
             for (int i = 1; i < operands.size(); i++) {
                 Scalar operand = operands.get(i);
-                AttributeValue candidate = operand.evaluate(item, arguments);
+                AttributeValue candidate = operand.evaluate(row, arguments);
                 for (AttributeValue each : Spread.isSpread(operand) || candidate == null
                         ? Spread.elements(candidate)
                         : List.of(candidate)) {
@@ -39,9 +38,9 @@ final class InPredicate {
 
     /** Whether a candidate is exactly equal; NULL equals NULL, and MISSING equals nothing. */
     static Evaluation inExact() {
-        return (operands, item, arguments) -> {
-            AttributeValue value = operands.get(0).evaluate(item, arguments);
-            return Truth.of(value != null && isAmong(value, operands, item, arguments));
+        return (operands, row, arguments) -> {
+            AttributeValue value = operands.get(0).evaluate(row, arguments);
+            return Truth.of(value != null && isAmong(value, operands, row, arguments));
         };
     }
 
@@ -54,7 +53,7 @@ final class InPredicate {
         return candidates.contains(AttributeValue.nullValue()) ? Truth.UNKNOWN : Truth.FALSE;
     }
 
-    private static boolean isAmong(AttributeValue value, List<Scalar> operands, Item item, Arguments arguments) {
+    private static boolean isAmong(AttributeValue value, List<Scalar> operands, Row row, Arguments arguments) {
         Set<AttributeValue> candidates = arguments.candidates().of(operands, arguments);
         if (candidates != null) {
             return candidates.contains(value);
@@ -62,7 +61,7 @@ final class InPredicate {
         arguments.spend(operands.size());
         for (int i = 1; i < operands.size(); i++) {
             Scalar operand = operands.get(i);
-            AttributeValue candidate = operand.evaluate(item, arguments);
+            AttributeValue candidate = operand.evaluate(row, arguments);
             boolean found =
                     Spread.isSpread(operand) ? Spread.elements(candidate).contains(value) : value.equals(candidate);
             if (found) {

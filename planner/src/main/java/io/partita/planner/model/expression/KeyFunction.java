@@ -3,7 +3,6 @@ package io.partita.planner.model.expression;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
-import io.partita.engine.api.item.Item;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -73,8 +72,8 @@ public enum KeyFunction implements ScalarFunction {
     }
 
     @Override
-    public @Nullable AttributeValue evaluate(List<Scalar> operands, Item item, Arguments arguments) {
-        AttributeValue value = operands.get(0).evaluate(item, arguments);
+    public @Nullable AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
+        AttributeValue value = operands.get(0).evaluate(row, arguments);
         boolean spreads = Spread.isSpread(operands.get(0));
         Collection<AttributeValue> values = spreads || value == null ? Spread.elements(value) : List.of(value);
         List<AttributeValue> keys = new ArrayList<>();

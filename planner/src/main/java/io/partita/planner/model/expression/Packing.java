@@ -1,7 +1,6 @@
 package io.partita.planner.model.expression;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -37,9 +36,9 @@ public enum Packing implements ScalarFunction {
     }
 
     @Override
-    public @Nullable AttributeValue evaluate(List<Scalar> operands, Item item, Arguments arguments) {
+    public @Nullable AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
         List<@Nullable AttributeValue> values = new ArrayList<>(operands.size());
-        operands.forEach(operand -> values.add(operand.evaluate(item, arguments)));
+        operands.forEach(operand -> values.add(operand.evaluate(row, arguments)));
         return switch (this) {
             case KEY ->
                 Spread.isSpread(operands.get(0))

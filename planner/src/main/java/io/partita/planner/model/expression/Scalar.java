@@ -20,16 +20,25 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface Scalar {
 
-    /** The value for an item and a set of arguments, or null for MISSING. */
+    /** The value for a row and a set of arguments, or null for MISSING. */
     @Nullable
-    AttributeValue evaluate(Item item, Arguments arguments);
+    AttributeValue evaluate(Row row, Arguments arguments);
+
+    /** The same for an item. */
+    default @Nullable AttributeValue evaluate(Item item, Arguments arguments) {
+        return evaluate(new ItemRow(item), arguments);
+    }
 
     /** Whether the value depends on arguments alone, so that a key may be made of it. */
     boolean isConstant();
 
-    /** Whether this is a predicate that is true for the item, not false or unknown. */
+    /** Whether this is a predicate that is true for the row, not false or unknown. */
+    default boolean isTrue(Row row, Arguments arguments) {
+        return Truth.isTrue(evaluate(row, arguments));
+    }
+
     default boolean isTrue(Item item, Arguments arguments) {
-        return Truth.isTrue(evaluate(item, arguments));
+        return isTrue(new ItemRow(item), arguments);
     }
 
     /**
@@ -43,7 +52,7 @@ public sealed interface Scalar {
         }
 
         @Override
-        public AttributeValue evaluate(Item item, Arguments arguments) {
+        public AttributeValue evaluate(Row row, Arguments arguments) {
             return value;
         }
 
@@ -56,7 +65,7 @@ public sealed interface Scalar {
     /** The literal MISSING. */
     record Missing() implements Scalar {
         @Override
-        public @Nullable AttributeValue evaluate(Item item, Arguments arguments) {
+        public @Nullable AttributeValue evaluate(Row row, Arguments arguments) {
             return null;
         }
 
@@ -74,7 +83,7 @@ public sealed interface Scalar {
      */
     record Argument(int slot, boolean spread) implements Scalar {
         @Override
-        public AttributeValue evaluate(Item item, Arguments arguments) {
+        public AttributeValue evaluate(Row row, Arguments arguments) {
             return arguments.get(slot);
         }
 
@@ -97,7 +106,7 @@ public sealed interface Scalar {
         }
 
         @Override
-        public @Nullable AttributeValue evaluate(Item item, Arguments arguments) {
+        public @Nullable AttributeValue evaluate(Row row, Arguments arguments) {
             List<AttributeValue> values = ((ListValue) arguments.get(slot())).elements();
             return values.isEmpty() ? null : values.get(0);
         }
@@ -117,8 +126,8 @@ public sealed interface Scalar {
     /** An attribute, or a path into it. */
     record Attribute(Path path) implements Scalar {
         @Override
-        public @Nullable AttributeValue evaluate(Item item, Arguments arguments) {
-            return path.in(item);
+        public @Nullable AttributeValue evaluate(Row row, Arguments arguments) {
+            return path.in(((ItemRow) row).item());
         }
 
         @Override
@@ -130,8 +139,8 @@ public sealed interface Scalar {
     /** A column of a {@link Tuple}, from 0. */
     record Column(int index) implements Scalar {
         @Override
-        public @Nullable AttributeValue evaluate(Item item, Arguments arguments) {
-            return ((Tuple) item).value(index);
+        public @Nullable AttributeValue evaluate(Row row, Arguments arguments) {
+            return ((Tuple) row).value(index);
         }
 
         @Override
@@ -160,7 +169,7 @@ public sealed interface Scalar {
         }
 
         @Override
-        public AttributeValue evaluate(Item item, Arguments arguments) {
+        public AttributeValue evaluate(Row row, Arguments arguments) {
             ZonedDateTime now = arguments.now().atZone(arguments.timeZone());
             ZonedDateTime cut = now.withNano(BigDecimal.valueOf(now.getNano(), 9)
                     .setScale(digits, RoundingMode.DOWN)
@@ -187,8 +196,8 @@ public sealed interface Scalar {
     /** The whole item as a map, for {@code SELECT VALUE t} and the like. */
     record WholeItem() implements Scalar {
         @Override
-        public AttributeValue evaluate(Item item, Arguments arguments) {
-            return AttributeValue.of(Hidden.without(item.attributes()));
+        public AttributeValue evaluate(Row row, Arguments arguments) {
+            return AttributeValue.of(Hidden.without(((ItemRow) row).item().attributes()));
         }
 
         @Override
@@ -204,8 +213,8 @@ public sealed interface Scalar {
         }
 
         @Override
-        public @Nullable AttributeValue evaluate(Item item, Arguments arguments) {
-            return function.evaluate(operands, item, arguments);
+        public @Nullable AttributeValue evaluate(Row row, Arguments arguments) {
+            return function.evaluate(operands, row, arguments);
         }
 
         @Override

@@ -1,7 +1,6 @@
 package io.partita.planner.model.expression;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.model.type.SqlType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +17,7 @@ public interface ScalarFunction {
 
     /** The value, or null for MISSING. */
     @Nullable
-    AttributeValue evaluate(List<Scalar> operands, Item item, Arguments arguments);
+    AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments);
 
     /** Whether the same operands always give the same value. */
     default boolean isDeterministic() {

@@ -2,7 +2,6 @@ package io.partita.planner.model.expression;
 
 import io.partita.engine.api.expression.Condition.Comparator;
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import java.math.BigDecimal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -57,11 +56,13 @@ public enum ScalarFunctions implements ScalarFunction {
     LIKE("LIKE", StringOperators::like),
     /** As LIKE, and capitals are not told apart. */
     ILIKE("ILIKE", StringOperators::likeIgnoringCase),
-    PLUS("+", Arithmetic.binary(BigDecimal::add)),
-    MINUS("-", Arithmetic.binary(BigDecimal::subtract)),
-    TIMES("*", Arithmetic.binary(BigDecimal::multiply)),
-    DIVIDE("/", Arithmetic.binary(Arithmetic::divide)),
-    REMAINDER("%", Arithmetic.binary(Arithmetic::remainder)),
+    PLUS("+", Arithmetic.binary(Arithmetic::add)),
+    MINUS("-", Arithmetic.binary(Arithmetic::subtract)),
+    TIMES("*", Arithmetic.binary(Arithmetic::multiply)),
+    DIVIDE("/", Arithmetic.binary((left, right) -> Arithmetic.number(Arithmetic.divide(left.value(), right.value())))),
+    REMAINDER(
+            "%",
+            Arithmetic.binary((left, right) -> Arithmetic.number(Arithmetic.remainder(left.value(), right.value())))),
     NEGATE("-", Arithmetic.unary(BigDecimal::negate)),
     CONCATENATE(
             "||",
@@ -99,8 +100,8 @@ public enum ScalarFunctions implements ScalarFunction {
     }
 
     @Override
-    public @Nullable AttributeValue evaluate(List<Scalar> operands, Item item, Arguments arguments) {
-        return evaluation.of(operands, item, arguments);
+    public @Nullable AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
+        return evaluation.of(operands, row, arguments);
     }
 
     /** A call of this function. */

@@ -7,7 +7,6 @@ import io.partita.engine.api.item.AttributeValue.ListValue;
 import io.partita.engine.api.item.AttributeValue.MapValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
-import io.partita.engine.api.item.Item;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -87,7 +86,7 @@ public final class ScalarText {
         if ((call.function() instanceof KeyFunction || call.function() instanceof BoundFunction)
                 && arguments != null
                 && !Spread.isLookedUp(call)) {
-            return literal(call.evaluate(Item.EMPTY, arguments));
+            return literal(call.evaluate(Row.EMPTY, arguments));
         }
         if (call.function().isImplicit()
                 || call.function() == ScalarFunctions.TIME_ORDER

@@ -1,7 +1,6 @@
 package io.partita.planner.model.expression;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -59,8 +58,8 @@ public record SourceName(String name) implements ScalarFunction {
     }
 
     @Override
-    public @Nullable AttributeValue evaluate(List<Scalar> operands, Item item, Arguments arguments) {
-        return operands.get(0).evaluate(item, arguments);
+    public @Nullable AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
+        return operands.get(0).evaluate(row, arguments);
     }
 
     @Override

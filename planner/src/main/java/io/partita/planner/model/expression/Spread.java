@@ -1,7 +1,6 @@
 package io.partita.planner.model.expression;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -65,8 +64,8 @@ public final class Spread {
 
     /** The changed value of an operand, or its changed elements if it is spread; null if it is MISSING. */
     static @Nullable AttributeValue map(
-            Scalar operand, Item item, Arguments arguments, UnaryOperator<AttributeValue> change) {
-        AttributeValue value = operand.evaluate(item, arguments);
+            Scalar operand, Row row, Arguments arguments, UnaryOperator<AttributeValue> change) {
+        AttributeValue value = operand.evaluate(row, arguments);
         if (value == null) {
             return null;
         }

@@ -5,7 +5,6 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.BooleanValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
-import io.partita.engine.api.item.Item;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,9 +14,9 @@ final class StringOperators {
 
     /** {@code begins_with}; a constant prefix that is neither string nor binary is an error. */
     static Evaluation beginsWith() {
-        return (operands, item, arguments) -> {
-            AttributeValue value = operands.get(0).evaluate(item, arguments);
-            AttributeValue prefix = operands.get(1).evaluate(item, arguments);
+        return (operands, row, arguments) -> {
+            AttributeValue value = operands.get(0).evaluate(row, arguments);
+            AttributeValue prefix = operands.get(1).evaluate(row, arguments);
             if (Truth.isKnown(prefix) && operands.get(1).isConstant()) {
                 requirePrefix(prefix);
             }
@@ -35,9 +34,9 @@ final class StringOperators {
 
     /** {@code contains}: unknown if the container is; a list may contain NULL. */
     static Evaluation contains() {
-        return (operands, item, arguments) -> {
-            AttributeValue container = operands.get(0).evaluate(item, arguments);
-            AttributeValue element = operands.get(1).evaluate(item, arguments);
+        return (operands, row, arguments) -> {
+            AttributeValue container = operands.get(0).evaluate(row, arguments);
+            AttributeValue element = operands.get(1).evaluate(row, arguments);
             return Truth.isKnown(container) && element != null
                     ? Truth.of(Values.contains(container, element))
                     : Truth.UNKNOWN;
@@ -45,19 +44,19 @@ final class StringOperators {
     }
 
     /** Operand, pattern, and an optional escape character; false for a value that is no string, or a pattern of the item that is none. */
-    static @Nullable AttributeValue like(List<Scalar> operands, Item item, Arguments arguments) {
-        return like(operands, item, arguments, false);
+    static @Nullable AttributeValue like(List<Scalar> operands, Row row, Arguments arguments) {
+        return like(operands, row, arguments, false);
     }
 
-    static @Nullable AttributeValue likeIgnoringCase(List<Scalar> operands, Item item, Arguments arguments) {
-        return like(operands, item, arguments, true);
+    static @Nullable AttributeValue likeIgnoringCase(List<Scalar> operands, Row row, Arguments arguments) {
+        return like(operands, row, arguments, true);
     }
 
     private static @Nullable AttributeValue like(
-            List<Scalar> operands, Item item, Arguments arguments, boolean ignoringCase) {
-        AttributeValue value = operands.get(0).evaluate(item, arguments);
-        AttributeValue pattern = operands.get(1).evaluate(item, arguments);
-        AttributeValue escape = operands.size() > 2 ? operands.get(2).evaluate(item, arguments) : LikePattern.NO_ESCAPE;
+            List<Scalar> operands, Row row, Arguments arguments, boolean ignoringCase) {
+        AttributeValue value = operands.get(0).evaluate(row, arguments);
+        AttributeValue pattern = operands.get(1).evaluate(row, arguments);
+        AttributeValue escape = operands.size() > 2 ? operands.get(2).evaluate(row, arguments) : LikePattern.NO_ESCAPE;
         if (!Truth.isKnown(value) || !Truth.isKnown(pattern) || !Truth.isKnown(escape)) {
             return Truth.UNKNOWN;
         }

@@ -1,7 +1,6 @@
 package io.partita.planner.model.expression;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -49,8 +48,8 @@ public record SubqueryFunction(
     }
 
     @Override
-    public @Nullable AttributeValue evaluate(List<Scalar> operands, Item item, Arguments arguments) {
-        Tuple outer = tuple(operands.subList(compared, operands.size()), item, arguments);
+    public @Nullable AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
+        Tuple outer = tuple(operands.subList(compared, operands.size()), row, arguments);
         Subqueries.Found found = arguments.subqueries().find(number, outer);
         return switch (form) {
             case VALUE -> found.only();
@@ -59,15 +58,15 @@ public record SubqueryFunction(
             case TABLE -> throw new IllegalStateException("a common table is no value");
             case ANY ->
                 found.matches(
-                        tuple(operands.subList(0, compared), item, arguments),
+                        tuple(operands.subList(0, compared), row, arguments),
                         comparison == null ? ScalarFunctions.EQUAL : comparison);
         };
     }
 
-    private static Tuple tuple(List<Scalar> scalars, Item item, Arguments arguments) {
+    private static Tuple tuple(List<Scalar> scalars, Row row, Arguments arguments) {
         @Nullable AttributeValue[] values = new AttributeValue[scalars.size()];
         for (int i = 0; i < values.length; i++) {
-            values[i] = scalars.get(i).evaluate(item, arguments);
+            values[i] = scalars.get(i).evaluate(row, arguments);
         }
         return new Tuple(values);
     }

@@ -1,7 +1,6 @@
 package io.partita.planner.model.expression;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.model.type.SqlType;
 import java.util.List;
 
@@ -13,11 +12,11 @@ public record TimeExtreme(boolean greatest, SqlType resultType) implements Scala
     }
 
     @Override
-    public AttributeValue evaluate(List<Scalar> operands, Item item, Arguments arguments) {
+    public AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
         AttributeValue extreme = Truth.UNKNOWN;
         AttributeValue extremeKey = null;
         for (Scalar operand : operands) {
-            AttributeValue value = operand.evaluate(item, arguments);
+            AttributeValue value = operand.evaluate(row, arguments);
             if (!Truth.isKnown(value)) {
                 continue;
             }
@@ -25,7 +24,7 @@ public record TimeExtreme(boolean greatest, SqlType resultType) implements Scala
                     ? TimeValues.constant(value, resultType, arguments)
                     : TimeValues.comparable(value, resultType, arguments);
             if (key == null) {
-                arguments.reportType(item, operands, operand, value, resultType.sqlName());
+                arguments.reportType(row, operands, operand, value, resultType.sqlName());
             } else if (extremeKey == null || ValueOrder.ASCENDING.compare(key, extremeKey) * (greatest ? 1 : -1) > 0) {
                 extreme = value;
                 extremeKey = key;

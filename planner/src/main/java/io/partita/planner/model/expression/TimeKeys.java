@@ -2,7 +2,6 @@ package io.partita.planner.model.expression;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.model.type.SqlType;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
@@ -67,11 +66,11 @@ public enum TimeKeys implements ScalarFunction {
     }
 
     @Override
-    public AttributeValue evaluate(List<Scalar> operands, Item item, Arguments arguments) {
+    public AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
         Scalar time = operands.get(0);
-        AttributeValue value = time.evaluate(item, arguments);
+        AttributeValue value = time.evaluate(row, arguments);
         Set<AttributeValue> keys = new LinkedHashSet<>();
-        Collection<AttributeValue> given = given(time, item, arguments);
+        Collection<AttributeValue> given = given(time, row, arguments);
         if (given.size() == 1 && isMoment(given.iterator().next())) {
             keys.addAll(given);
         }
@@ -83,11 +82,11 @@ public enum TimeKeys implements ScalarFunction {
     }
 
     /** The texts that the time was made of, as they are: a key may have been written so. */
-    private static Collection<AttributeValue> given(Scalar time, Item item, Arguments arguments) {
+    private static Collection<AttributeValue> given(Scalar time, Row row, Arguments arguments) {
         if (!(time instanceof Scalar.Call call) || call.function() != ScalarFunctions.TIME_ORDER) {
             return List.of();
         }
-        return Spread.elements(call.operands().get(0).evaluate(item, arguments)).stream()
+        return Spread.elements(call.operands().get(0).evaluate(row, arguments)).stream()
                 .filter(StringValue.class::isInstance)
                 .toList();
     }

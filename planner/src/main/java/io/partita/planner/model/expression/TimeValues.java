@@ -3,7 +3,6 @@ package io.partita.planner.model.expression;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.interval.Interval;
@@ -13,6 +12,7 @@ import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.Month;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.temporal.Temporal;
@@ -32,6 +32,8 @@ public final class TimeValues {
 
     /** Stands behind the last nanosecond before clocks are set back, and before what they then show once more. */
     private static final char AGAIN = '~';
+
+    private static final int DATE_LENGTH = 10;
 
     private static final Pattern LEADING_TIME =
             Pattern.compile("\\d{4}-\\d\\d-\\d\\d([T ]\\d\\d:\\d\\d(:\\d\\d(\\.\\d{1,9})?)?(Z|[+-]\\d\\d:\\d\\d)?)?");
@@ -61,9 +63,9 @@ public final class TimeValues {
      * Operand, and the type as which it is compared: see {@link #comparable}. Data that is no such date or time is NULL, and
      * a constant is an error. With a third operand, text may continue after a timestamp.
      */
-    static @Nullable AttributeValue order(List<Scalar> operands, Item item, Arguments arguments) {
+    static @Nullable AttributeValue order(List<Scalar> operands, Row row, Arguments arguments) {
         Scalar operand = operands.get(0);
-        AttributeValue value = operand.evaluate(item, arguments);
+        AttributeValue value = operand.evaluate(row, arguments);
         SqlType type = type(operands);
         if (!Truth.isKnown(value)) {
             return value;
@@ -80,7 +82,7 @@ public final class TimeValues {
             time = leadingTime(value, arguments);
         }
         if (time == null) {
-            arguments.reportType(item, operands, operand, value, type.sqlName());
+            arguments.reportType(row, operands, operand, value, type.sqlName());
         }
         return time == null ? Truth.UNKNOWN : time;
     }
@@ -118,7 +120,7 @@ public final class TimeValues {
 
     private static Scalar settled(Scalar.Call time, Arguments arguments) {
         try {
-            AttributeValue value = time.evaluate(Item.EMPTY, arguments);
+            AttributeValue value = time.evaluate(Row.EMPTY, arguments);
             return value == null ? time : new Scalar.Constant(value);
         } catch (QueryException noTime) {
             return time;
@@ -208,8 +210,8 @@ public final class TimeValues {
      * Operand and type: the same value for all that name one time. What is no date or time is left as it is, or NULL if
      * there is a third operand.
      */
-    static @Nullable AttributeValue form(List<Scalar> operands, Item item, Arguments arguments) {
-        AttributeValue value = operands.get(0).evaluate(item, arguments);
+    static @Nullable AttributeValue form(List<Scalar> operands, Row row, Arguments arguments) {
+        AttributeValue value = operands.get(0).evaluate(row, arguments);
         if (type(operands) == SqlType.INTERVAL) {
             Interval interval = interval(value);
             return interval == null ? value : interval.normalized().value();
@@ -220,7 +222,7 @@ public final class TimeValues {
                 return value;
             }
             arguments.reportType(
-                    item, operands, operands.get(0), value, type(operands).sqlName());
+                    row, operands, operands.get(0), value, type(operands).sqlName());
             return Truth.UNKNOWN;
         }
         String text = ((StringValue) time).value();
@@ -248,6 +250,8 @@ public final class TimeValues {
             if (value instanceof StringValue text) {
                 if (isComparable(text.value())) {
                     return value;
+                } else if (text.value().length() == DATE_LENGTH && beginsWithDate(text.value())) {
+                    return AttributeValue.of(text.value().concat(MIDNIGHT));
                 }
                 temporal = TemporalParser.parseBeginning(text.value());
             } else if (value instanceof NumberValue number) {
@@ -286,21 +290,15 @@ public final class TimeValues {
     }
 
     /**
-     * Whether the text is one that others are made into, so that most data is compared as it is. Days behind the 28th are
-     * for the calendar to judge.
+     * Whether the text is one that others are made into, so that most data is compared as it is.
      */
     private static boolean isComparable(String text) {
         int length = text.length();
         if (length < 19
-                || text.charAt(4) != '-'
-                || text.charAt(7) != '-'
+                || !beginsWithDate(text)
                 || text.charAt(10) != 'T'
                 || text.charAt(13) != ':'
                 || text.charAt(16) != ':'
-                || !isWithin(text, 0, 0, 99)
-                || !isWithin(text, 2, 0, 99)
-                || !isWithin(text, 5, 1, 12)
-                || !isWithin(text, 8, 1, 28)
                 || !isWithin(text, 11, 0, 23)
                 || !isWithin(text, 14, 0, 59)
                 || !isWithin(text, 17, 0, 59)) {
@@ -314,6 +312,21 @@ public final class TimeValues {
         }
         return length == 19
                 || (text.charAt(19) == '.' && length > 20 && length <= 29 && text.charAt(length - 1) != '0');
+    }
+
+    /** The 29th of February is for the calendar to judge. */
+    private static boolean beginsWithDate(String text) {
+        return text.charAt(4) == '-'
+                && text.charAt(7) == '-'
+                && isWithin(text, 0, 0, 99)
+                && isWithin(text, 2, 0, 99)
+                && isWithin(text, 5, 1, 12)
+                && isWithin(
+                        text,
+                        8,
+                        1,
+                        Month.of(10 * (text.charAt(5) - '0') + text.charAt(6) - '0')
+                                .minLength());
     }
 
     private static boolean isWithin(String text, int at, int least, int most) {

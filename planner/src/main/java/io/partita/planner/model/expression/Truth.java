@@ -34,10 +34,10 @@ public final class Truth {
     }
 
     static Evaluation and() {
-        return (operands, item, arguments) -> {
+        return (operands, row, arguments) -> {
             boolean unknown = false;
             for (Scalar operand : operands) {
-                AttributeValue value = operand.evaluate(item, arguments);
+                AttributeValue value = operand.evaluate(row, arguments);
                 if (isFalse(value)) {
                     return FALSE;
                 }
@@ -48,15 +48,15 @@ public final class Truth {
     }
 
     static Evaluation or() {
-        return (operands, item, arguments) -> {
-            AttributeValue lookedUp = arguments.candidates().anyOf(operands, item, arguments);
+        return (operands, row, arguments) -> {
+            AttributeValue lookedUp = arguments.candidates().anyOf(operands, row, arguments);
             if (lookedUp != null) {
                 return lookedUp;
             }
             arguments.spend(operands.size());
             boolean unknown = false;
             for (Scalar operand : operands) {
-                AttributeValue value = operand.evaluate(item, arguments);
+                AttributeValue value = operand.evaluate(row, arguments);
                 if (isTrue(value)) {
                     return TRUE;
                 }
@@ -67,45 +67,45 @@ public final class Truth {
     }
 
     static Evaluation not() {
-        return (operands, item, arguments) -> {
-            AttributeValue value = operands.get(0).evaluate(item, arguments);
+        return (operands, row, arguments) -> {
+            AttributeValue value = operands.get(0).evaluate(row, arguments);
             return value instanceof BooleanValue bool ? of(!bool.value()) : UNKNOWN;
         };
     }
 
     static Evaluation isTrue() {
-        return (operands, item, arguments) -> of(isTrue(operands.get(0).evaluate(item, arguments)));
+        return (operands, row, arguments) -> of(isTrue(operands.get(0).evaluate(row, arguments)));
     }
 
     static Evaluation isNull() {
-        return (operands, item, arguments) -> of(!isKnown(operands.get(0).evaluate(item, arguments)));
+        return (operands, row, arguments) -> of(!isKnown(operands.get(0).evaluate(row, arguments)));
     }
 
     static Evaluation isNullExact() {
-        return (operands, item, arguments) -> of(operands.get(0).evaluate(item, arguments) == UNKNOWN);
+        return (operands, row, arguments) -> of(operands.get(0).evaluate(row, arguments) == UNKNOWN);
     }
 
     static Evaluation isMissing() {
-        return (operands, item, arguments) -> of(operands.get(0).evaluate(item, arguments) == null);
+        return (operands, row, arguments) -> of(operands.get(0).evaluate(row, arguments) == null);
     }
 
     /** The value of a CASE: pairs of condition and result, and the last alone is ELSE. */
     static Evaluation firstTrue() {
-        return (operands, item, arguments) -> {
+        return (operands, row, arguments) -> {
             int pairs = operands.size() / 2;
             for (int i = 0; i < pairs; i++) {
-                if (isTrue(operands.get(2 * i).evaluate(item, arguments))) {
-                    return operands.get(2 * i + 1).evaluate(item, arguments);
+                if (isTrue(operands.get(2 * i).evaluate(row, arguments))) {
+                    return operands.get(2 * i + 1).evaluate(row, arguments);
                 }
             }
-            return operands.size() % 2 == 0 ? UNKNOWN : last(operands).evaluate(item, arguments);
+            return operands.size() % 2 == 0 ? UNKNOWN : last(operands).evaluate(row, arguments);
         };
     }
 
     static Evaluation firstKnown() {
-        return (operands, item, arguments) -> {
+        return (operands, row, arguments) -> {
             for (Scalar operand : operands) {
-                AttributeValue value = operand.evaluate(item, arguments);
+                AttributeValue value = operand.evaluate(row, arguments);
                 if (isKnown(value)) {
                     return value;
                 }
@@ -115,11 +115,11 @@ public final class Truth {
     }
 
     static Evaluation nullIfEqual() {
-        return (operands, item, arguments) -> {
-            AttributeValue value = operands.get(0).evaluate(item, arguments);
+        return (operands, row, arguments) -> {
+            AttributeValue value = operands.get(0).evaluate(row, arguments);
             return isKnown(value)
                             && value.equals(UntypedText.beside(
-                                    value, operands.get(1), operands.get(1).evaluate(item, arguments), arguments))
+                                    value, operands.get(1), operands.get(1).evaluate(row, arguments), arguments))
                     ? UNKNOWN
                     : value;
         };

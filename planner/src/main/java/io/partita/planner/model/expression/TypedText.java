@@ -2,7 +2,6 @@ package io.partita.planner.model.expression;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.type.DeclaredType;
@@ -109,8 +108,8 @@ public enum TypedText implements ScalarFunction {
     }
 
     @Override
-    public @Nullable AttributeValue evaluate(List<Scalar> operands, Item item, Arguments arguments) {
-        return Spread.map(operands.get(0), item, arguments, this::compared);
+    public @Nullable AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
+        return Spread.map(operands.get(0), row, arguments, this::compared);
     }
 
     private AttributeValue compared(AttributeValue value) {

@@ -2,9 +2,9 @@ package io.partita.planner.model.function;
 
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.OperandTypes;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ValueOrder;
 import io.partita.planner.model.type.SqlType;
@@ -15,36 +15,36 @@ import org.jspecify.annotations.Nullable;
 final class Choices {
     private Choices() {}
 
-    static @Nullable AttributeValue ifKnown(List<Scalar> operands, Item item, Arguments arguments) {
-        boolean known = !isNull(operands.get(0).evaluate(item, arguments));
-        return operands.get(known ? 1 : 2).evaluate(item, arguments);
+    static @Nullable AttributeValue ifKnown(List<Scalar> operands, Row row, Arguments arguments) {
+        boolean known = !isNull(operands.get(0).evaluate(row, arguments));
+        return operands.get(known ? 1 : 2).evaluate(row, arguments);
     }
 
-    static @Nullable AttributeValue ifTrue(List<Scalar> operands, Item item, Arguments arguments) {
-        boolean condition = operands.get(0).isTrue(item, arguments);
-        return operands.get(condition ? 1 : 2).evaluate(item, arguments);
+    static @Nullable AttributeValue ifTrue(List<Scalar> operands, Row row, Arguments arguments) {
+        boolean condition = operands.get(0).isTrue(row, arguments);
+        return operands.get(condition ? 1 : 2).evaluate(row, arguments);
     }
 
     /** Value, candidate, result, candidate, result, …, and the last alone is for when none is equal. */
-    static @Nullable AttributeValue decode(List<Scalar> operands, Item item, Arguments arguments) {
-        AttributeValue value = operands.get(0).evaluate(item, arguments);
+    static @Nullable AttributeValue decode(List<Scalar> operands, Row row, Arguments arguments) {
+        AttributeValue value = operands.get(0).evaluate(row, arguments);
         for (int i = 1; i + 1 < operands.size(); i += 2) {
-            AttributeValue candidate = operands.get(i).evaluate(item, arguments);
+            AttributeValue candidate = operands.get(i).evaluate(row, arguments);
             if (isNull(candidate) ? isNull(value) : candidate.equals(value)) {
-                return operands.get(i + 1).evaluate(item, arguments);
+                return operands.get(i + 1).evaluate(row, arguments);
             }
         }
         return operands.size() % 2 == 0
-                ? operands.get(operands.size() - 1).evaluate(item, arguments)
+                ? operands.get(operands.size() - 1).evaluate(row, arguments)
                 : AttributeValue.nullValue();
     }
 
     /** Of those that are not NULL; MISSING if they are not all strings, all numbers, all binaries or all booleans. */
-    static @Nullable AttributeValue extreme(List<Scalar> operands, Item item, Arguments arguments, int sign) {
+    static @Nullable AttributeValue extreme(List<Scalar> operands, Row row, Arguments arguments, int sign) {
         AttributeValue extreme = null;
         Scalar source = operands.get(0);
         for (Scalar operand : operands) {
-            AttributeValue value = operand.evaluate(item, arguments);
+            AttributeValue value = operand.evaluate(row, arguments);
             if (value == null || value.type() == AttributeType.NULL) {
                 continue;
             } else if (!OperandTypes.isOrdered(value.type()) || (extreme != null && extreme.type() != value.type())) {
@@ -52,14 +52,14 @@ final class Choices {
                 if (extreme != null
                         && (operand.isConstant() || (value.type() == AttributeType.N && !source.isConstant()))) {
                     arguments.reportType(
-                            item,
+                            row,
                             List.of(sign, operands),
                             source,
                             extreme,
                             SqlType.of(value.type()).sqlName());
                 } else {
                     arguments.reportType(
-                            item,
+                            row,
                             List.of(sign, operands),
                             operand,
                             value,

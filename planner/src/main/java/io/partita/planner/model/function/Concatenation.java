@@ -4,8 +4,8 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.BooleanValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.TextLength;
 import java.util.List;
@@ -15,27 +15,27 @@ import org.jspecify.annotations.Nullable;
 final class Concatenation {
     private Concatenation() {}
 
-    static @Nullable AttributeValue joined(List<Scalar> operands, Item item, Arguments arguments) {
-        AttributeValue separator = operands.get(0).evaluate(item, arguments);
+    static @Nullable AttributeValue joined(List<Scalar> operands, Row row, Arguments arguments) {
+        AttributeValue separator = operands.get(0).evaluate(row, arguments);
         if (!(separator instanceof StringValue between)) {
-            arguments.reportType(item, operands, operands.get(0), separator, "STRING");
+            arguments.reportType(row, operands, operands.get(0), separator, "STRING");
             return separator == AttributeValue.nullValue() ? separator : null;
         }
-        return joined(between.value(), operands.subList(1, operands.size()), item, arguments);
+        return joined(between.value(), operands.subList(1, operands.size()), row, arguments);
     }
 
-    static AttributeValue concatenated(List<Scalar> operands, Item item, Arguments arguments) {
-        return joined("", operands, item, arguments);
+    static AttributeValue concatenated(List<Scalar> operands, Row row, Arguments arguments) {
+        return joined("", operands, row, arguments);
     }
 
-    private static AttributeValue joined(String separator, List<Scalar> operands, Item item, Arguments arguments) {
+    private static AttributeValue joined(String separator, List<Scalar> operands, Row row, Arguments arguments) {
         StringBuilder joined = new StringBuilder();
         boolean first = true;
         for (Scalar operand : operands) {
-            AttributeValue value = operand.evaluate(item, arguments);
+            AttributeValue value = operand.evaluate(row, arguments);
             String text = printed(value);
             if (text == null) {
-                arguments.reportType(item, operands, operand, value, "STRING");
+                arguments.reportType(row, operands, operand, value, "STRING");
             } else {
                 joined.append(first ? "" : separator).append(text);
                 TextLength.require(joined.length());

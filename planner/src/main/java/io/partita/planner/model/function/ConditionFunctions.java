@@ -30,11 +30,11 @@ final class ConditionFunctions {
             free(
                     "GREATEST(value T, ...) T",
                     "the greatest that is not NULL",
-                    (operands, item, arguments) -> Choices.extreme(operands, item, arguments, 1)),
+                    (operands, row, arguments) -> Choices.extreme(operands, row, arguments, 1)),
             free(
                     "LEAST(value T, ...) T",
                     "the least that is not NULL",
-                    (operands, item, arguments) -> Choices.extreme(operands, item, arguments, -1)));
+                    (operands, row, arguments) -> Choices.extreme(operands, row, arguments, -1)));
 
     private ConditionFunctions() {}
 

@@ -6,10 +6,10 @@ import io.partita.engine.api.item.AttributeValue.ListValue;
 import io.partita.engine.api.item.AttributeValue.MapValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.TextLength;
 import java.util.ArrayList;
@@ -24,8 +24,8 @@ final class Elements {
 
     private Elements() {}
 
-    static AttributeValue typeOf(List<Scalar> operands, Item item, Arguments arguments) {
-        AttributeValue value = operands.get(0).evaluate(item, arguments);
+    static AttributeValue typeOf(List<Scalar> operands, Row row, Arguments arguments) {
+        AttributeValue value = operands.get(0).evaluate(row, arguments);
         return AttributeValue.of(value == null ? "MISSING" : value.type().name());
     }
 
@@ -65,11 +65,11 @@ final class Elements {
         return found == null ? AttributeValue.nullValue() : found;
     }
 
-    static AttributeValue stringToArray(List<Scalar> operands, Item item, Arguments arguments) {
-        if (!(operands.get(0).evaluate(item, arguments) instanceof StringValue text)) {
+    static AttributeValue stringToArray(List<Scalar> operands, Row row, Arguments arguments) {
+        if (!(operands.get(0).evaluate(row, arguments) instanceof StringValue text)) {
             return AttributeValue.nullValue();
         }
-        List<AttributeValue> parts = operands.get(1).evaluate(item, arguments) instanceof StringValue separator
+        List<AttributeValue> parts = operands.get(1).evaluate(row, arguments) instanceof StringValue separator
                         && !text.value().isEmpty()
                 ? split(text.value(), separator.value())
                 : text.value()
@@ -77,7 +77,7 @@ final class Elements {
                         .mapToObj(Character::toString)
                         .<AttributeValue>map(AttributeValue::of)
                         .toList();
-        AttributeValue absent = operands.size() > 2 ? operands.get(2).evaluate(item, arguments) : null;
+        AttributeValue absent = operands.size() > 2 ? operands.get(2).evaluate(row, arguments) : null;
         return list(parts.stream()
                 .map(part -> part.equals(absent) ? AttributeValue.nullValue() : part)
                 .toList());

@@ -2,11 +2,11 @@ package io.partita.planner.model.function;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Arithmetic;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.Truth;
@@ -46,7 +46,7 @@ public enum GeneratedSeries implements ScalarFunction {
     }
 
     @Override
-    public AttributeValue evaluate(List<Scalar> operands, Item item, Arguments arguments) {
+    public AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
         throw new IllegalStateException("a series is no value");
     }
 
@@ -70,9 +70,9 @@ public enum GeneratedSeries implements ScalarFunction {
      *
      * @throws QueryException INVALID_VALUE if the step is 0
      */
-    public Iterator<AttributeValue> elements(List<Scalar> operands, Item item, Arguments arguments) {
+    public Iterator<AttributeValue> elements(List<Scalar> operands, Row row, Arguments arguments) {
         AttributeValue[] values = operands.stream()
-                .map(operand -> operand.evaluate(item, arguments))
+                .map(operand -> operand.evaluate(row, arguments))
                 .toArray(AttributeValue[]::new);
         if (!Stream.of(values).allMatch(Truth::isKnown)) {
             return Collections.emptyIterator();

@@ -1,9 +1,9 @@
 package io.partita.planner.model.function;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Arithmetic;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.interval.Interval;
@@ -62,7 +62,7 @@ public enum IntervalOperator implements ScalarFunction {
     }
 
     @Override
-    public @Nullable AttributeValue evaluate(List<Scalar> operands, Item item, Arguments arguments) {
-        return function.evaluate(operands, item, arguments);
+    public @Nullable AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
+        return function.evaluate(operands, row, arguments);
     }
 }

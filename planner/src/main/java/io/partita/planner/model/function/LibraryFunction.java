@@ -2,10 +2,10 @@ package io.partita.planner.model.function;
 
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.type.SqlType;
@@ -37,7 +37,7 @@ public final class LibraryFunction implements ScalarFunction {
 
     static LibraryFunction strict(Signature signature, Body body) {
         return new LibraryFunction(
-                signature, (operands, item, arguments) -> strictly(signature, body, operands, item, arguments), true);
+                signature, (operands, row, arguments) -> strictly(signature, body, operands, row, arguments), true);
     }
 
     @Override
@@ -54,8 +54,8 @@ public final class LibraryFunction implements ScalarFunction {
     }
 
     @Override
-    public @Nullable AttributeValue evaluate(List<Scalar> operands, Item item, Arguments arguments) {
-        AttributeValue result = body.of(operands, item, arguments);
+    public @Nullable AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
+        AttributeValue result = body.of(operands, row, arguments);
         arguments.spend(length(result));
         return result;
     }
@@ -74,12 +74,12 @@ public final class LibraryFunction implements ScalarFunction {
     }
 
     private static @Nullable AttributeValue strictly(
-            Signature signature, Body body, List<Scalar> operands, Item item, Arguments arguments) {
+            Signature signature, Body body, List<Scalar> operands, Row row, Arguments arguments) {
         AttributeValue[] values = new AttributeValue[operands.size()];
         boolean unknown = false;
         boolean mismatch = false;
         for (int i = 0; i < values.length; i++) {
-            AttributeValue value = operands.get(i).evaluate(item, arguments);
+            AttributeValue value = operands.get(i).evaluate(row, arguments);
             if (value == null) {
                 return null;
             }
@@ -91,14 +91,14 @@ public final class LibraryFunction implements ScalarFunction {
         if (unknown) {
             return AttributeValue.nullValue();
         } else if (mismatch) {
-            reportMismatches(signature, operands, values, item, arguments);
+            reportMismatches(signature, operands, values, row, arguments);
             return null;
         }
         return body.of(new Inputs(arguments, values));
     }
 
     private static void reportMismatches(
-            Signature signature, List<Scalar> operands, AttributeValue[] values, Item item, Arguments arguments) {
+            Signature signature, List<Scalar> operands, AttributeValue[] values, Row row, Arguments arguments) {
         for (int i = 0; i < values.length; i++) {
             Parameter parameter = signature.parameter(i);
             if (!parameter.accepts(values[i].type()) && operands.get(i).isConstant()) {
@@ -106,7 +106,7 @@ public final class LibraryFunction implements ScalarFunction {
                         QueryErrorCode.TYPE_MISMATCH, mismatch(signature, parameter, SqlType.of(values[i].type())));
             } else if (!parameter.accepts(values[i].type())) {
                 arguments.reportType(
-                        item, List.of(signature.name(), i, operands), operands.get(i), values[i], parameter.type());
+                        row, List.of(signature.name(), i, operands), operands.get(i), values[i], parameter.type());
             }
         }
     }
@@ -128,6 +128,6 @@ public final class LibraryFunction implements ScalarFunction {
     @FunctionalInterface
     interface FreeBody {
         @Nullable
-        AttributeValue of(List<Scalar> operands, Item item, Arguments arguments);
+        AttributeValue of(List<Scalar> operands, Row row, Arguments arguments);
     }
 }

@@ -41,7 +41,7 @@ public record NamedFunction(
                 Theme.TIME,
                 signature,
                 description,
-                (operands, item, arguments) -> now.evaluate(item, arguments),
+                (operands, row, arguments) -> now.evaluate(row, arguments),
                 aliases);
     }
 

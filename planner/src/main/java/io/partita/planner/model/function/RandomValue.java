@@ -1,8 +1,8 @@
 package io.partita.planner.model.function;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.type.SqlType;
@@ -63,7 +63,7 @@ public record RandomValue(boolean isNumber, Supplier<UUID> source) implements Sc
     }
 
     @Override
-    public AttributeValue evaluate(List<Scalar> operands, Item item, Arguments arguments) {
+    public AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
         UUID drawn = source.get();
         return isNumber
                 ? AttributeValue.of(BigDecimal.valueOf(Math.floorMod(drawn.getLeastSignificantBits(), BOUND), DIGITS))

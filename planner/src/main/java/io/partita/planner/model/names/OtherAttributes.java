@@ -2,9 +2,10 @@ package io.partita.planner.model.names;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.MapValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Hidden;
+import io.partita.planner.model.expression.ItemRow;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
 import java.util.HashMap;
@@ -34,10 +35,10 @@ public record OtherAttributes(Set<String> shown) implements ScalarFunction {
     }
 
     @Override
-    public AttributeValue evaluate(List<Scalar> operands, Item item, Arguments arguments) {
+    public AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
         Map<String, AttributeValue> others = new HashMap<>();
         for (Scalar operand : operands) {
-            entries(operand, item, arguments).forEach((name, value) -> {
+            entries(operand, row, arguments).forEach((name, value) -> {
                 if (!shown.contains(name) && !Hidden.isName(name)) {
                     others.putIfAbsent(name, value);
                 }
@@ -46,10 +47,10 @@ public record OtherAttributes(Set<String> shown) implements ScalarFunction {
         return others.isEmpty() ? AttributeValue.nullValue() : AttributeValue.of(others);
     }
 
-    private static Map<String, AttributeValue> entries(Scalar operand, Item item, Arguments arguments) {
+    private static Map<String, AttributeValue> entries(Scalar operand, Row row, Arguments arguments) {
         if (operand instanceof Scalar.WholeItem) {
-            return item.attributes();
+            return ((ItemRow) row).item().attributes();
         }
-        return operand.evaluate(item, arguments) instanceof MapValue map ? map.entries() : Map.of();
+        return operand.evaluate(row, arguments) instanceof MapValue map ? map.entries() : Map.of();
     }
 }

@@ -1,10 +1,10 @@
 package io.partita.planner.model.predicate;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import java.util.ArrayList;
@@ -187,7 +187,7 @@ public final class PredicateSimplifier {
             return folded;
         }
         try {
-            AttributeValue value = folded.evaluate(Item.EMPTY, Arguments.NONE);
+            AttributeValue value = folded.evaluate(Row.EMPTY, Arguments.NONE);
             return value == null ? new Scalar.Missing() : new Scalar.Constant(value);
         } catch (QueryException refused) {
             return folded;

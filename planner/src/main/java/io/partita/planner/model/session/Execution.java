@@ -1,7 +1,6 @@
 package io.partita.planner.model.session;
 
 import io.partita.engine.api.CallLimit;
-import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.Consumed;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -188,8 +187,9 @@ public final class Execution extends CallLimit {
      * Counts a value of the wrong type in the one warning about its attribute.
      *
      * @param expression identifies the expression that could not use the value
+     * @param row identifies the item or tuple that has it
      */
-    public void countOtherType(String attribute, String expected, Object expression, Item row) {
+    public void countOtherType(String attribute, String expected, Object expression, Object row) {
         synchronized (warnings) {
             mismatches(attribute).count(expression, row, expected);
         }

@@ -2,7 +2,6 @@ package io.partita.planner.model.session;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.model.session.Execution.Warning;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,7 +19,7 @@ final class TypeMismatches implements Supplier<Warning> {
 
     private static final class Counter {
         /** An expression may be evaluated again for a row, such as to sort by it. Weak keys compare by identity. */
-        private final Cache<Item, Boolean> rows = Caffeine.newBuilder()
+        private final Cache<Object, Boolean> rows = Caffeine.newBuilder()
                 .weakKeys()
                 .maximumSize(REMEMBERED_ROWS)
                 .executor(Runnable::run)
@@ -33,7 +32,7 @@ final class TypeMismatches implements Supplier<Warning> {
         this.name = name;
     }
 
-    void count(Object expression, Item row, String type) {
+    void count(Object expression, Object row, String type) {
         expected = counters.isEmpty() ? type : expected;
         Counter counter = counters.computeIfAbsent(expression, key -> new Counter());
         counter.count += counter.rows.asMap().put(row, true) == null ? 1 : 0;

@@ -2,8 +2,8 @@ package io.partita.planner.optimize.path;
 
 import io.partita.engine.api.expression.Condition.Comparator;
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.ScalarFunctions;
@@ -135,12 +135,12 @@ public final class RuntimeContradictions {
         }
 
         @Override
-        public @Nullable AttributeValue evaluate(List<Scalar> operands, Item item, Arguments arguments) {
+        public @Nullable AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
             boolean isAmbiguous = operands.stream()
                     .skip(1)
-                    .flatMap(text -> Spread.elements(text.evaluate(item, arguments)).stream())
+                    .flatMap(text -> Spread.elements(text.evaluate(row, arguments)).stream())
                     .anyMatch(UntypedText::isAmbiguous);
-            return (isAmbiguous ? TRUE : operands.get(0)).evaluate(item, arguments);
+            return (isAmbiguous ? TRUE : operands.get(0)).evaluate(row, arguments);
         }
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.planner.model.expression.ItemRow;
 import io.partita.planner.model.expression.Tuple;
 import java.math.BigDecimal;
 import java.util.List;
@@ -30,7 +31,7 @@ final class PackedRowTest {
     @Test
     void anItemComesBackWithEveryType() {
         Item item = Item.of(Map.of("all", AttributeValue.of(VALUES)));
-        assertThat(PackedRow.unpacked(new PackedRow(item))).isEqualTo(item);
+        assertThat(PackedRow.unpacked(new PackedRow(new ItemRow(item)))).isEqualTo(new ItemRow(item));
     }
 
     @Test

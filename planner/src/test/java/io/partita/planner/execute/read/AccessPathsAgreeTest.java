@@ -118,7 +118,7 @@ class AccessPathsAgreeTest {
 
         private List<Item> read(TableAccess access) {
             List<Item> found = new ArrayList<>();
-            try (ItemCursor cursor = TableReader.open(access, context(), Demand.ALL)) {
+            try (Cursor<Item> cursor = TableReader.open(access, context(), Demand.ALL)) {
                 for (Item item = cursor.next(); item != null; item = cursor.next()) {
                     found.add(item);
                 }

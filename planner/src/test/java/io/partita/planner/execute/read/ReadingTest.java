@@ -67,7 +67,7 @@ class ReadingTest {
     private List<Integer> read(TableAccess access, Demand demand, Execution execution, @Nullable Object... arguments) {
         ReadContext context = new ReadContext(bench.store(), bench.workers(), Bench.arguments(arguments), execution);
         List<Integer> found = new ArrayList<>();
-        try (ItemCursor cursor = TableReader.open(access, context, demand)) {
+        try (Cursor<Item> cursor = TableReader.open(access, context, demand)) {
             for (Item item = cursor.next(); item != null && found.size() < demand.items(); item = cursor.next()) {
                 found.add(number(item));
             }

@@ -61,14 +61,14 @@ class ScanningTest {
         return Plans.access(new SegmentedScan(bench.table(), null, segments, false), filter, null, hints);
     }
 
-    private ItemCursor open(TableAccess access, Execution execution, Demand demand) {
+    private Cursor<Item> open(TableAccess access, Execution execution, Demand demand) {
         bench.store().forget();
         return TableReader.open(
                 access, new ReadContext(bench.store(), bench.workers(), Arguments.NONE, execution), demand);
     }
 
     private int drain(TableAccess access, Execution execution, Demand demand) {
-        try (ItemCursor cursor = open(access, execution, demand)) {
+        try (Cursor<Item> cursor = open(access, execution, demand)) {
             int items = 0;
             while (items < demand.items() && cursor.next() != null) {
                 items++;
@@ -170,7 +170,7 @@ class ScanningTest {
     void readsNoFurtherAheadThanOnePageOfEachSegmentUnderWay() {
         Workers single = new Workers(Runnable::run, 2, duration -> {});
         ReadContext context = new ReadContext(bench.store(), single, Arguments.NONE, execution(REJECT));
-        try (ItemCursor cursor = TableReader.open(scan(4, null, Plans.SCAN_ALLOWED), context, Demand.ALL)) {
+        try (Cursor<Item> cursor = TableReader.open(scan(4, null, Plans.SCAN_ALLOWED), context, Demand.ALL)) {
             assertThat(bench.store().requests(ScanRequest.class)).hasSizeLessThanOrEqualTo(3);
             assertThat(cursor.next()).isNotNull();
             assertThat(bench.store().requests(ScanRequest.class)).hasSizeLessThanOrEqualTo(3);
@@ -181,7 +181,7 @@ class ScanningTest {
     void readsOnePageAheadOfASequentialScan() {
         Workers direct = new Workers(Runnable::run, 4, duration -> {});
         ReadContext context = new ReadContext(bench.store(), direct, Arguments.NONE, execution(REJECT));
-        try (ItemCursor cursor = TableReader.open(scan(1, null, Plans.SCAN_ALLOWED), context, Demand.ALL)) {
+        try (Cursor<Item> cursor = TableReader.open(scan(1, null, Plans.SCAN_ALLOWED), context, Demand.ALL)) {
             assertThat(bench.store().requests(ScanRequest.class)).hasSize(2);
             IntStream.range(0, 5).forEach(i -> assertThat(cursor.next()).isNotNull());
             assertThat(bench.store().requests(ScanRequest.class)).hasSize(2);
@@ -206,7 +206,7 @@ class ScanningTest {
     void isReadEvenIfNoWorkerEverComes() {
         Workers nobody = new Workers(task -> {}, 4, duration -> {});
         ReadContext context = new ReadContext(bench.store(), nobody, Arguments.NONE, execution(REJECT));
-        try (ItemCursor cursor = TableReader.open(scan(4, null, Plans.SCAN_ALLOWED), context, Demand.ALL)) {
+        try (Cursor<Item> cursor = TableReader.open(scan(4, null, Plans.SCAN_ALLOWED), context, Demand.ALL)) {
             int items = 0;
             for (Item item = cursor.next(); item != null; item = cursor.next()) {
                 items++;
@@ -229,7 +229,7 @@ class ScanningTest {
         });
         Workers workers = new Workers(oneThread, 4, duration -> {});
         ReadContext context = new ReadContext(bench.store(), workers, Arguments.NONE, execution(REJECT));
-        ItemCursor cursor = TableReader.open(scan(1, null, Plans.SCAN_ALLOWED), context, Demand.ALL);
+        Cursor<Item> cursor = TableReader.open(scan(1, null, Plans.SCAN_ALLOWED), context, Demand.ALL);
         reached.await();
         cursor.close();
         released.countDown();

@@ -147,7 +147,10 @@ public final class ByteReader {
     }
 
     public String readString() {
-        int length = readLength();
+        return readString(readLength());
+    }
+
+    private String readString(int length) {
         int from = position;
         position += length;
         String text = new String(bytes, from, length, StandardCharsets.UTF_8);
@@ -164,36 +167,22 @@ public final class ByteReader {
 
     /** A string that is likely to be the same in many items. */
     public String readName() {
-        int start = position;
-        int length = readLength();
+        return readName(readLength());
+    }
+
+    /** The same without a length before it. */
+    String readName(int length) {
         String known = KnownNames.find(bytes, position, length);
         if (known == null) {
-            position = start;
-            return readString();
+            return readString(length);
         }
         position += length;
         return known;
     }
 
-    /** Reads a string and says whether it is this one, without making a string if both are ASCII. */
-    boolean readStringEquals(String expected) {
-        int start = position;
-        int length = readLength();
-        int from = position;
-        position += length;
-        if (length < expected.length()) {
-            return false;
-        }
-        for (int i = 0; i < expected.length(); i++) {
-            char c = expected.charAt(i);
-            if (c >= 0x80) {
-                position = start;
-                return readString().equals(expected);
-            } else if (bytes[from + i] != c) {
-                return false;
-            }
-        }
-        return length == expected.length();
+    /** Passes over bytes, or as many as there are. */
+    void skip(int count) {
+        position = Math.min(limit, position + count);
     }
 
     /** The error of bytes that are not what they should be; to be thrown. */

@@ -2,8 +2,9 @@ package io.partita.engine.api.encoding;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.ItemShape;
+import io.partita.engine.api.item.ShapedItem;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -18,18 +19,17 @@ final class EncodedItem implements Item {
     private final int count;
     private final int directory;
     private final int values;
-    private @Nullable Map<String, AttributeValue> decoded;
+    private @Nullable Item decoded;
 
     EncodedItem(byte[] bytes) {
         this.bytes = bytes;
         ByteReader reader = new ByteReader(bytes, 0, bytes.length);
         byte version = reader.readByte();
         if (version == ItemEncoding.STAMPED) {
-            reader = new ByteReader(bytes, Math.min(bytes.length, 1 + Long.BYTES), bytes.length);
+            reader.skip(Long.BYTES);
         } else if (version != ItemEncoding.VERSION) {
             throw reader.corrupt("its version is " + version + ", and this program reads only versions 1 and 2");
         }
-
         sizeBytes = reader.readVariableInt();
         count = reader.readVariableInt();
         int directoryLength = reader.readLength();
@@ -44,62 +44,74 @@ final class EncodedItem implements Item {
 
     @Override
     public @Nullable AttributeValue get(String name) {
-        Map<String, AttributeValue> all = decoded;
+        Item all = decoded;
         if (all != null) {
             return all.get(name);
         }
-        ByteReader names = new ByteReader(bytes, directory, values);
-        int value = values;
+        ItemDirectory entries = entries();
         for (int i = 0; i < count; i++) {
-            boolean found = names.readStringEquals(name);
-            int length = names.readVariableInt();
-            if (found) {
-                return ValueEncoding.readWhole(reader(value, length));
-            }
-            value += length;
-            if (value < 0) {
-                throw names.corrupt("its values are longer than anything can be");
+            entries.next();
+            if (entries.hasName(name)) {
+                return entries.value();
             }
         }
         return null;
     }
 
+    private ItemDirectory entries() {
+        return new ItemDirectory(bytes, directory, values);
+    }
+
+    @Override
+    public ShapedItem select(ItemShape wanted) {
+        @Nullable AttributeValue[] found = new AttributeValue[wanted.size()];
+        ItemDirectory entries = entries();
+        for (int i = 0, missing = found.length; i < count && missing > 0; i++) {
+            entries.next();
+            int place = entries.placeIn(wanted);
+            if (place >= 0) {
+                found[place] = entries.value();
+                missing--;
+            }
+        }
+        return new ShapedItem(wanted, found);
+    }
+
     @Override
     public Map<String, AttributeValue> attributes() {
-        // A benign race: every thread makes an equal map, and the fields of the wrapper are final.
-        Map<String, AttributeValue> all = decoded;
+        // A benign race: every thread makes an equal item, which holds its values in final fields.
+        Item all = decoded;
         if (all == null) {
-            all = Collections.unmodifiableMap(decode());
+            all = decode();
             decoded = all;
         }
-        return all;
+        return all.attributes();
     }
 
-    private Map<String, AttributeValue> decode() {
-        ByteReader names = new ByteReader(bytes, directory, values);
-        names.checkCount(count);
-        Map<String, AttributeValue> attributes = new LinkedHashMap<>(count * 4 / 3 + 1);
-        int value = values;
-        for (int i = 0; i < count; i++) {
-            String name = names.readName();
-            int length = names.readVariableInt();
-            if (attributes.put(name, ValueEncoding.readWhole(reader(value, length))) != null) {
-                throw names.corrupt("it has the attribute " + name + " twice");
+    private Item decode() {
+        ItemDirectory entries = entries();
+        entries.checkCount(count);
+        ItemShape shape = KnownShapes.of(this::entries, count);
+        Item item;
+        if (shape == null) {
+            Map<String, AttributeValue> attributes = new LinkedHashMap<>(count * 4 / 3 + 1);
+            for (int i = 0; i < count; i++) {
+                entries.next();
+                if (attributes.put(entries.name(), entries.value()) != null) {
+                    throw entries.corrupt("it has the attribute " + entries.name() + " twice");
+                }
             }
-            value += length;
+            item = Item.of(attributes);
+        } else {
+            AttributeValue[] all = new AttributeValue[count];
+            for (int i = 0; i < count; i++) {
+                entries.next();
+                all[i] = entries.value();
+            }
+            item = new ShapedItem(shape, all);
         }
-        if (names.hasRemaining() || value != bytes.length) {
-            throw names.corrupt("something follows its last attribute");
-        }
-        return attributes;
-    }
-
-    private ByteReader reader(int from, int length) {
-        ByteReader reader = new ByteReader(bytes, from, from + length);
-        if (length > bytes.length - from) {
-            throw reader.corrupt("a value ends behind its last byte");
-        }
-        return reader;
+        entries.checkEnd();
+        return item;
     }
 
     @Override

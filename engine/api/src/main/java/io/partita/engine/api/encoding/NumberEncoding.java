@@ -1,7 +1,9 @@
 package io.partita.engine.api.encoding;
 
+import io.partita.engine.api.item.AttributeValue.NumberValue;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An exact number: its scale (a signed variable-length integer) shifted by one bit with, in the lowest, whether
@@ -17,16 +19,29 @@ final class NumberEncoding {
 
     private NumberEncoding() {}
 
-    static void write(ByteWriter writer, BigDecimal number) {
-        int scale = number.scale();
-        if (number.precision() <= 18) {
-            writer.writeSigned((long) scale << 1);
-            writer.writeSigned(
-                    scale == 0 ? number.longValue() : number.unscaledValue().longValue());
+    static void write(ByteWriter writer, NumberValue number) {
+        writer.writeSigned(((long) number.scale() << 1) | (number.isCompact() ? 0 : 1));
+        if (number.isCompact()) {
+            writer.writeSigned(number.digits());
         } else {
-            writer.writeSigned(((long) scale << 1) | 1);
-            writer.writeBytes(number.unscaledValue().toByteArray());
+            writer.writeBytes(number.value().unscaledValue().toByteArray());
         }
+    }
+
+    /** The number that at least two bytes are, if it has one byte of scale and at most eight of digits; otherwise null. */
+    static @Nullable NumberValue readShort(byte[] bytes, int from, int to) {
+        int scaleAndForm = (bytes[from] >>> 1) ^ -(bytes[from] & 1);
+        if (bytes[from] < 0 || (scaleAndForm & 1) != 0 || to - from > 1 + Long.BYTES || bytes[to - 1] < 0) {
+            return null;
+        }
+        long digits = bytes[to - 1];
+        for (int at = to - 2; at > from; at--) {
+            if (bytes[at] >= 0) {
+                return null;
+            }
+            digits = digits << 7 | (bytes[at] & 0x7f);
+        }
+        return NumberValue.of((digits >>> 1) ^ -(digits & 1), scaleAndForm >> 1);
     }
 
     static BigDecimal read(ByteReader reader) {

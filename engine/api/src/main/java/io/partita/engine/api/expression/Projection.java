@@ -1,7 +1,11 @@
 package io.partita.engine.api.expression;
 
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.ItemShape;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * Which attributes a read returns. An empty list of paths means all of them: of the item, or of what
@@ -42,6 +46,17 @@ public record Projection(List<Path> paths, boolean whole) {
      */
     public Item apply(Item item) {
         return isAll() ? item : ProjectionApplication.apply(paths, item);
+    }
+
+    /** Does what {@link #apply} does, faster for many items. */
+    public UnaryOperator<Item> prepared() {
+        if (isAll() || paths.size() > ItemShape.MAX_NAMES || !ProjectionApplication.areTopLevel(paths)) {
+            return this::apply;
+        }
+        Set<String> names = new LinkedHashSet<>();
+        paths.forEach(path -> names.add(path.attribute()));
+        ItemShape shape = new ItemShape(List.copyOf(names));
+        return item -> item.select(shape);
     }
 
     /**

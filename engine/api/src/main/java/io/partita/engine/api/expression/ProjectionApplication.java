@@ -33,7 +33,7 @@ final class ProjectionApplication {
         return Item.of(parts);
     }
 
-    private static boolean areTopLevel(List<Path> paths) {
+    static boolean areTopLevel(List<Path> paths) {
         for (Path path : paths) {
             if (!path.isTopLevel()) {
                 return false;

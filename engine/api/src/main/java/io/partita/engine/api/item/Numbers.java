@@ -12,9 +12,6 @@ public final class Numbers {
     /** The most significant digits that a number can have. */
     public static final int MAX_DIGITS = 38;
 
-    /** So many digits always fit a long. */
-    private static final int MAX_LONG_DIGITS = 18;
-
     private static final int MAX_EXPONENT = 125;
     private static final int MIN_EXPONENT = -130;
 
@@ -51,6 +48,6 @@ public final class Numbers {
 
     /** Most numbers are, and nothing else has to be checked of them. */
     private static boolean isShortInteger(BigDecimal number) {
-        return number.scale() == 0 && number.precision() <= MAX_LONG_DIGITS;
+        return number.scale() == 0 && number.precision() <= ScaledLongs.MAX_DIGITS;
     }
 }

@@ -11,6 +11,10 @@ final class AscendingEntries extends LeafEntries {
     /** The index behind the last entry of this leaf that is in the range. */
     private int end;
 
+    /** What {@link TreeLeaf#prefetch} has read; kept so that the compiler keeps the reads. */
+    @SuppressWarnings("UnusedVariable")
+    private int prefetched;
+
     AscendingEntries(TreeNode root, byte[] from, byte @Nullable [] to) {
         super(new LeafWalk(root, from));
         this.to = to;
@@ -36,6 +40,7 @@ final class AscendingEntries extends LeafEntries {
             begin = 0;
             end = end();
             index = -1;
+            prefetched = leaf.prefetch(end);
         }
         return true;
     }

@@ -8,6 +8,9 @@ final class TreeLeaf extends TreeNode {
     /** One more than the most, so that a leaf can be split after it has become too large. */
     private static final int CAPACITY = MAX_SIZE + 1;
 
+    private static final int CACHE_LINE = 64;
+    private static final int PREFETCHED_BYTES = 3 * CACHE_LINE;
+
     final SortedKeys keys;
     final byte[][] values;
 
@@ -103,6 +106,24 @@ final class TreeLeaf extends TreeNode {
     @Override
     long bytesIn(byte[] from, byte @Nullable [] to) {
         return bytesOf(keys.lowerBound(size, from), to == null ? size : keys.lowerBound(size, to));
+    }
+
+    /**
+     * Reads a byte from the first cache lines of the first values. They lie all over the heap, and the processor waits
+     * for these reads together, where a scan would wait for one after the other.
+     */
+    int prefetch(int count) {
+        int sum = 0;
+        for (int i = 0; i < count; i++) {
+            sum += values[i].length;
+        }
+        for (int at = CACHE_LINE; at <= PREFETCHED_BYTES; at += CACHE_LINE) {
+            for (int i = 0; i < count; i++) {
+                byte[] value = values[i];
+                sum += value.length == 0 ? 0 : value[Math.min(at, value.length - 1)];
+            }
+        }
+        return sum;
     }
 
     private long bytesOf(int from, int to) {

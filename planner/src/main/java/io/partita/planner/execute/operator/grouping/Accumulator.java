@@ -1,7 +1,7 @@
 package io.partita.planner.execute.operator.grouping;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
+import io.partita.planner.model.expression.Row;
 
 /** What an aggregate function has seen of the values of one group. For one thread at a time. */
 public interface Accumulator {
@@ -12,7 +12,7 @@ public interface Accumulator {
      * @param value NULL only for a function to which it counts, and then for MISSING, too
      * @param row that the value is of
      */
-    void add(AttributeValue value, Item row);
+    void add(AttributeValue value, Row row);
 
     /**
      * Sees what another one has seen, which is not used any more.

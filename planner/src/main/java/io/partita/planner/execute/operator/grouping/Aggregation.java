@@ -5,7 +5,6 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NullValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.operator.tuples.RowOrder;
 import io.partita.planner.execute.operator.tuples.TupleKey;
 import io.partita.planner.execute.read.MemoryBound;
@@ -13,6 +12,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.AggregateFunction;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.AggregateCall;
 import io.partita.planner.model.type.SqlType;
@@ -62,7 +62,7 @@ public final class Aggregation {
         if (types.isEmpty() || operand == null || !operand.isConstant()) {
             return;
         }
-        AttributeValue value = operand.evaluate(Item.EMPTY, arguments);
+        AttributeValue value = operand.evaluate(Row.EMPTY, arguments);
         if (value != null && value != NullValue.NULL && !types.contains(value.type())) {
             throw new QueryException(
                     QueryErrorCode.TYPE_MISMATCH,
@@ -137,7 +137,7 @@ public final class Aggregation {
             case ANY_VALUE, SINGLE_VALUE -> new FirstValue(function == AggregateFunction.SINGLE_VALUE, memory);
             case ARRAY_AGG -> new CollectedValues(order, arguments, memory, AttributeValue::of);
             case PERCENTILE_CONT, PERCENTILE_DISC, INTERVAL_PERCENTILE -> {
-                AttributeValue fraction = call.operands().get(1).evaluate(Item.EMPTY, arguments);
+                AttributeValue fraction = call.operands().get(1).evaluate(Row.EMPTY, arguments);
                 yield new CollectedValues(order, arguments, memory, Percentile.at(fraction, function));
             }
             case MODE -> new CollectedValues(order, arguments, memory, Percentile::mostFrequent);
@@ -166,7 +166,7 @@ public final class Aggregation {
         if (call.operands().size() < 2) {
             return "";
         }
-        AttributeValue separator = call.operands().get(1).evaluate(Item.EMPTY, arguments);
+        AttributeValue separator = call.operands().get(1).evaluate(Row.EMPTY, arguments);
         if (separator instanceof StringValue text) {
             return text.value();
         }
@@ -185,7 +185,7 @@ public final class Aggregation {
     }
 
     /** Lets the accumulator see a row. */
-    void add(Accumulator accumulator, Item row) {
+    void add(Accumulator accumulator, Row row) {
         AttributeValue value = value(row);
         if (value != null) {
             accumulator.add(value, row);
@@ -193,7 +193,7 @@ public final class Aggregation {
     }
 
     /** What the function sees of a row; null if the row does not count. */
-    public @Nullable AttributeValue value(Item row) {
+    public @Nullable AttributeValue value(Row row) {
         Scalar filter = call.filter();
         if (filter != null && !filter.isTrue(row, arguments)) {
             return null;
@@ -213,7 +213,7 @@ public final class Aggregation {
         return isTaken(row, operand, value) ? value : null;
     }
 
-    private boolean isTaken(Item row, Scalar of, AttributeValue value) {
+    private boolean isTaken(Row row, Scalar of, AttributeValue value) {
         if (types.isEmpty() || types.contains(value.type())) {
             return true;
         }
@@ -222,7 +222,7 @@ public final class Aggregation {
     }
 
     /** The values of several operands, of which none may be absent. */
-    private @Nullable AttributeValue together(Item row) {
+    private @Nullable AttributeValue together(Row row) {
         List<AttributeValue> values = new ArrayList<>();
         for (Scalar each : call.operands()) {
             AttributeValue value = each.evaluate(row, arguments);

@@ -3,7 +3,7 @@ package io.partita.planner.execute.operator.grouping;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.BooleanValue;
 import io.partita.engine.api.item.AttributeValue.NullValue;
-import io.partita.engine.api.item.Item;
+import io.partita.planner.model.expression.Row;
 
 /** EVERY and SOME of the booleans among the values. */
 final class BooleanAggregate implements Accumulator.Reversible {
@@ -16,7 +16,7 @@ final class BooleanAggregate implements Accumulator.Reversible {
     }
 
     @Override
-    public void add(AttributeValue value, Item row) {
+    public void add(AttributeValue value, Row row) {
         count(value, 1);
     }
 

@@ -2,11 +2,11 @@ package io.partita.planner.execute.operator.grouping;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NullValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.memory.HeapSize;
 import io.partita.planner.execute.operator.tuples.RowOrder;
 import io.partita.planner.execute.read.MemoryBound;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -42,7 +42,7 @@ final class CollectedValues implements Accumulator {
     }
 
     @Override
-    public void add(AttributeValue value, Item row) {
+    public void add(AttributeValue value, Row row) {
         hold(new Collected(value, order == null ? Collected.UNORDERED : order.keys(row, arguments)));
     }
 

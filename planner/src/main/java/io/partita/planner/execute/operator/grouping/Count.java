@@ -1,14 +1,14 @@
 package io.partita.planner.execute.operator.grouping;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
+import io.partita.planner.model.expression.Row;
 
 /** COUNT. */
 final class Count implements Accumulator.Reversible {
     private long count;
 
     @Override
-    public void add(AttributeValue value, Item row) {
+    public void add(AttributeValue value, Row row) {
         count++;
     }
 

@@ -1,8 +1,8 @@
 package io.partita.planner.execute.operator.grouping;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.model.expression.AggregateFunction;
+import io.partita.planner.model.expression.Row;
 import java.math.BigDecimal;
 import java.util.List;
 
@@ -21,7 +21,7 @@ final class Covariance implements Accumulator.Reversible {
     }
 
     @Override
-    public void add(AttributeValue pair, Item row) {
+    public void add(AttributeValue pair, Row row) {
         count(pair, BigDecimal.ONE);
     }
 

@@ -1,9 +1,9 @@
 package io.partita.planner.execute.operator.grouping;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.memory.HeapSize;
 import io.partita.planner.execute.read.MemoryBound;
+import io.partita.planner.model.expression.Row;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -12,7 +12,7 @@ final class DistinctValues implements Accumulator {
     private final Accumulator function;
     private final boolean keepsRows;
     private final MemoryBound memory;
-    private final Map<AttributeValue, Item> seen = new LinkedHashMap<>();
+    private final Map<AttributeValue, Row> seen = new LinkedHashMap<>();
 
     /**
      * Nothing yet.
@@ -26,8 +26,8 @@ final class DistinctValues implements Accumulator {
     }
 
     @Override
-    public void add(AttributeValue value, Item row) {
-        Item kept = keepsRows ? row : Item.EMPTY;
+    public void add(AttributeValue value, Row row) {
+        Row kept = keepsRows ? row : Row.EMPTY;
         if (seen.putIfAbsent(value, kept) == null) {
             memory.add(HeapSize.of(value) + (keepsRows ? HeapSize.of(row) : 0));
             function.add(value, row);
@@ -40,7 +40,7 @@ final class DistinctValues implements Accumulator {
 
     /** Hands on a value that it has not seen and will not see again, without remembering it. */
     void addOnce(AttributeValue value) {
-        function.add(value, Item.EMPTY);
+        function.add(value, Row.EMPTY);
     }
 
     @Override

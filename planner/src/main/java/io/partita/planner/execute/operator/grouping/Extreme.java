@@ -2,8 +2,8 @@ package io.partita.planner.execute.operator.grouping;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NullValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.read.MemoryBound;
+import io.partita.planner.model.expression.Row;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +19,7 @@ final class Extreme implements Accumulator {
     }
 
     @Override
-    public void add(AttributeValue value, Item row) {
+    public void add(AttributeValue value, Row row) {
         if (extreme == null || isBeyond(value, extreme)) {
             memory.replace(extreme, value);
             extreme = value;
@@ -34,7 +34,7 @@ final class Extreme implements Accumulator {
     public void merge(Accumulator other) {
         AttributeValue that = ((Extreme) other).extreme;
         if (that != null) {
-            add(that, Item.EMPTY);
+            add(that, Row.EMPTY);
         }
     }
 

@@ -2,10 +2,10 @@ package io.partita.planner.execute.operator.grouping;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NullValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.read.MemoryBound;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Row;
 import org.jspecify.annotations.Nullable;
 
 /** ANY_VALUE, which takes the first, and SINGLE_VALUE, which allows no second. */
@@ -20,7 +20,7 @@ final class FirstValue implements Accumulator {
     }
 
     @Override
-    public void add(AttributeValue value, Item row) {
+    public void add(AttributeValue value, Row row) {
         if (first == null) {
             memory.replace(null, value);
             first = value;
@@ -36,7 +36,7 @@ final class FirstValue implements Accumulator {
     public void merge(Accumulator other) {
         AttributeValue that = ((FirstValue) other).first;
         if (that != null) {
-            add(that, Item.EMPTY);
+            add(that, Row.EMPTY);
         }
     }
 

@@ -1,13 +1,13 @@
 package io.partita.planner.execute.operator.grouping;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
+import io.partita.planner.model.expression.Row;
 
 /** The value of GROUPING, which is the same whatever rows there are. */
 record FixedValue(AttributeValue result) implements Accumulator {
 
     @Override
-    public void add(AttributeValue value, Item row) {
+    public void add(AttributeValue value, Row row) {
         // Says nothing about it.
     }
 

@@ -1,10 +1,10 @@
 package io.partita.planner.execute.operator.grouping;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.operator.tuples.Columns;
 import io.partita.planner.execute.operator.tuples.TupleKey;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.RowNode;
 import java.util.ArrayList;
@@ -61,7 +61,7 @@ final class GroupKeys {
         return !places.isEmpty() && places.get(set).isEmpty();
     }
 
-    TupleKey fill(TupleKey key, int set, Item row) {
+    TupleKey fill(TupleKey key, int set, Row row) {
         return key.fill(sets.get(set), row);
     }
 

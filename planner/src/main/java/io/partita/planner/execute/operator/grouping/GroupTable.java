@@ -1,13 +1,13 @@
 package io.partita.planner.execute.operator.grouping;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.memory.HeapSize;
 import io.partita.planner.execute.operator.tuples.CancellationCheck;
 import io.partita.planner.execute.operator.tuples.TupleKey;
-import io.partita.planner.execute.read.ItemCursor;
+import io.partita.planner.execute.read.Cursor;
 import io.partita.planner.execute.read.MemoryBound;
 import io.partita.planner.execute.spill.Overflow;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.session.Execution;
 import java.util.Collections;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Groups and what their aggregates have seen, and then their tuples in the order of their first rows. Once its memory
  * is full, the rows of further groups overflow, and those groups come last. For one thread at a time.
  */
-final class GroupTable implements ItemCursor {
+final class GroupTable implements Cursor<Row> {
     private final GroupKeys keys;
     private final Aggregation[] aggregations;
     private final MemoryBound memory;
@@ -40,7 +40,7 @@ final class GroupTable implements ItemCursor {
     private @Nullable LateValues late;
 
     private @Nullable Iterator<Map.Entry<TupleKey, OpenGroup>> unread;
-    private @Nullable ItemCursor rest;
+    private @Nullable Cursor<Row> rest;
 
     @SuppressWarnings("ArrayRecordComponent")
     private record OpenGroup(int number, Accumulator[] accumulators) {}
@@ -58,7 +58,7 @@ final class GroupTable implements ItemCursor {
         this.whole = keys.columns() == 0 ? start(key) : null;
         for (int set = 0; level == 0 && set < keys.sets(); set++) {
             if (keys.isWhole(set)) {
-                start(keys.fill(key, set, Item.EMPTY));
+                start(keys.fill(key, set, Row.EMPTY));
             }
         }
     }
@@ -74,7 +74,7 @@ final class GroupTable implements ItemCursor {
     }
 
     /** Takes a row unless the memory is full, so that nothing overflows and the table can be {@linkplain #absorb absorbed}. */
-    boolean offer(Item row) {
+    boolean offer(Row row) {
         if (memory.isFull()) {
             return false;
         }
@@ -85,10 +85,10 @@ final class GroupTable implements ItemCursor {
     }
 
     /** Takes all rows of a cursor. */
-    void addAll(ItemCursor rows) {
+    void addAll(Cursor<Row> rows) {
         CancellationCheck cancellationCheck = new CancellationCheck(memory.execution());
         boolean hasSets = overflow.level() > 0 && keys.sets() > 1;
-        for (Item row = rows.next(); row != null; row = rows.next()) {
+        for (Row row = rows.next(); row != null; row = rows.next()) {
             cancellationCheck.step();
             if (late == null && memory.isFull()) {
                 late = new LateValues(aggregations, memory.sibling());
@@ -107,7 +107,7 @@ final class GroupTable implements ItemCursor {
         }
     }
 
-    private void add(int set, Item row) {
+    private void add(int set, Row row) {
         OpenGroup group = whole != null ? whole : groups.get(keys.fill(key, set, row));
         if (group == null && late != null) {
             if (keys.sets() > 1) {
@@ -142,7 +142,7 @@ final class GroupTable implements ItemCursor {
 
     /** The tuple of the next group: keys, then results. */
     @Override
-    public @Nullable Item next() {
+    public @Nullable Row next() {
         if (unread == null) {
             unread = groups.entrySet().iterator();
         }
@@ -152,14 +152,14 @@ final class GroupTable implements ItemCursor {
             return result(group.getKey(), group.getValue());
         } else if (rest == null) {
             releaseGroups();
-            rest = overflow.isUsed() ? overflow.eachPart(this::ofPart) : EMPTY;
+            rest = overflow.isUsed() ? overflow.eachPart(this::ofPart) : Cursor.empty();
         }
         return rest.next();
     }
 
     private GroupTable ofPart(int part) {
         GroupTable table = new GroupTable(keys, List.of(aggregations), memory.execution(), overflow.level() + 1);
-        try (ItemCursor rows = overflow.drain(part)) {
+        try (Cursor<Row> rows = overflow.drain(part)) {
             table.addAll(rows);
             return table;
         } catch (RuntimeException failure) {
@@ -203,7 +203,7 @@ final class GroupTable implements ItemCursor {
         if (rest != null) {
             rest.close();
         }
-        rest = EMPTY;
+        rest = Cursor.empty();
         overflow.close();
     }
 }

@@ -3,12 +3,14 @@ package io.partita.planner.execute.operator.grouping;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.operator.tuples.ListedTuples;
+import io.partita.planner.execute.read.Cursor;
 import io.partita.planner.execute.read.Demand;
-import io.partita.planner.execute.read.ItemCursor;
 import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.execute.read.TableReader;
 import io.partita.planner.execute.spill.RowFile;
 import io.partita.planner.execute.spill.SpillFile;
+import io.partita.planner.model.expression.ItemRow;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.TableAccess;
@@ -42,8 +44,8 @@ public final class Grouping {
      * @param input opens the rows
      * @param demand for all rows
      */
-    public static ItemCursor open(
-            RowNode.Aggregate node, Supplier<ItemCursor> input, ReadContext context, Demand demand) {
+    public static Cursor<Row> open(
+            RowNode.Aggregate node, Supplier<Cursor<Row>> input, ReadContext context, Demand demand) {
         Grouping grouping = new Grouping(node, context);
         if (node.input() instanceof RowNode.Access access) {
             if (RowCount.isAll(node)) {
@@ -57,7 +59,7 @@ public final class Grouping {
         return grouping.byRows(input);
     }
 
-    private ItemCursor counted(long rows) {
+    private Cursor<Row> counted(long rows) {
         @Nullable AttributeValue[] counts = new AttributeValue[aggregations.size()];
         Arrays.fill(counts, AttributeValue.of(rows));
         return new ListedTuples(List.of(new Tuple(counts)));
@@ -67,9 +69,9 @@ public final class Grouping {
         return new GroupTable(keys, aggregations, context.execution(), 0);
     }
 
-    private GroupTable byRows(Supplier<ItemCursor> input) {
+    private GroupTable byRows(Supplier<Cursor<Row>> input) {
         GroupTable table = table();
-        try (ItemCursor rows = input.get()) {
+        try (Cursor<Row> rows = input.get()) {
             table.addAll(rows);
             return table;
         } catch (RuntimeException failure) {
@@ -89,7 +91,8 @@ public final class Grouping {
                 GroupTable idle = tables.poll();
                 GroupTable table = idle == null ? table() : idle;
                 try {
-                    for (Item item : items) {
+                    for (Item each : items) {
+                        Row item = new ItemRow(each);
                         if (!table.offer(item)) {
                             synchronized (refused) {
                                 refused.add(item);

@@ -1,7 +1,7 @@
 package io.partita.planner.execute.operator.grouping;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.interval.Interval;
 import java.math.BigDecimal;
 
@@ -16,7 +16,7 @@ final class IntervalSum implements Accumulator.Reversible {
     }
 
     @Override
-    public void add(AttributeValue value, Item row) {
+    public void add(AttributeValue value, Row row) {
         sum = sum.plus(Interval.of(value));
         count++;
     }

@@ -1,10 +1,10 @@
 package io.partita.planner.execute.operator.grouping;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.operator.tuples.RowOrder;
 import io.partita.planner.execute.read.MemoryBound;
 import io.partita.planner.execute.spill.RowSorter;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Tuple;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class LateValues implements AutoCloseable {
     private final Aggregation[] aggregations;
     private final RowSorter sorter;
-    private @Nullable Item next;
+    private @Nullable Row next;
     private boolean isRead;
 
     LateValues(Aggregation[] aggregations, MemoryBound memory) {
@@ -24,7 +24,7 @@ final class LateValues implements AutoCloseable {
         this.sorter = new RowSorter(RowOrder.ascending(3), Long.MAX_VALUE, memory);
     }
 
-    void add(int group, int call, Accumulator accumulator, Item row) {
+    void add(int group, int call, Accumulator accumulator, Row row) {
         AttributeValue value = aggregations[call].value(row);
         if (value != null && !(accumulator instanceof DistinctValues distinct && distinct.has(value))) {
             sorter.add(

@@ -3,7 +3,7 @@ package io.partita.planner.execute.operator.grouping;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NullValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
-import io.partita.engine.api.item.Item;
+import io.partita.planner.model.expression.Row;
 import java.math.BigDecimal;
 
 /** SUM and AVG of the numbers among the values. */
@@ -23,7 +23,7 @@ final class Sum implements Accumulator.Reversible {
     }
 
     @Override
-    public void add(AttributeValue value, Item row) {
+    public void add(AttributeValue value, Row row) {
         if (value instanceof NumberValue number) {
             count++;
             plus(number.value());

@@ -3,8 +3,8 @@ package io.partita.planner.execute.operator.grouping;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NullValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.model.expression.AggregateFunction;
+import io.partita.planner.model.expression.Row;
 import java.math.BigDecimal;
 
 /** Variances and standard deviations of the numbers among the values, of their exact sums. */
@@ -20,7 +20,7 @@ final class Variance implements Accumulator.Reversible {
     }
 
     @Override
-    public void add(AttributeValue value, Item row) {
+    public void add(AttributeValue value, Row row) {
         if (value instanceof NumberValue number) {
             sum = sum.add(number.value());
             squares = squares.add(number.value().multiply(number.value()));

@@ -1,9 +1,9 @@
 package io.partita.planner.execute.operator.joins;
 
-import io.partita.engine.api.item.Item;
-import io.partita.planner.execute.read.ItemCursor;
+import io.partita.planner.execute.read.Cursor;
 import io.partita.planner.execute.read.MemoryBound;
 import io.partita.planner.execute.read.ReadContext;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.plan.RowNode;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * A join that holds the right rows in memory and lets the left ones pass. Right rows that must stay although they have
  * no partner come last. What does not fit is joined in further passes over temporary files.
  */
-public final class HashJoin implements ItemCursor {
+public final class HashJoin implements Cursor<Row> {
     private final Deque<WaitingPart> waiting = new ArrayDeque<>();
     private JoinPass pass;
 
@@ -30,8 +30,8 @@ public final class HashJoin implements ItemCursor {
      * @param left opens the left side
      * @param right opens the right side
      */
-    public static ItemCursor open(
-            RowNode.HashJoin join, Supplier<ItemCursor> left, Supplier<ItemCursor> right, ReadContext context) {
+    public static Cursor<Row> open(
+            RowNode.HashJoin join, Supplier<Cursor<Row>> left, Supplier<Cursor<Row>> right, ReadContext context) {
         return open(
                 JoinSides.of(
                         join.kind(),
@@ -47,7 +47,8 @@ public final class HashJoin implements ItemCursor {
                         "put the smaller side to the right, or join on a key of it"));
     }
 
-    static ItemCursor open(JoinSides sides, Supplier<ItemCursor> left, Supplier<ItemCursor> right, MemoryBound memory) {
+    static Cursor<Row> open(
+            JoinSides sides, Supplier<Cursor<Row>> left, Supplier<Cursor<Row>> right, MemoryBound memory) {
         HashJoin join = new HashJoin(new JoinPass(sides, memory, 0));
         try {
             join.pass.open(left, right);
@@ -59,8 +60,8 @@ public final class HashJoin implements ItemCursor {
     }
 
     @Override
-    public @Nullable Item next() {
-        Item row = pass.next();
+    public @Nullable Row next() {
+        Row row = pass.next();
         while (row == null) {
             JoinPass ended = pass;
             ended.end().forEach(part -> waiting.push(new WaitingPart(ended, part)));

@@ -1,12 +1,12 @@
 package io.partita.planner.execute.operator.joins;
 
-import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.memory.HeapSize;
 import io.partita.planner.execute.operator.tuples.CancellationCheck;
 import io.partita.planner.execute.operator.tuples.TupleKey;
-import io.partita.planner.execute.read.ItemCursor;
+import io.partita.planner.execute.read.Cursor;
 import io.partita.planner.execute.read.MemoryBound;
 import io.partita.planner.execute.spill.Overflow;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Tuple;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -67,9 +67,9 @@ final class HeldRows {
     }
 
     /** Reads rows to their end. Those for which there is no room go into the overflow. */
-    void addAll(ItemCursor rows, Overflow overflow, CancellationCheck cancellationCheck) {
+    void addAll(Cursor<Row> rows, Overflow overflow, CancellationCheck cancellationCheck) {
         TupleKey key = sides.emptyKey();
-        for (Item row = rows.next(); row != null; row = rows.next()) {
+        for (Row row = rows.next(); row != null; row = rows.next()) {
             cancellationCheck.step();
             add((Tuple) row, key, overflow);
         }

@@ -1,12 +1,12 @@
 package io.partita.planner.execute.operator.joins;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.operator.tuples.CancellationCheck;
 import io.partita.planner.execute.operator.tuples.TupleKey;
-import io.partita.planner.execute.read.ItemCursor;
+import io.partita.planner.execute.read.Cursor;
 import io.partita.planner.execute.read.MemoryBound;
 import io.partita.planner.execute.spill.Overflow;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.plan.JoinKind;
 import java.util.Collections;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Joins left rows with as many right rows as fit into memory. The other right rows are divided into parts, and a left
  * row that may have a partner among them goes there too. It then has one more column if it has had a partner.
  */
-final class JoinPass implements ItemCursor {
+final class JoinPass implements Cursor<Row> {
     private static final AttributeValue HAD_PARTNER = AttributeValue.of(true);
 
     private final JoinSides sides;
@@ -30,7 +30,7 @@ final class JoinPass implements ItemCursor {
     private final Overflow laterRight;
     private final TupleKey key;
     private HeldRows right;
-    private ItemCursor left = EMPTY;
+    private Cursor<Row> left = Cursor.empty();
 
     /** The left row that is being paired, or null between two. */
     private @Nullable Tuple row;
@@ -50,16 +50,16 @@ final class JoinPass implements ItemCursor {
     }
 
     /** Reads the right side to its end and opens the left one, unless there can be no result. */
-    void open(Supplier<ItemCursor> leftRows, Supplier<ItemCursor> rightRows) {
-        try (ItemCursor rows = rightRows.get()) {
+    void open(Supplier<Cursor<Row>> leftRows, Supplier<Cursor<Row>> rightRows) {
+        try (Cursor<Row> rows = rightRows.get()) {
             right.addAll(rows, laterRight, cancellationCheck);
         }
         laterRight.flush();
-        left = right.isEmpty() && sides.needsRight() ? EMPTY : leftRows.get();
+        left = right.isEmpty() && sides.needsRight() ? Cursor.empty() : leftRows.get();
     }
 
     @Override
-    public @Nullable Item next() {
+    public @Nullable Row next() {
         while (rest == null) {
             cancellationCheck.step();
             Tuple result = row == null ? null : candidate != null ? pair(row, candidate) : finish(row);
@@ -73,7 +73,7 @@ final class JoinPass implements ItemCursor {
         return rest.hasNext() ? sides.withoutLeft(rest.next()) : null;
     }
 
-    private void begin(@Nullable Item next) {
+    private void begin(@Nullable Row next) {
         if (next instanceof Tuple tuple) {
             hasPartner = laterLeft.level() > 0 && tuple.width() > sides.leftWidth();
             row = hasPartner ? tuple.first(sides.leftWidth()) : tuple;
@@ -131,7 +131,7 @@ final class JoinPass implements ItemCursor {
 
     void openPart(JoinPass before, int part) {
         left = before.laterLeft.drain(part);
-        ItemCursor rows = left;
+        Cursor<Row> rows = left;
         open(() -> rows, () -> before.laterRight.drain(part));
     }
 

@@ -1,18 +1,18 @@
 package io.partita.planner.execute.operator.joins;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.planner.execute.memory.HeapSize;
 import io.partita.planner.execute.operator.tuples.CancellationCheck;
 import io.partita.planner.execute.operator.tuples.Columns;
 import io.partita.planner.execute.operator.tuples.ListedTuples;
 import io.partita.planner.execute.operator.tuples.TupleKey;
+import io.partita.planner.execute.read.Cursor;
 import io.partita.planner.execute.read.Demand;
-import io.partita.planner.execute.read.ItemCursor;
 import io.partita.planner.execute.read.MemoryBound;
 import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.plan.RowNode;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * A join that reads the right rows by key, for a batch of left rows at a time. The first batches are small, so that the
  * first row comes early and a limit does not read what it does not need.
  */
-public final class LookupJoin implements ItemCursor {
+public final class LookupJoin implements Cursor<Row> {
     private static final int FIRST_KEYS = 16;
     private static final int MOST_KEYS = BatchGetRequest.MAX_KEYS;
     /** The most left rows of a batch, however few keys they have. */
@@ -36,8 +36,8 @@ public final class LookupJoin implements ItemCursor {
     private static final int SHARE = 8;
 
     private final RowNode.LookupJoin join;
-    private final ItemCursor left;
-    private final Function<ReadContext, ItemCursor> right;
+    private final Cursor<Row> left;
+    private final Function<ReadContext, Cursor<Row>> right;
     private final ReadContext context;
     private final JoinSides sides;
     private final Columns lookedUp;
@@ -45,7 +45,7 @@ public final class LookupJoin implements ItemCursor {
     private final CancellationCheck cancellationCheck;
     private final List<Tuple> batch = new ArrayList<>();
     private final Set<TupleKey> keys = new LinkedHashSet<>();
-    private ItemCursor joined = EMPTY;
+    private Cursor<Row> joined = Cursor.empty();
     private int wantedKeys;
     private long batchBytes;
     private boolean leftEnded;
@@ -59,8 +59,8 @@ public final class LookupJoin implements ItemCursor {
      */
     public LookupJoin(
             RowNode.LookupJoin join,
-            ItemCursor left,
-            Function<ReadContext, ItemCursor> right,
+            Cursor<Row> left,
+            Function<ReadContext, Cursor<Row>> right,
             ReadContext context,
             Demand demand) {
         this.right = right;
@@ -93,8 +93,8 @@ public final class LookupJoin implements ItemCursor {
     }
 
     @Override
-    public @Nullable Item next() {
-        Item row = joined.next();
+    public @Nullable Row next() {
+        Row row = joined.next();
         while (row == null && !leftEnded) {
             turn();
             row = joined.next();
@@ -105,7 +105,7 @@ public final class LookupJoin implements ItemCursor {
     /** Takes the next left rows and looks up what they ask for. */
     private void turn() {
         joined.close();
-        joined = EMPTY;
+        joined = Cursor.empty();
         memory.release();
         batch.clear();
         keys.clear();
@@ -119,7 +119,7 @@ public final class LookupJoin implements ItemCursor {
         joined = HashJoin.open(sides, () -> new ListedTuples(batch), this::lookUp, memory.sibling());
     }
 
-    private void take(@Nullable Item row, TupleKey key) {
+    private void take(@Nullable Row row, TupleKey key) {
         cancellationCheck.step();
         if (row == null) {
             leftEnded = true;
@@ -134,9 +134,9 @@ public final class LookupJoin implements ItemCursor {
         }
     }
 
-    private ItemCursor lookUp() {
+    private Cursor<Row> lookUp() {
         if (keys.isEmpty()) {
-            return EMPTY;
+            return Cursor.empty();
         }
         List<List<AttributeValue>> rows = keys.stream().map(TupleKey::values).toList();
         Arguments arguments = context.arguments().withKeys(rows, join.lookups().size());

@@ -1,14 +1,14 @@
 package io.partita.planner.execute.operator.sets;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.operator.tuples.CancellationCheck;
 import io.partita.planner.execute.operator.tuples.RowOrder;
 import io.partita.planner.execute.operator.tuples.TupleKey;
-import io.partita.planner.execute.read.ItemCursor;
+import io.partita.planner.execute.read.Cursor;
 import io.partita.planner.execute.read.MemoryBound;
 import io.partita.planner.execute.spill.Overflow;
 import io.partita.planner.execute.spill.RowSorter;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.session.Execution;
 import java.util.HashSet;
@@ -16,15 +16,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Each tuple once; NULL and MISSING are not distinct from each other. Those for which there is no room come last. */
-public final class DistinctTuples implements ItemCursor {
-    private final ItemCursor input;
+public final class DistinctTuples implements Cursor<Row> {
+    private final Cursor<Row> input;
     private final Numbering numbering;
     private final MemoryBound memory;
     private final CancellationCheck cancellationCheck;
     private final Overflow overflow;
     private final Set<TupleKey> seen = new HashSet<>();
     private long overflown;
-    private @Nullable ItemCursor rest;
+    private @Nullable Cursor<Row> rest;
 
     /** To keep their order, rows get a number as their last column when they overflow. */
     private enum Numbering {
@@ -33,7 +33,7 @@ public final class DistinctTuples implements ItemCursor {
         IN_INPUT
     }
 
-    private DistinctTuples(ItemCursor input, Numbering numbering, Execution execution, int level) {
+    private DistinctTuples(Cursor<Row> input, Numbering numbering, Execution execution, int level) {
         this.input = input;
         this.numbering = numbering;
         this.memory = MemoryBound.spilling(execution, "to find distinct rows", "ask for fewer columns or fewer rows");
@@ -41,17 +41,17 @@ public final class DistinctTuples implements ItemCursor {
         this.overflow = new Overflow(execution, level);
     }
 
-    static ItemCursor inAnyOrder(ItemCursor input, Execution execution) {
+    static Cursor<Row> inAnyOrder(Cursor<Row> input, Execution execution) {
         return new DistinctTuples(input, Numbering.NONE, execution, 0);
     }
 
     /** In the order of their first appearance. */
-    public static ItemCursor inOrder(ItemCursor input, Execution execution) {
+    public static Cursor<Row> inOrder(Cursor<Row> input, Execution execution) {
         return new DistinctTuples(input, Numbering.ON_OVERFLOW, execution, 0);
     }
 
     @Override
-    public @Nullable Item next() {
+    public @Nullable Row next() {
         while (rest == null) {
             cancellationCheck.step();
             if (!(input.next() instanceof Tuple row)) {
@@ -60,7 +60,7 @@ public final class DistinctTuples implements ItemCursor {
                 return row;
             }
         }
-        Item row = rest.next();
+        Row row = rest.next();
         return row != null && numbering == Numbering.ON_OVERFLOW ? withoutNumber((Tuple) row) : row;
     }
 
@@ -82,14 +82,14 @@ public final class DistinctTuples implements ItemCursor {
         return row.first(row.width() - 1);
     }
 
-    private ItemCursor rest() {
+    private Cursor<Row> rest() {
         input.close();
         seen.clear();
         memory.release();
         if (!overflow.isUsed()) {
-            return EMPTY;
+            return Cursor.empty();
         }
-        ItemCursor parts = overflow.eachPart(part -> new DistinctTuples(
+        Cursor<Row> parts = overflow.eachPart(part -> new DistinctTuples(
                 overflow.drain(part),
                 numbering == Numbering.NONE ? Numbering.NONE : Numbering.IN_INPUT,
                 memory.execution(),

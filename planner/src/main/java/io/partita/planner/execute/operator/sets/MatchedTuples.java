@@ -1,12 +1,12 @@
 package io.partita.planner.execute.operator.sets;
 
-import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.memory.HeapSize;
 import io.partita.planner.execute.operator.tuples.CancellationCheck;
 import io.partita.planner.execute.operator.tuples.TupleKey;
-import io.partita.planner.execute.read.ItemCursor;
+import io.partita.planner.execute.read.Cursor;
 import io.partita.planner.execute.read.MemoryBound;
 import io.partita.planner.execute.spill.Overflow;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.plan.RowNode.SetKind;
 import io.partita.planner.model.session.Execution;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * INTERSECT and EXCEPT: counts the rows of the right side and lets those of the left side pass. With ALL, a row that is
  * m times on the left and n times on the right comes min(m, n) times or max(m - n, 0) times; without, once or not.
  */
-final class MatchedTuples implements ItemCursor {
+final class MatchedTuples implements Cursor<Row> {
     private final SetKind kind;
     private final boolean wantsMatches;
     private final boolean all;
@@ -31,8 +31,8 @@ final class MatchedTuples implements ItemCursor {
     private final Overflow laterLeft;
 
     private final Overflow laterRight;
-    private ItemCursor left = EMPTY;
-    private @Nullable ItemCursor rest;
+    private Cursor<Row> left = Cursor.empty();
+    private @Nullable Cursor<Row> rest;
 
     private MatchedTuples(SetKind kind, boolean all, Execution execution, int level) {
         this.kind = kind;
@@ -51,18 +51,18 @@ final class MatchedTuples implements ItemCursor {
     }
 
     /** Reads the right side to its end and opens the left one, unless there can be no result. */
-    static ItemCursor open(
+    static Cursor<Row> open(
             SetKind kind,
             boolean all,
-            Supplier<ItemCursor> left,
-            Supplier<ItemCursor> right,
+            Supplier<Cursor<Row>> left,
+            Supplier<Cursor<Row>> right,
             Execution execution,
             int level) {
         MatchedTuples matched = new MatchedTuples(kind, all, execution, level);
-        try (ItemCursor rows = right.get()) {
+        try (Cursor<Row> rows = right.get()) {
             matched.count(rows);
             if (matched.wantsMatches && matched.right.isEmpty()) {
-                return EMPTY;
+                return Cursor.empty();
             }
             matched.left = left.get();
             return matched;
@@ -72,8 +72,8 @@ final class MatchedTuples implements ItemCursor {
         }
     }
 
-    private void count(ItemCursor rows) {
-        for (Item row = rows.next(); row != null; row = rows.next()) {
+    private void count(Cursor<Row> rows) {
+        for (Row row = rows.next(); row != null; row = rows.next()) {
             cancellationCheck.step();
             TupleKey key = TupleKey.of((Tuple) row);
             if (!right.containsKey(key) && isFull()) {
@@ -99,7 +99,7 @@ final class MatchedTuples implements ItemCursor {
     }
 
     @Override
-    public @Nullable Item next() {
+    public @Nullable Row next() {
         while (rest == null) {
             cancellationCheck.step();
             if (left.next() instanceof Tuple row) {

@@ -1,10 +1,10 @@
 package io.partita.planner.execute.operator.sets;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.operator.tuples.RowOrder;
-import io.partita.planner.execute.read.ItemCursor;
+import io.partita.planner.execute.read.Cursor;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.plan.RowNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,10 +13,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of inputs that are sorted alike, sorted; one row of each is held. */
-public final class MergedTuples implements ItemCursor {
+public final class MergedTuples implements Cursor<Row> {
     private final RowOrder order;
     private final Arguments arguments;
-    private final List<ItemCursor> inputs = new ArrayList<>();
+    private final List<Cursor<Row>> inputs = new ArrayList<>();
     private final PriorityQueue<NextTuple> heads;
 
     private MergedTuples(RowNode.Merge merge, Arguments arguments) {
@@ -26,10 +26,10 @@ public final class MergedTuples implements ItemCursor {
     }
 
     /** Opens the inputs and reads the first row of each. */
-    public static ItemCursor open(RowNode.Merge merge, List<Supplier<ItemCursor>> inputs, Arguments arguments) {
+    public static Cursor<Row> open(RowNode.Merge merge, List<Supplier<Cursor<Row>>> inputs, Arguments arguments) {
         MergedTuples merged = new MergedTuples(merge, arguments);
         try {
-            for (Supplier<ItemCursor> input : inputs) {
+            for (Supplier<Cursor<Row>> input : inputs) {
                 merged.inputs.add(input.get());
             }
             for (int i = 0; i < inputs.size(); i++) {
@@ -44,11 +44,11 @@ public final class MergedTuples implements ItemCursor {
 
     /** The next row of an input; of rows that are sorted alike, that of the earlier input comes first. */
     private static final class NextTuple {
-        private final Item row;
+        private final Row row;
         private final @Nullable AttributeValue[] keys;
         private final int input;
 
-        NextTuple(Item row, @Nullable AttributeValue[] keys, int input) {
+        NextTuple(Row row, @Nullable AttributeValue[] keys, int input) {
             this.row = row;
             this.keys = keys;
             this.input = input;
@@ -61,14 +61,14 @@ public final class MergedTuples implements ItemCursor {
     }
 
     private void push(int input) {
-        Item row = inputs.get(input).next();
+        Row row = inputs.get(input).next();
         if (row != null) {
             heads.add(new NextTuple(row, order.keys(row, arguments), input));
         }
     }
 
     @Override
-    public @Nullable Item next() {
+    public @Nullable Row next() {
         NextTuple head = heads.poll();
         if (head == null) {
             return null;
@@ -85,6 +85,6 @@ public final class MergedTuples implements ItemCursor {
 
     @Override
     public void close() {
-        inputs.forEach(ItemCursor::close);
+        inputs.forEach(Cursor<Row>::close);
     }
 }

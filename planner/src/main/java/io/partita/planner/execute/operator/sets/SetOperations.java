@@ -1,7 +1,8 @@
 package io.partita.planner.execute.operator.sets;
 
 import io.partita.planner.execute.operator.tuples.ChainedTuples;
-import io.partita.planner.execute.read.ItemCursor;
+import io.partita.planner.execute.read.Cursor;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowNode.SetKind;
 import io.partita.planner.model.session.Execution;
@@ -17,15 +18,15 @@ public final class SetOperations {
      *
      * @param inputs open its inputs, in their order
      */
-    public static ItemCursor open(
-            RowNode.SetOperation operation, List<Supplier<ItemCursor>> inputs, Execution execution) {
+    public static Cursor<Row> open(
+            RowNode.SetOperation operation, List<Supplier<Cursor<Row>>> inputs, Execution execution) {
         if (operation.kind() == SetKind.UNION) {
-            ItemCursor rows = new ChainedTuples(inputs);
+            Cursor<Row> rows = new ChainedTuples(inputs);
             return operation.all() ? rows : DistinctTuples.inAnyOrder(rows, execution);
         }
-        Supplier<ItemCursor> rows = inputs.get(0);
-        for (Supplier<ItemCursor> right : inputs.subList(1, inputs.size())) {
-            Supplier<ItemCursor> left = rows;
+        Supplier<Cursor<Row>> rows = inputs.get(0);
+        for (Supplier<Cursor<Row>> right : inputs.subList(1, inputs.size())) {
+            Supplier<Cursor<Row>> left = rows;
             rows = () -> MatchedTuples.open(operation.kind(), operation.all(), left, right, execution, 0);
         }
         return rows.get();

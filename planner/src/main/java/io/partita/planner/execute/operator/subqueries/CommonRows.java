@@ -1,11 +1,11 @@
 package io.partita.planner.execute.operator.subqueries;
 
-import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.operator.tuples.CancellationCheck;
+import io.partita.planner.execute.read.Cursor;
 import io.partita.planner.execute.read.Demand;
-import io.partita.planner.execute.read.ItemCursor;
 import io.partita.planner.execute.read.MemoryBound;
 import io.partita.planner.execute.spill.RowSpool;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.session.Execution;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,28 +14,28 @@ import org.jspecify.annotations.Nullable;
 
 /** The rows of the common tables that are computed once. Each is computed as far as its fastest reader has come. For one thread. */
 public final class CommonRows implements AutoCloseable {
-    private final BiFunction<Integer, Demand, ItemCursor> opener;
+    private final BiFunction<Integer, Demand, Cursor<Row>> opener;
     private final Execution execution;
     private final Map<Integer, SpooledTable> tables = new HashMap<>();
 
     private static final class SpooledTable {
         final RowSpool rows;
-        ItemCursor rest;
+        Cursor<Row> rest;
 
-        SpooledTable(RowSpool rows, ItemCursor rest) {
+        SpooledTable(RowSpool rows, Cursor<Row> rest) {
             this.rows = rows;
             this.rest = rest;
         }
 
         @Nullable
-        Item get(long row) {
+        Row get(long row) {
             if (row < rows.size()) {
                 return rows.get(row);
             }
-            Item next = rest.next();
+            Row next = rest.next();
             if (next == null) {
                 rest.close();
-                rest = ItemCursor.EMPTY;
+                rest = Cursor.empty();
             } else {
                 rows.add(next);
             }
@@ -44,7 +44,7 @@ public final class CommonRows implements AutoCloseable {
     }
 
     /** @param opener opens the query of a table by its number */
-    CommonRows(BiFunction<Integer, Demand, ItemCursor> opener, Execution execution) {
+    CommonRows(BiFunction<Integer, Demand, Cursor<Row>> opener, Execution execution) {
         this.opener = opener;
         this.execution = execution;
     }
@@ -55,25 +55,25 @@ public final class CommonRows implements AutoCloseable {
 
     /** Lets a number stand for the latest rows of a recursion, and closes those before them. */
     void replace(int number, RowSpool rows) {
-        SpooledTable before = tables.put(number, new SpooledTable(rows, ItemCursor.EMPTY));
+        SpooledTable before = tables.put(number, new SpooledTable(rows, Cursor.empty()));
         if (before != null) {
             before.rows.close();
         }
     }
 
-    public ItemCursor open(int number, Demand demand) {
+    public Cursor<Row> open(int number, Demand demand) {
         if (!tables.containsKey(number)) {
             // Another reader may want more rows than the first.
-            ItemCursor rows = opener.apply(number, demand.ofUnknownItems());
+            Cursor<Row> rows = opener.apply(number, demand.ofUnknownItems());
             tables.put(number, new SpooledTable(newSpool(), rows));
         }
         SpooledTable table = tables.get(number);
         CancellationCheck cancellationCheck = new CancellationCheck(execution);
-        return new ItemCursor() {
+        return new Cursor<Row>() {
             private long row;
 
             @Override
-            public @Nullable Item next() {
+            public @Nullable Row next() {
                 cancellationCheck.step();
                 return table.get(row++);
             }

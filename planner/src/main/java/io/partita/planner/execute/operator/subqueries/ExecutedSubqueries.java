@@ -1,11 +1,11 @@
 package io.partita.planner.execute.operator.subqueries;
 
-import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.operator.tuples.CancellationCheck;
 import io.partita.planner.execute.operator.tuples.TupleKey;
+import io.partita.planner.execute.read.Cursor;
 import io.partita.planner.execute.read.Demand;
-import io.partita.planner.execute.read.ItemCursor;
 import io.partita.planner.execute.read.ReadContext;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Subqueries;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.plan.RowNode;
@@ -34,7 +34,7 @@ public final class ExecutedSubqueries implements Subqueries, AutoCloseable {
     /** Opens the rows of a subquery. */
     @FunctionalInterface
     public interface Opener {
-        ItemCursor open(RowNode query, ReadContext context, ExecutedSubqueries subqueries, Demand demand);
+        Cursor<Row> open(RowNode query, ReadContext context, ExecutedSubqueries subqueries, Demand demand);
     }
 
     private record Asked(int number, TupleKey outer) {}
@@ -89,8 +89,8 @@ public final class ExecutedSubqueries implements Subqueries, AutoCloseable {
         context.execution().checkRunning();
         FoundRows found = new FoundRows(context.execution());
         ReadContext inside = context.with(context.arguments().with(this).ofSubquery(outer));
-        try (ItemCursor rows = opener.open(subquery.query(), inside, this, demand(subquery))) {
-            for (Item row = rows.next(); row != null; row = rows.next()) {
+        try (Cursor<Row> rows = opener.open(subquery.query(), inside, this, demand(subquery))) {
+            for (Row row = rows.next(); row != null; row = rows.next()) {
                 cancellationCheck.step();
                 if (!found.add((Tuple) row, subquery.form())) {
                     break;

@@ -1,15 +1,15 @@
 package io.partita.planner.execute.operator.subqueries;
 
-import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.memory.HeapSize;
 import io.partita.planner.execute.operator.tuples.CancellationCheck;
 import io.partita.planner.execute.operator.tuples.Columns;
 import io.partita.planner.execute.operator.tuples.TupleKey;
-import io.partita.planner.execute.read.ItemCursor;
+import io.partita.planner.execute.read.Cursor;
 import io.partita.planner.execute.read.MemoryBound;
-import io.partita.planner.execute.read.QualifiedItems;
+import io.partita.planner.execute.read.QualifiedCursor;
 import io.partita.planner.execute.read.ReadContext;
-import io.partita.planner.execute.read.UnpackedItems;
+import io.partita.planner.execute.read.UnpackedRows;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.session.Execution;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ public final class HeldTables implements AutoCloseable {
      *
      * @param byKey null if they are too much
      */
-    private record HeldTable(@Nullable Map<TupleKey, List<Item>> byKey) {}
+    private record HeldTable(@Nullable Map<TupleKey, List<Row>> byKey) {}
 
     HeldTables(Execution execution) {
         this.execution = execution;
@@ -51,35 +51,35 @@ public final class HeldTables implements AutoCloseable {
      * @param input opens all items
      * @param context of the subquery
      */
-    public ItemCursor open(RowNode.Held node, Supplier<ItemCursor> input, ReadContext context) {
+    public Cursor<Row> open(RowNode.Held node, Supplier<Cursor<Row>> input, ReadContext context) {
         HeldTable table = tables.get(node);
         if (table == null) {
             table = new HeldTable(read(new Columns(node.keys(), context.arguments()), input));
             tables.put(node, table);
         }
         TupleKey sought =
-                new TupleKey(node.keys().size()).fill(new Columns(node.values(), context.arguments()), Item.EMPTY);
+                new TupleKey(node.keys().size()).fill(new Columns(node.values(), context.arguments()), Row.EMPTY);
         if (sought.hasNull()) {
-            return ItemCursor.EMPTY;
+            return Cursor.empty();
         } else if (table.byKey() != null) {
-            return new UnpackedItems(
+            return new UnpackedRows(
                     table.byKey().getOrDefault(sought, List.of()).iterator());
         }
         Columns keys = new Columns(node.keys(), context.arguments());
         TupleKey key = new TupleKey(keys.width());
-        return new QualifiedItems(input.get(), item -> key.fill(keys, item).equals(sought));
+        return new QualifiedCursor<>(input.get(), item -> key.fill(keys, item).equals(sought));
     }
 
-    private @Nullable Map<TupleKey, List<Item>> read(Columns keys, Supplier<ItemCursor> input) {
+    private @Nullable Map<TupleKey, List<Row>> read(Columns keys, Supplier<Cursor<Row>> input) {
         long most = execution.options().maxIntermediateBytes() / SHARE;
-        Map<TupleKey, List<Item>> byKey = new HashMap<>();
+        Map<TupleKey, List<Row>> byKey = new HashMap<>();
         TupleKey key = new TupleKey(keys.width());
         CancellationCheck cancellationCheck = new CancellationCheck(execution);
         long held = 0;
-        try (ItemCursor items = input.get()) {
-            for (Item item = items.next(); item != null; item = items.next()) {
+        try (Cursor<Row> items = input.get()) {
+            for (Row item = items.next(); item != null; item = items.next()) {
                 cancellationCheck.step();
-                Item kept = memory.compact(item);
+                Row kept = memory.compact(item);
                 boolean isNewKey = !byKey.containsKey(key.fill(keys, item));
                 long bytes = HeapSize.of(kept) + (isNewKey ? key.heapBytesBeside(kept) + MemoryBound.OVERHEAD : 0);
                 if (execution.hold(0) + bytes > most) {

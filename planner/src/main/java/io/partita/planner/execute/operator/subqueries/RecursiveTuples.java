@@ -1,12 +1,12 @@
 package io.partita.planner.execute.operator.subqueries;
 
-import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.operator.tuples.TupleKey;
-import io.partita.planner.execute.read.ItemCursor;
+import io.partita.planner.execute.read.Cursor;
 import io.partita.planner.execute.read.MemoryBound;
 import io.partita.planner.execute.spill.RowSpool;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.session.Execution;
@@ -16,19 +16,22 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of a recursive common table, one step after the other. A step runs when its first row is asked for. */
-public final class RecursiveTuples implements ItemCursor {
+public final class RecursiveTuples implements Cursor<Row> {
     private final RowNode.Recursion recursion;
-    private final Function<RowNode, ItemCursor> opener;
+    private final Function<RowNode, Cursor<Row>> opener;
     private final CommonRows tables;
     private final int maxDepth;
     private final MemoryBound memory;
     private final Set<TupleKey> seen = new HashSet<>();
-    private ItemCursor step;
+    private Cursor<Row> step;
     private RowSpool found;
     private int depth;
 
     public RecursiveTuples(
-            RowNode.Recursion recursion, Function<RowNode, ItemCursor> opener, CommonRows tables, Execution execution) {
+            RowNode.Recursion recursion,
+            Function<RowNode, Cursor<Row>> opener,
+            CommonRows tables,
+            Execution execution) {
         this.recursion = recursion;
         this.opener = opener;
         this.tables = tables;
@@ -40,9 +43,9 @@ public final class RecursiveTuples implements ItemCursor {
     }
 
     @Override
-    public @Nullable Item next() {
+    public @Nullable Row next() {
         while (true) {
-            Item row = step.next();
+            Row row = step.next();
             if (row == null && found.size() == 0) {
                 return null;
             } else if (row == null) {
@@ -60,7 +63,7 @@ public final class RecursiveTuples implements ItemCursor {
         }
     }
 
-    private boolean isNew(Item row) {
+    private boolean isNew(Row row) {
         TupleKey key = TupleKey.of((Tuple) row);
         if (!seen.add(key)) {
             return false;
@@ -72,7 +75,7 @@ public final class RecursiveTuples implements ItemCursor {
     private void beginStep() {
         memory.execution().checkRunning();
         step.close();
-        step = EMPTY;
+        step = Cursor.empty();
         tables.replace(recursion.latest().number(), found);
         found = tables.newSpool();
         depth++;

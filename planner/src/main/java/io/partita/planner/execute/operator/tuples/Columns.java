@@ -1,8 +1,8 @@
 package io.partita.planner.execute.operator.tuples;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Tuple;
 import java.util.List;
@@ -23,7 +23,7 @@ public final class Columns {
     }
 
     /** A tuple of the values. */
-    public Tuple of(Item row) {
+    public Tuple of(Row row) {
         @Nullable AttributeValue[] values = new AttributeValue[scalars.length];
         for (int i = 0; i < scalars.length; i++) {
             values[i] = scalars[i].evaluate(row, arguments);
@@ -32,7 +32,7 @@ public final class Columns {
     }
 
     /** The value of one of them; null for MISSING. */
-    public @Nullable AttributeValue value(int column, Item row) {
+    public @Nullable AttributeValue value(int column, Row row) {
         return scalars[column].evaluate(row, arguments);
     }
 }

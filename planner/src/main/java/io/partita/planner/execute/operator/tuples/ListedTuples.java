@@ -1,8 +1,8 @@
 package io.partita.planner.execute.operator.tuples;
 
-import io.partita.engine.api.item.Item;
-import io.partita.planner.execute.read.ItemCursor;
+import io.partita.planner.execute.read.Cursor;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Tuple;
 import java.util.Iterator;
@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Tuples that are there already. */
-public final class ListedTuples implements ItemCursor {
+public final class ListedTuples implements Cursor<Row> {
     private final Iterator<? extends Tuple> tuples;
 
     public ListedTuples(Iterable<? extends Tuple> tuples) {
@@ -20,12 +20,12 @@ public final class ListedTuples implements ItemCursor {
     /** Rows of constant scalars. */
     public static ListedTuples of(List<List<Scalar>> rows, Arguments arguments) {
         return new ListedTuples(rows.stream()
-                .map(row -> new Columns(row, arguments).of(Item.EMPTY))
+                .map(row -> new Columns(row, arguments).of(Row.EMPTY))
                 .toList());
     }
 
     @Override
-    public @Nullable Item next() {
+    public @Nullable Row next() {
         return tuples.hasNext() ? tuples.next() : null;
     }
 

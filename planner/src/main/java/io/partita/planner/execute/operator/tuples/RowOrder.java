@@ -2,8 +2,8 @@ package io.partita.planner.execute.operator.tuples;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NullValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ValueOrder;
 import io.partita.planner.model.plan.RowNode.SortTerm;
@@ -28,7 +28,7 @@ public final class RowOrder implements Comparator<@Nullable AttributeValue[]> {
     }
 
     /** What a row is sorted by. */
-    public @Nullable AttributeValue[] keys(Item row, Arguments arguments) {
+    public @Nullable AttributeValue[] keys(Row row, Arguments arguments) {
         @Nullable AttributeValue[] keys = new AttributeValue[terms.length];
         for (int i = 0; i < keys.length; i++) {
             AttributeValue key = terms[i].value().evaluate(row, arguments);

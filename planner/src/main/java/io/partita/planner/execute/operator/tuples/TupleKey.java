@@ -2,8 +2,8 @@ package io.partita.planner.execute.operator.tuples;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NullValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.memory.HeapSize;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Tuple;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -41,7 +41,7 @@ public final class TupleKey {
     }
 
     /** Takes the values of a row. */
-    public TupleKey fill(Columns columns, Item row) {
+    public TupleKey fill(Columns columns, Row row) {
         hasNull = false;
         for (int i = 0; i < values.length; i++) {
             put(i, columns.value(i, row));
@@ -97,11 +97,11 @@ public final class TupleKey {
 
     /** What the key and its values take on the heap. */
     public long heapBytes() {
-        return heapBytesBeside(Item.EMPTY);
+        return heapBytesBeside(Row.EMPTY);
     }
 
     /** The same without the values that are columns of a row that is held, too. */
-    public long heapBytesBeside(Item row) {
+    public long heapBytesBeside(Row row) {
         return OWN_BYTES + HeapSize.beside(row, values);
     }
 

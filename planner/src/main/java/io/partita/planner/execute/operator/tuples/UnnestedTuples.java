@@ -4,9 +4,9 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.ListValue;
 import io.partita.engine.api.item.AttributeValue.MapValue;
 import io.partita.engine.api.item.AttributeValue.NullValue;
-import io.partita.engine.api.item.Item;
-import io.partita.planner.execute.read.ItemCursor;
+import io.partita.planner.execute.read.Cursor;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Spread;
 import io.partita.planner.model.expression.Tuple;
@@ -23,15 +23,15 @@ import org.jspecify.annotations.Nullable;
  * For each element of a row's collection the row, the element, and its place: the number of a list's element from 0,
  * the name of a map's, and NULL in a set, which has no order. What is no collection has no elements.
  */
-public final class UnnestedTuples implements ItemCursor {
-    private final ItemCursor input;
+public final class UnnestedTuples implements Cursor<Row> {
+    private final Cursor<Row> input;
     private final RowNode.Unnest unnest;
     private final Arguments arguments;
     private final CancellationCheck cancellationCheck;
     private Tuple row = new Tuple();
     private Iterator<Element> elements = Collections.emptyIterator();
 
-    public UnnestedTuples(ItemCursor input, RowNode.Unnest unnest, Arguments arguments, Execution execution) {
+    public UnnestedTuples(Cursor<Row> input, RowNode.Unnest unnest, Arguments arguments, Execution execution) {
         this.cancellationCheck = new CancellationCheck(execution);
         this.input = input;
         this.unnest = unnest;
@@ -43,10 +43,10 @@ public final class UnnestedTuples implements ItemCursor {
     }
 
     @Override
-    public @Nullable Item next() {
+    public @Nullable Row next() {
         cancellationCheck.step();
         while (!elements.hasNext()) {
-            Item next = input.next();
+            Row next = input.next();
             if (next == null) {
                 return null;
             }

@@ -2,10 +2,10 @@ package io.partita.planner.execute.operator.windows;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.function.FunctionLibrary;
@@ -58,7 +58,7 @@ final class AtDistance implements FrameRows.Edge {
             return new AtDistance(partition, new MomentDistance(offset, partition.arguments()));
         }
         boolean backwards = preceding == partition.order().get(0).ascending();
-        AttributeValue value = offset.evaluate(Item.EMPTY, partition.arguments());
+        AttributeValue value = offset.evaluate(Row.EMPTY, partition.arguments());
         if (value instanceof NumberValue number && number.value().signum() >= 0) {
             return new AtDistance(
                     partition, new NumberDistance(backwards ? number.value().negate() : number.value()));

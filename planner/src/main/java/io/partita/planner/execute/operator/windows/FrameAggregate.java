@@ -1,12 +1,12 @@
 package io.partita.planner.execute.operator.windows;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.operator.grouping.Accumulator;
 import io.partita.planner.execute.operator.grouping.Accumulator.Reversible;
 import io.partita.planner.execute.operator.grouping.Aggregation;
 import io.partita.planner.execute.read.MemoryBound;
 import io.partita.planner.execute.spill.RowSpool;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.plan.AggregateCall;
 import io.partita.planner.model.plan.WindowCall;
@@ -69,7 +69,7 @@ final class FrameAggregate implements WindowColumn {
             partition.cancellationCheck().step();
             AttributeValue value = operand(other);
             if (value != null && !frames.leavesOut(row, other)) {
-                accumulator.add(value, Item.EMPTY);
+                accumulator.add(value, Row.EMPTY);
             }
         }
         return accumulator.result();
@@ -110,7 +110,7 @@ final class FrameAggregate implements WindowColumn {
                 AttributeValue value = operand(behind);
                 partition.cancellationCheck().step();
                 if (value != null) {
-                    accumulator.add(value, Item.EMPTY);
+                    accumulator.add(value, Row.EMPTY);
                 }
             }
             for (; first < from; first++) {

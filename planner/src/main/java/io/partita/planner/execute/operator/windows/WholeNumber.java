@@ -3,10 +3,10 @@ package io.partita.planner.execute.operator.windows;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NullValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.type.ValueJson;
 import java.math.BigDecimal;
@@ -23,7 +23,7 @@ final class WholeNumber {
      * @throws QueryException INVALID_VALUE if it is, or is no whole number
      */
     static OptionalInt of(Scalar scalar, Arguments arguments, int least, String where) {
-        AttributeValue value = scalar.evaluate(Item.EMPTY, arguments);
+        AttributeValue value = scalar.evaluate(Row.EMPTY, arguments);
         if (value == null || value == NullValue.NULL) {
             return OptionalInt.empty();
         }

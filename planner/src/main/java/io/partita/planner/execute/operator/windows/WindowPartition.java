@@ -1,10 +1,10 @@
 package io.partita.planner.execute.operator.windows;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.operator.tuples.CancellationCheck;
 import io.partita.planner.execute.operator.tuples.RowOrder;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowNode.SortTerm;
@@ -19,14 +19,14 @@ final class WindowPartition {
     private final CancellationCheck cancellationCheck;
     private final int width;
     private final int size;
-    private final IntFunction<Item> rows;
+    private final IntFunction<Row> rows;
 
     /** The rows with which a group of peers begins. */
     private final RowMarks groupStarts = new RowMarks();
 
     /** @param rows in their order, each with the values that it is sorted by after its own columns */
     WindowPartition(
-            IntFunction<Item> rows,
+            IntFunction<Row> rows,
             int size,
             RowNode.Window window,
             Arguments arguments,

@@ -1,17 +1,17 @@
 package io.partita.planner.execute.operator.windows;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.memory.HeapSize;
 import io.partita.planner.execute.operator.tuples.CancellationCheck;
 import io.partita.planner.execute.operator.tuples.Columns;
 import io.partita.planner.execute.operator.tuples.RowOrder;
 import io.partita.planner.execute.operator.tuples.TupleKey;
-import io.partita.planner.execute.read.ItemCursor;
+import io.partita.planner.execute.read.Cursor;
 import io.partita.planner.execute.read.MemoryBound;
 import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.execute.spill.RowSorter;
 import io.partita.planner.execute.spill.RowSpool;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.plan.RowNode;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Rows with the results of window functions behind their columns, partition after partition, each in its order. Rows
  * are held by their partitions as long as they fit. Otherwise all are sorted, and one partition at a time is spooled.
  */
-public final class WindowedTuples implements ItemCursor {
+public final class WindowedTuples implements Cursor<Row> {
     private static final String PURPOSE = "for window functions";
     private static final String CURE = "add a condition, so that fewer rows are looked at";
 
@@ -47,7 +47,7 @@ public final class WindowedTuples implements ItemCursor {
     /** Null while all rows are held. */
     private @Nullable RowSorter sorter;
 
-    private @Nullable Item firstOfNext;
+    private @Nullable Row firstOfNext;
     private @Nullable WindowPartition partition;
     private final List<IntFunction<AttributeValue>> results = new ArrayList<>();
     private int row;
@@ -66,7 +66,7 @@ public final class WindowedTuples implements ItemCursor {
     }
 
     /** Reads the input to its end. */
-    public static ItemCursor open(RowNode.Window window, ItemCursor input, ReadContext context) {
+    public static Cursor<Row> open(RowNode.Window window, Cursor<Row> input, ReadContext context) {
         WindowedTuples windowed = new WindowedTuples(window, context);
         try (input) {
             windowed.read(input);
@@ -77,10 +77,10 @@ public final class WindowedTuples implements ItemCursor {
         }
     }
 
-    private void read(ItemCursor input) {
+    private void read(Cursor<Row> input) {
         Columns partitioning = new Columns(window.partition(), context.arguments());
         TupleKey key = new TupleKey(partitioning.width());
-        for (Item next = input.next(); next != null; next = input.next()) {
+        for (Row next = input.next(); next != null; next = input.next()) {
             cancellationCheck.step();
             @Nullable AttributeValue[] keys = order.keys(next, context.arguments());
             Tuple keyed = ((Tuple) next).with(keys);
@@ -131,7 +131,7 @@ public final class WindowedTuples implements ItemCursor {
     }
 
     @Override
-    public @Nullable Item next() {
+    public @Nullable Row next() {
         if (partition == null || row == partition.size()) {
             if (!waiting.hasNext() && firstOfNext == null) {
                 return null;

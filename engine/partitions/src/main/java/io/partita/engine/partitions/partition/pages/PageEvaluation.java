@@ -5,6 +5,7 @@ import io.partita.engine.api.item.Item;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A page as it fills, entry by entry. */
@@ -12,6 +13,7 @@ final class PageEvaluation {
     private final PageRequest.Bounds bounds;
     private final PageRequest.Evaluation evaluation;
     private final PartitionReader reader;
+    private final UnaryOperator<Item> projection;
     private final List<Item> items = new ArrayList<>();
     private final List<Integer> fetchedBytes = new ArrayList<>();
     private int count;
@@ -22,6 +24,7 @@ final class PageEvaluation {
         this.bounds = request.bounds();
         this.evaluation = request.evaluation();
         this.reader = reader;
+        this.projection = evaluation.projection().prepared();
     }
 
     void add(Item entry) {
@@ -32,7 +35,7 @@ final class PageEvaluation {
         if (item != null && (filter == null || filter.test(item))) {
             count++;
             if (!evaluation.countOnly()) {
-                items.add(evaluation.projection().apply(item));
+                items.add(projection.apply(item));
             }
         }
     }

@@ -12,19 +12,20 @@ import io.partita.planner.execute.operator.sets.SetOperations;
 import io.partita.planner.execute.operator.subqueries.ExecutedSubqueries;
 import io.partita.planner.execute.operator.subqueries.RecursiveTuples;
 import io.partita.planner.execute.operator.tuples.Columns;
-import io.partita.planner.execute.operator.tuples.ComputedTuples;
 import io.partita.planner.execute.operator.tuples.ListedTuples;
 import io.partita.planner.execute.operator.tuples.RowOrder;
 import io.partita.planner.execute.operator.tuples.UnnestedTuples;
 import io.partita.planner.execute.operator.windows.WindowedTuples;
+import io.partita.planner.execute.read.Cursor;
 import io.partita.planner.execute.read.Demand;
-import io.partita.planner.execute.read.ItemCursor;
 import io.partita.planner.execute.read.MemoryBound;
-import io.partita.planner.execute.read.QualifiedItems;
+import io.partita.planner.execute.read.QualifiedCursor;
 import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.execute.read.TableReader;
 import io.partita.planner.execute.spill.RowSorter;
 import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.expression.ItemRow;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.plan.JoinKind;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * Opens the nodes below the columns of a result, whose rows are items or tuples. Whatever is opened is closed by what is
  * opened over it, also if that fails.
  */
-final class ItemOpener {
+final class OperatorOpener {
     private final ReadContext context;
     private final @Nullable StepRows steps;
     private final SqlCatalog catalog;
@@ -52,7 +53,7 @@ final class ItemOpener {
      * @param steps counts what each node yields, or null if nobody asks
      * @param subqueries of the statement; null if it has none
      */
-    ItemOpener(
+    OperatorOpener(
             SqlCatalog catalog,
             ReadContext context,
             @Nullable StepRows steps,
@@ -63,27 +64,27 @@ final class ItemOpener {
         this.subqueries = subqueries;
     }
 
-    ItemCursor open(RowNode node, Demand demand) {
-        ItemCursor items = items(node, demand);
-        return steps == null ? items : new CountedItems(items, steps.of(node));
+    Cursor<Row> open(RowNode node, Demand demand) {
+        Cursor<Row> items = items(node, demand);
+        return steps == null ? items : new CountedRows(items, steps.of(node));
     }
 
-    private ItemCursor items(RowNode node, Demand demand) {
+    private Cursor<Row> items(RowNode node, Demand demand) {
         if (node instanceof RowNode.Access access) {
-            return TableReader.open(access.access(), context, demand);
+            return TableReader.open(access.access(), context, demand).map(ItemRow::new);
         } else if (node instanceof RowNode.Compute compute) {
-            return new ComputedTuples(open(compute.input(), demand), columns(compute.outputs()));
+            return open(compute.input(), demand).map(columns(compute.outputs())::of);
         } else if (node instanceof RowNode.Project project) {
-            return new ComputedTuples(open(project.input(), demand), columns(project.outputs()));
+            return open(project.input(), demand).map(columns(project.outputs())::of);
         } else if (node instanceof RowNode.Qualify qualify) {
-            return new QualifiedItems(
+            return new QualifiedCursor<>(
                     open(qualify.input(), demand.ofUnknownItems()),
                     row -> qualify.predicate().isTrue(row, context.arguments()));
         } else if (node instanceof RowNode.Sort sort) {
             return sorted(sort, demand);
         } else if (node instanceof RowNode.Limit limit) {
             Bounds bounds = Bounds.of(limit, context.arguments());
-            return new LimitedItems(open(limit.input(), bounds.below(demand)), bounds.skipped(), bounds.kept());
+            return new LimitedCursor(open(limit.input(), bounds.below(demand)), bounds.skipped(), bounds.kept());
         } else if (node instanceof RowNode.Constants constants) {
             return ListedTuples.of(constants.rows(), context.arguments());
         } else if (node instanceof RowNode.Changes changes) {
@@ -105,7 +106,7 @@ final class ItemOpener {
         return combined(node, demand);
     }
 
-    private ItemCursor combined(RowNode node, Demand demand) {
+    private Cursor<Row> combined(RowNode node, Demand demand) {
         if (node instanceof RowNode.HashJoin join) {
             Demand left = ofLeft(join.kind(), demand);
             return HashJoin.open(
@@ -124,13 +125,11 @@ final class ItemOpener {
         } else if (node instanceof RowNode.SetOperation operation) {
             return SetOperations.open(operation, inputs(operation, demand), context.execution());
         } else if (node instanceof RowNode.Merge merge) {
-            List<Supplier<ItemCursor>> inputs = new ArrayList<>();
+            List<Supplier<Cursor<Row>>> inputs = new ArrayList<>();
             merge.inputs().forEach(input -> inputs.add(() -> open(input, demand)));
             return MergedTuples.open(merge, inputs, context.arguments());
         } else if (node instanceof RowNode.OnlyIf onlyIf) {
-            return ParameterConditions.of(onlyIf, context.arguments())
-                    ? open(onlyIf.input(), demand)
-                    : ItemCursor.EMPTY;
+            return ParameterConditions.of(onlyIf, context.arguments()) ? open(onlyIf.input(), demand) : Cursor.empty();
         } else if (node instanceof RowNode.Held held) {
             return Objects.requireNonNull(subqueries)
                     .heldTables()
@@ -142,13 +141,13 @@ final class ItemOpener {
     }
 
     /** What a lookup join finds by the keys of a batch. */
-    private ItemCursor found(RowNode.LookupJoin join, ReadContext batch) {
-        return new ItemOpener(catalog, batch, steps, subqueries).open(join.right(), Demand.ALL);
+    private Cursor<Row> found(RowNode.LookupJoin join, ReadContext batch) {
+        return new OperatorOpener(catalog, batch, steps, subqueries).open(join.right(), Demand.ALL);
     }
 
-    private List<Supplier<ItemCursor>> inputs(RowNode.SetOperation operation, Demand demand) {
+    private List<Supplier<Cursor<Row>>> inputs(RowNode.SetOperation operation, Demand demand) {
         boolean isChain = operation.kind() == SetKind.UNION;
-        List<Supplier<ItemCursor>> inputs = new ArrayList<>();
+        List<Supplier<Cursor<Row>>> inputs = new ArrayList<>();
         for (RowNode input : operation.inputs()) {
             boolean streams = isChain || inputs.isEmpty();
             Demand rows = isChain && operation.all() ? demand : streams ? demand.ofUnknownItems() : demand.ofAllItems();
@@ -166,17 +165,17 @@ final class ItemOpener {
         return new Columns(scalars, context.arguments());
     }
 
-    private ItemCursor sorted(RowNode.Sort sort, Demand demand) {
+    private Cursor<Row> sorted(RowNode.Sort sort, Demand demand) {
         long kept = Bounds.value(sort.limit(), "LIMIT", Long.MAX_VALUE, context.arguments());
         Demand bounded = sort.limit() == null ? demand : demand.atMost(kept);
         RowOrder order = new RowOrder(sort.terms());
-        try (ItemCursor input = open(sort.input(), bounded.ofAllItems())) {
+        try (Cursor<Row> input = open(sort.input(), bounded.ofAllItems())) {
             MemoryBound memory = MemoryBound.spilling(
                     context.execution(),
                     "to sort them",
                     "add a LIMIT, or order by a key so that nothing need be sorted");
             return kept == 0
-                    ? ItemCursor.EMPTY
+                    ? Cursor.empty()
                     : new RowSorter(order, kept, memory).addAll(input, row -> order.keys(row, context.arguments()));
         }
     }

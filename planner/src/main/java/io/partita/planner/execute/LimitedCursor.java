@@ -1,25 +1,25 @@
 package io.partita.planner.execute;
 
-import io.partita.engine.api.item.Item;
-import io.partita.planner.execute.read.ItemCursor;
+import io.partita.planner.execute.read.Cursor;
+import io.partita.planner.model.expression.Row;
 import org.jspecify.annotations.Nullable;
 
 /** Some items skipped, and so many kept; what is behind them is not read. */
-final class LimitedItems implements ItemCursor {
-    private final ItemCursor input;
+final class LimitedCursor implements Cursor<Row> {
+    private final Cursor<Row> input;
     private long toSkip;
     private long left;
 
-    LimitedItems(ItemCursor input, long skipped, long kept) {
+    LimitedCursor(Cursor<Row> input, long skipped, long kept) {
         this.input = input;
         this.toSkip = skipped;
         this.left = kept;
     }
 
     @Override
-    public @Nullable Item next() {
+    public @Nullable Row next() {
         while (left > 0) {
-            Item item = input.next();
+            Row item = input.next();
             if (item == null) {
                 break;
             } else if (toSkip == 0) {

@@ -1,20 +1,20 @@
 package io.partita.planner.execute.read;
 
-import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.memory.PackedRow;
+import io.partita.planner.model.expression.Row;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /** Rows that are in memory already, packed or not. */
-public record UnpackedItems(Iterator<Item> items) implements ItemCursor {
+public record UnpackedRows(Iterator<Row> rows) implements Cursor<Row> {
     @Override
-    public @Nullable Item next() {
-        return items.hasNext() ? PackedRow.unpacked(items.next()) : null;
+    public @Nullable Row next() {
+        return rows.hasNext() ? PackedRow.unpacked(rows.next()) : null;
     }
 
     @Override
     public boolean isReady() {
-        return items.hasNext();
+        return rows.hasNext();
     }
 
     @Override

@@ -1,23 +1,23 @@
 package io.partita.planner.execute;
 
-import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.explain.StepRows;
-import io.partita.planner.execute.read.ItemCursor;
+import io.partita.planner.execute.read.Cursor;
+import io.partita.planner.model.expression.Row;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of a step, counted for EXPLAIN ANALYZE. */
-final class CountedItems implements ItemCursor {
-    private final ItemCursor input;
+final class CountedRows implements Cursor<Row> {
+    private final Cursor<Row> input;
     private final StepRows.Counter counter;
 
-    CountedItems(ItemCursor input, StepRows.Counter counter) {
+    CountedRows(Cursor<Row> input, StepRows.Counter counter) {
         this.input = input;
         this.counter = counter;
     }
 
     @Override
-    public @Nullable Item next() {
-        Item row = input.next();
+    public @Nullable Row next() {
+        Row row = input.next();
         if (row != null) {
             counter.add();
         }

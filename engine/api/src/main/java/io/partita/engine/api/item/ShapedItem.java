@@ -1,0 +1,128 @@
+package io.partita.engine.api.item;
+
+import java.util.AbstractMap;
+import java.util.AbstractSet;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** An item whose values lie in an array, at the places that a shape gives their names. */
+public final class ShapedItem implements Item {
+    private final ItemShape shape;
+    private final @Nullable AttributeValue[] values;
+
+    /** @param values null for an attribute that the item lacks; not copied, and not to be changed any more */
+    public ShapedItem(ItemShape shape, @Nullable AttributeValue[] values) {
+        this.shape = shape;
+        this.values = values;
+    }
+
+    /** The array itself. */
+    public @Nullable AttributeValue[] values() {
+        return values;
+    }
+
+    @Override
+    public @Nullable AttributeValue get(String name) {
+        int place = shape.placeOf(name);
+        return place < 0 ? null : values[place];
+    }
+
+    @Override
+    public ShapedItem select(ItemShape wanted) {
+        return wanted == shape ? this : Item.super.select(wanted);
+    }
+
+    @Override
+    public Map<String, AttributeValue> attributes() {
+        return new AttributeView();
+    }
+
+    @Override
+    public int sizeBytes() {
+        int size = 0;
+        for (int place = 0; place < values.length; place++) {
+            size += values[place] == null ? 0 : shape.nameBytes(place) + ItemSize.of(values[place]);
+        }
+        return size;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Item that && attributes().equals(that.attributes());
+    }
+
+    @Override
+    public int hashCode() {
+        return attributes().hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return attributes().toString();
+    }
+
+    private final class AttributeView extends AbstractMap<String, AttributeValue> {
+        @Override
+        public @Nullable AttributeValue get(Object name) {
+            return name instanceof String text ? ShapedItem.this.get(text) : null;
+        }
+
+        @Override
+        public boolean containsKey(Object name) {
+            return get(name) != null;
+        }
+
+        @Override
+        public int size() {
+            int size = 0;
+            for (AttributeValue value : values) {
+                size += value == null ? 0 : 1;
+            }
+            return size;
+        }
+
+        /** Items that have all attributes of their shape return the same set, which a caller then has to check only once. */
+        @Override
+        public Set<String> keySet() {
+            return size() == values.length ? shape.names() : super.keySet();
+        }
+
+        @Override
+        public Set<Entry<String, AttributeValue>> entrySet() {
+            return new AbstractSet<>() {
+                @Override
+                public Iterator<Entry<String, AttributeValue>> iterator() {
+                    return new AttributeIterator();
+                }
+
+                @Override
+                public int size() {
+                    return AttributeView.this.size();
+                }
+            };
+        }
+    }
+
+    private final class AttributeIterator implements Iterator<Map.Entry<String, AttributeValue>> {
+        private int place;
+
+        @Override
+        public boolean hasNext() {
+            while (place < values.length && values[place] == null) {
+                place++;
+            }
+            return place < values.length;
+        }
+
+        @Override
+        public Map.Entry<String, AttributeValue> next() {
+            if (!hasNext()) {
+                throw new NoSuchElementException();
+            }
+            return Map.entry(shape.name(place), values[place++]);
+        }
+    }
+}
