@@ -147,6 +147,14 @@ public class PartitaDataSource extends Unwrappable implements DataSource {
         return Boolean.parseBoolean(get(ConnectionProperty.CONSISTENT_READS));
     }
 
+    public void setPushDown(boolean value) {
+        put(properties, ConnectionProperty.PUSH_DOWN, String.valueOf(value));
+    }
+
+    public boolean isPushDown() {
+        return Boolean.parseBoolean(get(ConnectionProperty.PUSH_DOWN));
+    }
+
     public void setHideExpired(boolean value) {
         put(properties, ConnectionProperty.HIDE_EXPIRED, String.valueOf(value));
     }

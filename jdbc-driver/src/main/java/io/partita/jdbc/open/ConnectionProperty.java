@@ -124,6 +124,11 @@ public enum ConnectionProperty {
             1,
             Integer.MAX_VALUE - 1,
             "Steps after which a recursive common table that still finds rows is stopped."),
+    PUSH_DOWN(
+            "pushDown",
+            "true",
+            "false|true",
+            "Whether Partita's engine computes conditions, partial aggregates, first rows and distinct rows where the items are."),
     FETCH_SIZE(
             "fetchSize",
             "0",

@@ -110,7 +110,8 @@ public final class ConnectionSettings {
                         is(ConnectionProperty.THROTTLE) ? retryPauses() : Duration.ZERO,
                         Duration.ofSeconds(number(ConnectionProperty.THROTTLE_TIMEOUT))),
                 new WorkLimits(number(ConnectionProperty.MAX_SPILL_BYTES), (int)
-                        number(ConnectionProperty.MAX_RECURSION_DEPTH)));
+                        number(ConnectionProperty.MAX_RECURSION_DEPTH)),
+                is(ConnectionProperty.PUSH_DOWN));
     }
 
     /** About as long as the retries of a throttled request to an endpoint take. */

@@ -124,7 +124,8 @@ class ConnectionUrlTest {
                         TransactionOptions.DEFAULT,
                         false,
                         ThrottleOptions.DEFAULT,
-                        WorkLimits.DEFAULT));
+                        WorkLimits.DEFAULT,
+                        true));
         assertThat(settings.number(ConnectionProperty.FETCH_SIZE)).isEqualTo(7);
         assertThat(settings.number(ConnectionProperty.QUERY_TIMEOUT)).isEqualTo(3);
         assertThat(settings.is(ConnectionProperty.READ_ONLY)).isTrue();

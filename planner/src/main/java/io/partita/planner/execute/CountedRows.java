@@ -19,7 +19,7 @@ final class CountedRows implements Cursor<Row> {
     public @Nullable Row next() {
         Row row = input.next();
         if (row != null) {
-            counter.add();
+            counter.add(1);
         }
         return row;
     }

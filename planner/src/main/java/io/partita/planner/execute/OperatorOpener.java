@@ -4,6 +4,8 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.execute.changes.ChangeTuples;
 import io.partita.planner.execute.explain.StepRows;
 import io.partita.planner.execute.operator.grouping.Grouping;
+import io.partita.planner.execute.operator.grouping.PartialGroups;
+import io.partita.planner.execute.operator.grouping.RowCount;
 import io.partita.planner.execute.operator.joins.HashJoin;
 import io.partita.planner.execute.operator.joins.LookupJoin;
 import io.partita.planner.execute.operator.sets.DistinctTuples;
@@ -22,6 +24,9 @@ import io.partita.planner.execute.read.MemoryBound;
 import io.partita.planner.execute.read.QualifiedCursor;
 import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.execute.read.TableReader;
+import io.partita.planner.execute.reduction.EarlyGroups;
+import io.partita.planner.execute.reduction.PagePlan;
+import io.partita.planner.execute.reduction.ReducedRead;
 import io.partita.planner.execute.spill.RowSorter;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.expression.ItemRow;
@@ -32,9 +37,11 @@ import io.partita.planner.model.plan.JoinKind;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowNode.SetKind;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,8 +72,57 @@ final class OperatorOpener {
     }
 
     Cursor<Row> open(RowNode node, Demand demand) {
-        Cursor<Row> items = items(node, demand);
-        return steps == null ? items : new CountedRows(items, steps.of(node));
+        ReducedRead read = demand.isAll() ? ReducedRead.of(node, new PagePlan.AllRows(), context) : null;
+        if (read != null && (demand.waitsForEnd() || read.isSelective())) {
+            return read.open(demand, steps);
+        }
+        return counted(node, items(node, demand));
+    }
+
+    private Cursor<Row> counted(RowNode node, Cursor<Row> rows) {
+        return steps == null ? rows : new CountedRows(rows, steps.of(node));
+    }
+
+    /** The rows of a node. Those may be left out that a summary of their page would drop. */
+    private Cursor<Row> summarized(RowNode node, PagePlan.Summary summary, Demand demand) {
+        ReducedRead read = demand.isAll() ? ReducedRead.of(node, summary, context) : null;
+        return read == null ? open(node, demand) : read.open(demand, steps);
+    }
+
+    private Cursor<Row> grouped(RowNode.Aggregate node, Demand all) {
+        if (node.input() instanceof RowNode.Access access && RowCount.isAll(node)) {
+            AttributeValue[] counts = new AttributeValue[node.calls().size()];
+            Arrays.fill(counts, AttributeValue.of(TableReader.count(access.access(), context, all)));
+            return new ListedTuples(List.of(new Tuple(counts)));
+        }
+        Cursor<Row> merged = PartialGroups.canMerge(node.calls()) ? merged(node, all) : null;
+        return merged != null ? merged : Grouping.open(node, () -> open(node.input(), all), context);
+    }
+
+    /** The groups from partial aggregates of pages, or null if the input has none. */
+    private @Nullable Cursor<Row> merged(RowNode.Aggregate node, Demand all) {
+        EarlyGroups early = EarlyGroups.of(node);
+        if (early == null) {
+            ReducedRead read =
+                    ReducedRead.of(node.input(), new PagePlan.GroupStates(node.keys(), node.calls()), context);
+            List<Scalar> keys = IntStream.range(0, node.keys().size())
+                    .<Scalar>mapToObj(Scalar.Column::new)
+                    .toList();
+            return read == null ? null : Grouping.merge(node, keys, keys.size(), () -> read.open(all, steps), context);
+        }
+        RowNode.HashJoin join = early.join();
+        ReducedRead left = ReducedRead.of(join.left(), early.left(), context);
+        return left == null
+                ? null
+                : Grouping.merge(
+                        node,
+                        early.keys(),
+                        early.left().keys().size(),
+                        () -> counted(
+                                node.input(),
+                                HashJoin.open(
+                                        join, () -> left.open(all, steps), () -> open(join.right(), all), context)),
+                        context);
     }
 
     private Cursor<Row> items(RowNode node, Demand demand) {
@@ -118,8 +174,7 @@ final class OperatorOpener {
             Demand rows = unnest.outer() ? demand : demand.ofUnknownItems();
             return new UnnestedTuples(open(unnest.input(), rows), unnest, context.arguments(), context.execution());
         } else if (node instanceof RowNode.Aggregate aggregate) {
-            Demand all = demand.ofAllItems();
-            return Grouping.open(aggregate, () -> open(aggregate.input(), all), context, all);
+            return grouped(aggregate, demand.ofAllItems());
         } else if (node instanceof RowNode.Window window) {
             return WindowedTuples.open(window, open(window.input(), demand.ofAllItems()), context);
         } else if (node instanceof RowNode.SetOperation operation) {
@@ -135,7 +190,9 @@ final class OperatorOpener {
                     .heldTables()
                     .open(held, () -> open(held.input(), Demand.ALL), context);
         } else if (node instanceof RowNode.Distinct distinct) {
-            return DistinctTuples.inOrder(open(distinct.input(), demand.ofUnknownItems()), context.execution());
+            return DistinctTuples.inOrder(
+                    summarized(distinct.input(), new PagePlan.DistinctRows(), demand.ofUnknownItems()),
+                    context.execution());
         }
         throw new IllegalArgumentException("no items come of " + node);
     }
@@ -169,7 +226,10 @@ final class OperatorOpener {
         long kept = Bounds.value(sort.limit(), "LIMIT", Long.MAX_VALUE, context.arguments());
         Demand bounded = sort.limit() == null ? demand : demand.atMost(kept);
         RowOrder order = new RowOrder(sort.terms());
-        try (Cursor<Row> input = open(sort.input(), bounded.ofAllItems())) {
+        PagePlan.Summary first = kept > 0 && kept <= PagePlan.FirstRows.MAX_COUNT
+                ? new PagePlan.FirstRows(sort.terms(), (int) kept)
+                : new PagePlan.AllRows();
+        try (Cursor<Row> input = summarized(sort.input(), first, bounded.ofAllItems())) {
             MemoryBound memory = MemoryBound.spilling(
                     context.execution(),
                     "to sort them",

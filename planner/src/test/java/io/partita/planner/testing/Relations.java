@@ -125,7 +125,8 @@ public final class Relations {
                 TransactionOptions.DEFAULT,
                 false,
                 ThrottleOptions.DEFAULT,
-                new WorkLimits(0, 10));
+                new WorkLimits(0, 10),
+                true);
     }
 
     /** An execution that may hold so much. */

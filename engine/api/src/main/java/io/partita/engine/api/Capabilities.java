@@ -18,6 +18,7 @@ import io.partita.engine.api.request.TransactionLimit;
  * @param consistentIndexes whether global indexes can be read consistently: the read waits until the index has every
  *     acknowledged write
  * @param snapshots whether several reads can see one state
+ * @param reductions whether it is worth offering a {@link io.partita.engine.api.reduction.Reduction}
  */
 public record Capabilities(
         String endpoint,
@@ -29,7 +30,8 @@ public record Capabilities(
         int maxBatchWrite,
         TransactionLimit transactionLimit,
         boolean consistentIndexes,
-        Snapshot.Support snapshots) {
+        Snapshot.Support snapshots,
+        boolean reductions) {
 
     /** The capabilities of an endpoint that has none of Partita's extensions. */
     public Capabilities(
@@ -50,11 +52,13 @@ public record Capabilities(
                 maxBatchWrite,
                 TransactionLimit.AMAZON,
                 false,
-                Snapshot.Support.NONE);
+                Snapshot.Support.NONE,
+                false);
     }
 
     /** The same with Partita's extensions. */
-    public Capabilities extended(TransactionLimit limit, boolean readsIndexesConsistently, Snapshot.Support support) {
+    public Capabilities extended(
+            TransactionLimit limit, boolean readsIndexesConsistently, Snapshot.Support support, boolean reduces) {
         return new Capabilities(
                 endpoint,
                 indexProjection,
@@ -65,7 +69,8 @@ public record Capabilities(
                 maxBatchWrite,
                 limit,
                 readsIndexesConsistently,
-                support);
+                support,
+                reduces);
     }
 
     /** Whether all items are in this process, so that no answer gets lost. */

@@ -10,7 +10,7 @@ import io.partita.engine.cache.CachedTable.PageKey;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Pages of queries and scans, by their exact requests. Safe for any number of threads. */
+/** Pages of queries and scans, by their exact requests. They hold stored items, which serve every reduction. Safe for any number of threads. */
 final class QueryCache {
     private final CacheParts parts;
     private final Lookups lookups = new Lookups();
@@ -28,6 +28,8 @@ final class QueryCache {
         CachedTable table = table(request.table(), request.index(), request.options(), keepsCurrentIndexes);
         if (table == null) {
             return parts.store().query(request);
+        } else if (request.options().reduction() != null) {
+            return query(request.withOptions(request.options().reducedBy(null)), keepsCurrentIndexes);
         }
         LastChange change = table.isLocal(request.index())
                 ? parts.tables().collection(table, request.key().partition())
@@ -43,6 +45,9 @@ final class QueryCache {
 
     Page scan(ScanRequest request, boolean keepsCurrentIndexes) {
         CachedTable table = table(request.table(), request.index(), request.options(), keepsCurrentIndexes);
+        if (table != null && request.options().reduction() != null) {
+            return scan(request.withOptions(request.options().reducedBy(null)), keepsCurrentIndexes);
+        }
         return table == null
                 ? parts.store().scan(request)
                 : page(

@@ -122,7 +122,8 @@ final class CacheTest {
                                         25,
                                         TransactionLimit.PARTITA,
                                         true,
-                                        Snapshot.Support.DISTRIBUTED);
+                                        Snapshot.Support.DISTRIBUTED,
+                                        false);
                             }
                         },
                         CacheOptions.DEFAULT)

@@ -14,8 +14,8 @@ public final class StepRows {
 
         private Counter() {}
 
-        public void add() {
-            rows++;
+        public void add(long more) {
+            rows += more;
         }
     }
 

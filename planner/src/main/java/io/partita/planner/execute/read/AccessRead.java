@@ -2,6 +2,10 @@ package io.partita.planner.execute.read;
 
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.reduction.Reducer;
+import io.partita.engine.api.reduction.Reduction;
+import io.partita.engine.api.request.Page;
+import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.planner.execute.pushdown.ConditionTranslator;
@@ -12,10 +16,23 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.TimeValues;
 import io.partita.planner.model.plan.TableAccess;
 import io.partita.planner.model.session.Execution.Warning;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One access that is being executed. */
-record AccessRead(TableAccess access, ReadContext context, MeteredStore store, Demand demand) {
+/**
+ * One access that is being executed.
+ *
+ * @param work makes other items of those of each page, or null
+ */
+record AccessRead(
+        TableAccess access,
+        ReadContext context,
+        MeteredStore store,
+        Demand demand,
+        @Nullable PageWork work) {
+    AccessRead(TableAccess access, ReadContext context, MeteredStore store, Demand demand) {
+        this(access, context, store, demand, null);
+    }
 
     AccessRead {
         Scalar remainder = access.remainder();
@@ -74,6 +91,34 @@ record AccessRead(TableAccess access, ReadContext context, MeteredStore store, D
         }
         Condition condition = ConditionTranslator.translate(filter, arguments());
         return ConditionTranslator.isAlways(condition) ? null : condition;
+    }
+
+    /** The items that satisfy the remainder. */
+    Cursor<Item> qualified(Cursor<Item> items) {
+        return access.remainder() == null || work != null
+                ? items
+                : new QualifiedCursor<>(items, item -> isTrue(access.remainder(), item));
+    }
+
+    /**
+     * Reads a page, and has the work done on it.
+     *
+     * @param megabytes that the page should evaluate if the engine does the work
+     */
+    Page page(ReadOptions options, int megabytes, Function<ReadOptions, Page> request) {
+        if (work == null) {
+            return request.apply(options);
+        }
+        Reducer reducer = work.reducer();
+        Page page = request.apply(reducer == null ? options : options.reducedBy(new Reduction(reducer, megabytes)));
+        return new Page(work.finish(page.items()), page.count(), page.scannedCount(), page.lastKey(), page.consumed());
+    }
+
+    /** Whether a budget, a pace or provisioned capacity asks for few read units at a time. */
+    boolean isFrugal(SqlTable table) {
+        return store.hasBudget()
+                || context.options().scanUnitsPerSecond() > 0
+                || table.description().definition().settings().throughput() != null;
     }
 
     /** Whether the item satisfies the filter and the remainder, both evaluated here. */

@@ -29,7 +29,7 @@ public record Demand(long items, boolean bounded, boolean waitsForEnd) {
         return isAll() ? this : new Demand(UNKNOWN, bounded, waitsForEnd);
     }
 
-    boolean isAll() {
+    public boolean isAll() {
         return items == Long.MAX_VALUE;
     }
 }

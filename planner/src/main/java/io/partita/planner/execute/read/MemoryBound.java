@@ -85,7 +85,7 @@ public final class MemoryBound {
     /** Whether further rows belong into temporary files. An operator gets half of the memory at most, and an eighth in any case. */
     public boolean isFull() {
         long most = execution.options().maxIntermediateBytes();
-        return spills && held > most / 8 && (held > most / 2 || execution.hold(0) > most);
+        return spills && held > most / 8 && (held > most / 2 || execution.held() > most);
     }
 
     public long held() {

@@ -2,6 +2,7 @@ package io.partita.planner.execute.read;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.reduction.Reduction;
 import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
 import io.partita.engine.api.request.Consumed;
@@ -204,6 +205,16 @@ public final class MeteredStore {
         double left = Math.min(budget, scans < MOST_OF_A_PAGE ? scans : Double.MAX_VALUE);
         return (int)
                 Math.max(1, Math.min(Integer.MAX_VALUE, left * AccessRead.bytesOfAUnit(consistent) / averageBytes));
+    }
+
+    boolean hasBudget() {
+        return maxReadUnits > 0;
+    }
+
+    /** The megabytes that each of several reduced pages at a time may evaluate under the scan policy; at least 1. */
+    int affordableMegabytes(int pages) {
+        double left = gate == null ? Double.MAX_VALUE : gate.left();
+        return (int) Math.max(1, Math.min(Reduction.MAX_MEGABYTES, left / MOST_OF_A_PAGE / pages));
     }
 
     private Page tallied(Page page) {

@@ -11,17 +11,20 @@ import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pages of several sequences, in the order in which they arrive. Each sequence has at most one page under way or
+ * The pages of several sequences, in the order in which they arrive, or in turns. Each sequence has at most one page under way or
  * waiting, and only so many sequences are read at once, so that memory is bounded and no worker ever waits for the
  * reader.
  */
 final class ParallelPages implements PageStream {
     private final Workers workers;
+    private final boolean takesTurns;
     private final Deque<PageSequence> waiting;
     private final Deque<Reading> underWay = new ArrayDeque<>();
     private final Semaphore arrivals = new Semaphore(0);
 
-    ParallelPages(Collection<PageSequence> sequences, Workers workers) {
+    /** @param takesTurns whether the order must not depend on the threads, so that the same items give the same rows */
+    ParallelPages(Collection<PageSequence> sequences, Workers workers, boolean takesTurns) {
+        this.takesTurns = takesTurns;
         this.workers = workers;
         this.waiting = new ArrayDeque<>(sequences);
     }
@@ -36,7 +39,7 @@ final class ParallelPages implements PageStream {
         if (underWay.isEmpty()) {
             return null;
         }
-        Reading arrived = firstArrived();
+        Reading arrived = takesTurns ? underWay.removeFirst() : firstArrived();
         Page page = arrived.page().get();
         if (arrived.sequence().hasNext()) {
             start(arrived.sequence());

@@ -4,6 +4,7 @@ import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.reduction.Reduction;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.ReadOptions;
@@ -11,6 +12,7 @@ import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.execute.pushdown.ConditionTranslator;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.TimeValues;
 import io.partita.planner.model.path.AccessPath;
@@ -76,7 +78,14 @@ final class QueryReader {
         List<PageSequence> sequences = branches.stream()
                 .map(branch -> reader.sequence(branch, options, new PageSize(Long.MAX_VALUE, false, 0, null)))
                 .toList();
-        return new ParallelPages(sequences, read.workers());
+        return new ParallelPages(sequences, read.workers(), false);
+    }
+
+    /** Whether a path is a query whose items are those of one sequence of pages. */
+    static boolean isOneSequence(AccessPath path, Arguments arguments) {
+        return (path instanceof AccessPath.KeyQuery || path instanceof AccessPath.IndexQuery)
+                && !fetches(path)
+                && Branch.of(List.of(path), arguments).size() == 1;
     }
 
     private static boolean fetches(AccessPath path) {
@@ -96,9 +105,7 @@ final class QueryReader {
         if (fetches) {
             items = FetchedItems.of(read, table(), indexes(), items, isStillThere());
         }
-        return read.access().remainder() == null
-                ? items
-                : new QualifiedCursor<>(items, item -> read.isTrue(read.access().remainder(), item));
+        return read.qualified(items);
     }
 
     private Cursor<Item> manyBranches(ReadOptions options, PageSize size) {
@@ -147,7 +154,12 @@ final class QueryReader {
         Predicate<Page> isLast =
                 branches.size() > 1 || fetches ? null : page -> page.lastKey() == null || size.isEnough(page.count());
         return new PageSequence(
-                pageOptions -> read.store().query(request.withOptions(pageOptions), isLast), request.options(), size);
+                pageOptions -> read.page(
+                        pageOptions,
+                        read.isFrugal(branch.table()) ? 1 : Reduction.MAX_MEGABYTES,
+                        asked -> read.store().query(request.withOptions(asked), isLast)),
+                request.options(),
+                size);
     }
 
     private PageSize pageSize(@Nullable Condition filter) {

@@ -14,7 +14,6 @@ import io.partita.planner.execute.pushdown.ConditionTranslator;
 import io.partita.planner.model.path.AccessPath.SegmentedScan;
 import io.partita.planner.model.plan.AccessHints.Segment;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +24,12 @@ final class ScanReader {
 
     /** What a page of 1 MB of small items takes on the heap. */
     private static final long DECODED_PAGE_BYTES = 24L << 20;
+
+    /** The same for an engine that reduces pages, where a segment costs little more than a thread. */
+    private static final long REDUCED_SEGMENT_BYTES = 4L << 20;
+
+    /** Such an engine reads a table of this size sooner in two segments than in one. */
+    private static final long SPLIT_BYTES = 128L << 10;
 
     private static final int MAX_SEGMENTS = 10_000;
 
@@ -40,7 +45,7 @@ final class ScanReader {
         this.gate = ScanGate.of(passing.access(), scan, passing.demand().bounded(), passing.context());
         gate.begin(passing.context());
         this.read = new AccessRead(
-                passing.access(), passing.context(), passing.store().behind(gate), passing.demand());
+                passing.access(), passing.context(), passing.store().behind(gate), passing.demand(), passing.work());
         this.scan = scan;
         this.index = ScanGate.index(scan);
         this.preview = gate.preview();
@@ -71,48 +76,13 @@ final class ScanReader {
         return reader.pages(reader.options().counting());
     }
 
-    /** As {@link TableReader#eachPage}. */
-    static boolean eachPage(AccessRead read, SegmentedScan scan, Consumer<List<Item>> work) {
-        if (scan.fetchesItems()) {
-            return false;
-        }
-        ScanReader reader = new ScanReader(read, scan);
-        if (reader.filter == null || !ConditionTranslator.isNever(reader.filter)) {
-            reader.eachPage(page -> work.accept(reader.qualified(page)));
-        }
-        return true;
-    }
-
-    /** The pages of several segments are worked on where they are read, those of one while the next is read. */
-    private void eachPage(Consumer<Page> work) {
-        boolean several = segments() > 1;
-        ReadOptions options = options().withProjection(projection());
-        try (PageStream pages = pages(options, several ? work : page -> {})) {
-            for (Page page = pages.next(); page != null; page = pages.next()) {
-                if (!several) {
-                    work.accept(page);
-                }
-            }
-        }
-    }
-
-    private List<Item> qualified(Page page) {
-        return read.access().remainder() == null
-                ? page.items()
-                : page.items().stream()
-                        .filter(item -> read.isTrue(read.access().remainder(), item))
-                        .toList();
-    }
-
     private Cursor<Item> items() {
         Cursor<Item> items = new PagedItems(pages(options().withProjection(projection()))).opened();
         if (index != null && scan.fetchesItems()) {
             KeySchema key = index.key();
             items = FetchedItems.of(read, scan.table(), List.of(index), items, item -> isIn(key, item));
         }
-        return read.access().remainder() == null
-                ? items
-                : new QualifiedCursor<>(items, item -> read.isTrue(read.access().remainder(), item));
+        return read.qualified(items);
     }
 
     private ReadOptions options() {
@@ -121,25 +91,16 @@ final class ScanReader {
     }
 
     private PageStream pages(ReadOptions options) {
-        return pages(options, page -> {});
-    }
-
-    /**
-     * All pages.
-     *
-     * @param arrival called with each page by the thread that has read it
-     */
-    private PageStream pages(ReadOptions options, Consumer<Page> arrival) {
         int segments = segments();
         PageSize size = pageSize();
         Segment only = read.access().hints().only();
         List<PageSequence> sequences = IntStream.range(0, segments)
                 .mapToObj(segment ->
-                        sequence(only == null ? new Segment(segment, segments) : only, options, size, arrival))
+                        sequence(only == null ? new Segment(segment, segments) : only, options, size, segments))
                 .toList();
         return segments == 1
                 ? new AheadPages(sequences.get(0), read.workers(), read.demand().isAll())
-                : new ParallelPages(sequences, affordableWorkers());
+                : new ParallelPages(sequences, affordableWorkers(), isReducing());
     }
 
     /** Pages that are read ahead take heap too, so a statement that may hold little reads fewer at once. */
@@ -149,15 +110,23 @@ final class ScanReader {
         return new Workers(all.executor(), (int) Math.min(all.parallelism(), pages), all.pause());
     }
 
-    private PageSequence sequence(Segment segment, ReadOptions options, PageSize size, Consumer<Page> arrival) {
+    private PageSequence sequence(Segment segment, ReadOptions options, PageSize size, int segments) {
         ScanRequest request =
                 new ScanRequest(scan.table().name(), scan.index(), segment.number(), segment.of(), options);
         return new PageSequence(
                 pageOptions -> {
                     pace.await();
-                    Page page = read.store().scan(request.withOptions(pageOptions));
+                    Page page = read.page(
+                            pageOptions,
+                            read.isFrugal(scan.table()) ? 1 : read.store().affordableMegabytes(segments),
+                            asked -> read.store().scan(request.withOptions(asked)));
                     pace.read(page);
-                    arrival.accept(page);
+                    if (read.work() == null
+                            && read.demand().isAll()
+                            && options.projection().isAll()) {
+                        // Decodes whole items on this thread, while the statement works on the page before.
+                        page.items().forEach(Item::attributes);
+                    }
                     return page;
                 },
                 options,
@@ -170,7 +139,9 @@ final class ScanReader {
         boolean consistent = read.isConsistent(index);
         long most = Math.min(read.store().affordableItems(average, consistent), pace.itemsOfAPage(average, consistent));
         int fetchSize = read.context().execution().fetchSize();
-        if (filter == null && read.access().remainder() == null) {
+        if (filter == null
+                && read.access().remainder() == null
+                && (read.work() == null || !read.demand().waitsForEnd())) {
             most = Math.min(most, read.demand().items());
             most = fetchSize > 0
                     ? Math.min(most, Math.max(fetchSize, gate.leastItemsOfAPage(average, consistent)))
@@ -197,11 +168,19 @@ final class ScanReader {
         if (!read.demand().isAll()) {
             return 1;
         }
-        TableDescription description = scan.table().description();
+        TableDescription description =
+                read.context().scans().latest(scan.table()).description();
         TableDescription.IndexDescription entries =
                 index == null ? null : description.indexes().get(index.name());
         long bytes = (entries == null ? description.size() : entries.size()).bytes();
-        return (int) Math.max(1, Math.min(read.workers().parallelism(), bytes / SEGMENT_BYTES));
+        long segments = isReducing() && bytes >= SPLIT_BYTES && !read.isFrugal(scan.table())
+                ? Math.max(2, bytes / REDUCED_SEGMENT_BYTES)
+                : bytes / SEGMENT_BYTES;
+        return (int) Math.max(1, Math.min(read.workers().parallelism(), segments));
+    }
+
+    private boolean isReducing() {
+        return read.work() != null && read.context().store().capabilities().reductions();
     }
 
     private Projection projection() {

@@ -43,6 +43,10 @@ public final class StatementScans {
         limited = true;
     }
 
+    SqlTable latest(SqlTable planned) {
+        return latest.apply(planned);
+    }
+
     ScanCost cost(SegmentedScan scan, boolean consistent) {
         return ScanCost.of(scan, latest.apply(scan.table()), consistent);
     }

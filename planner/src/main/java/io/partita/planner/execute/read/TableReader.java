@@ -1,5 +1,6 @@
 package io.partita.planner.execute.read;
 
+import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.Page;
 import io.partita.planner.model.path.AccessPath;
@@ -12,7 +13,6 @@ import io.partita.planner.model.plan.TableAccess;
 import io.partita.planner.model.session.Execution;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Opens table accesses: the items of one that satisfy its filter and its remainder, or how many there are. */
@@ -78,15 +78,25 @@ public final class TableReader {
                 .isPresent();
     }
 
-    /**
-     * Hands the items of each page of a scan to the work, which may be called by several threads at once.
-     *
-     * @return false, and nothing was read, if this is no scan whose pages have the items themselves
-     */
-    public static boolean eachPage(TableAccess access, ReadContext context, Demand demand, Consumer<List<Item>> work) {
+    /** Whether {@link #open(TableAccess, ReadContext, Demand, PageWork)} can read an access, and that is worth it. */
+    public static boolean takesWork(TableAccess access, ReadContext context) {
+        if (access.path() instanceof SegmentedScan scan) {
+            return !scan.fetchesItems();
+        }
+        // An item collection is mostly small, so only a network makes up for the preparation.
+        Capabilities store = context.store().capabilities();
+        return store.reductions()
+                && !store.isEmbedded()
+                && !isOfOtherSegment(access)
+                && QueryReader.isOneSequence(access.path(), context.arguments());
+    }
+
+    /** The results of some work on all pages of an access, in an order that depends only on the items. */
+    public static Cursor<Item> open(TableAccess access, ReadContext context, Demand demand, PageWork work) {
+        AccessRead read = new AccessRead(access, context, context.metered(access.hints()), demand, work);
         return access.path() instanceof SegmentedScan scan
-                && ScanReader.eachPage(
-                        new AccessRead(access, context, context.metered(access.hints()), demand), scan, work);
+                ? ScanReader.open(read, scan)
+                : QueryReader.open(read, List.of(access.path()), true);
     }
 
     private static @Nullable PageStream counts(AccessRead read) {

@@ -190,10 +190,11 @@ final class StatementStore implements UndoingStore {
     }
 
     /** A page as the store has it. The commit of a SERIALIZABLE transaction checks it. */
-    private Page stored(QueryRequest request) {
+    private Page stored(QueryRequest asked) {
         if (!transaction.checksReads()) {
-            return store.query(request);
+            return store.query(asked);
         }
+        QueryRequest request = asked.withOptions(asked.options().reducedBy(null));
         TransactionSnapshot snapshot = transaction.snapshotOfRanges(request.table());
         Page page = store.query(
                 request.withOptions(request.options().in(snapshot.shared().ifOpen())));
@@ -201,10 +202,11 @@ final class StatementStore implements UndoingStore {
         return page;
     }
 
-    private Page stored(ScanRequest request) {
+    private Page stored(ScanRequest asked) {
         if (!transaction.checksReads()) {
-            return store.scan(request);
+            return store.scan(asked);
         }
+        ScanRequest request = asked.withOptions(asked.options().reducedBy(null));
         TransactionSnapshot snapshot = transaction.snapshotOfRanges(request.table());
         Page page = store.scan(
                 request.withOptions(request.options().in(snapshot.shared().ifOpen())));

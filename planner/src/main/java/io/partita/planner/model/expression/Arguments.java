@@ -88,12 +88,35 @@ public record Arguments(
     }
 
     private static Arguments planning(CandidateSets candidates) {
-        Runnable refusal = () -> {
-            throw new QueryException(
-                    QueryErrorCode.VALUE_TOO_LARGE, "this is computed only when the statement is executed");
-        };
         return new Arguments(
-                List.of(), List.of(), List.of(), Instant.EPOCH, null, Subqueries.NONE, refusal, candidates, null);
+                List.of(),
+                List.of(),
+                List.of(),
+                Instant.EPOCH,
+                null,
+                Subqueries.NONE,
+                Arguments::refuseLongWork,
+                candidates,
+                null);
+    }
+
+    /** As {@link #of}, for a place that leaves long work to the statement itself. */
+    public static Arguments ofShortWork(List<@Nullable AttributeValue> values, Instant now, Execution execution) {
+        return new Arguments(
+                values,
+                List.of(),
+                List.of(),
+                now,
+                execution.timeZone(),
+                Subqueries.NONE,
+                Arguments::refuseLongWork,
+                new CandidateSets(),
+                execution.warnsOfTypes() ? execution : null);
+    }
+
+    private static void refuseLongWork() {
+        throw new QueryException(
+                QueryErrorCode.VALUE_TOO_LARGE, "this is computed only when the statement is executed");
     }
 
     /**

@@ -6,6 +6,7 @@ import io.partita.engine.api.item.AttributeValue.BooleanValue;
 import io.partita.engine.api.item.AttributeValue.ListValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.engine.api.item.ItemSize;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.interval.Interval;
@@ -45,6 +46,7 @@ public final class Conversions {
             return AttributeValue.of(
                     TypeBounds.integer(number(value, type), IntegerRange.valueOf(name(operands.get(2)))));
         }
+        arguments.spend(ItemSize.of(value));
         AttributeValue converted = convert(value, type, arguments);
         return operands.size() == 2
                 ? converted

@@ -30,6 +30,9 @@ interface Evaluation {
             }
             AttributeValue result =
                     Truth.isKnown(left) && Truth.isKnown(right) ? function.of(left, right) : Truth.UNKNOWN;
+            if (result instanceof AttributeValue.StringValue text) {
+                arguments.spend(text.value().length());
+            }
             if (result == null && !takes.test(left)) {
                 arguments.reportType(row, List.of(function, operands), operands.get(0), left, expected);
             }

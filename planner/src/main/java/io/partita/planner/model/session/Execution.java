@@ -161,6 +161,11 @@ public final class Execution extends CallLimit {
         return heldBytes.addAndGet(bytes);
     }
 
+    /** The bytes that all operators of the execution hold. */
+    public long held() {
+        return heldBytes.get();
+    }
+
     /** As {@link #hold}, for the part of those rows that cannot go into a temporary file. */
     public long pin(long bytes) {
         return pinnedBytes.addAndGet(bytes);

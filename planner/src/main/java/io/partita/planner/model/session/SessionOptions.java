@@ -17,6 +17,7 @@ import java.util.function.Consumer;
  * @param maxIntermediateBytes bound on rows that are held in memory, for instance to sort them
  * @param unknownNames whether a name that no column and no item has is refused
  * @param hidesExpired whether reads pass over items that have expired and are not deleted yet
+ * @param pushesDown whether Partita's engine computes conditions, partial aggregates and the like where the items are
  */
 public record SessionOptions(
         Dialect dialect,
@@ -32,7 +33,8 @@ public record SessionOptions(
         TransactionOptions transactions,
         boolean hidesExpired,
         ThrottleOptions throttling,
-        WorkLimits work) {
+        WorkLimits work,
+        boolean pushesDown) {
 
     public static final SessionOptions DEFAULT = new SessionOptions(
             Dialect.SQL,
@@ -48,7 +50,8 @@ public record SessionOptions(
             TransactionOptions.DEFAULT,
             false,
             ThrottleOptions.DEFAULT,
-            WorkLimits.DEFAULT);
+            WorkLimits.DEFAULT,
+            true);
 
     /** The smaller of 256 MB and a quarter of the heap. */
     private static long defaultIntermediateBytes() {
@@ -125,6 +128,10 @@ public record SessionOptions(
         return with(copy -> copy.work = value);
     }
 
+    public SessionOptions withPushesDown(boolean value) {
+        return with(copy -> copy.pushesDown = value);
+    }
+
     private SessionOptions with(Consumer<Builder> change) {
         Builder copy = new Builder();
         change.accept(copy);
@@ -142,7 +149,8 @@ public record SessionOptions(
                 copy.transactions,
                 copy.hidesExpired,
                 throttling,
-                copy.work);
+                copy.work,
+                copy.pushesDown);
     }
 
     /** A mutable copy of these options. */
@@ -159,5 +167,6 @@ public record SessionOptions(
         TransactionOptions transactions = transactions();
         boolean hidesExpired = hidesExpired();
         WorkLimits work = work();
+        boolean pushesDown = pushesDown();
     }
 }

@@ -53,7 +53,8 @@ final class ItemDirectory {
 
     /** Makes no string if the expected name is in ASCII. */
     boolean hasName(String expected) {
-        if (nameLength < expected.length()) {
+        if (nameLength < expected.length()
+                || (nameLength > 0 && !expected.isEmpty() && bytes[name] >= 0 && bytes[name] != expected.charAt(0))) {
             return false;
         }
         for (int i = 0; i < expected.length(); i++) {

@@ -2,6 +2,7 @@ package io.partita.engine.api.expression;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates conditions; pure and deterministic, because conditions are evaluated when a command is applied. */
@@ -10,8 +11,9 @@ final class ConditionEvaluator {
 
     static boolean test(Condition condition, Item item) {
         if (condition instanceof Condition.And and) {
-            for (Condition each : and.conditions()) {
-                if (!test(each, item)) {
+            List<Condition> all = and.conditions();
+            for (int i = 0; i < all.size(); i++) {
+                if (!test(all.get(i), item)) {
                     return false;
                 }
             }

@@ -1,13 +1,20 @@
 package io.partita.engine.api.item;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.AbstractSet;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Distinct names of attributes, in an order. Items of one shape share it, and each keeps only an array of values. Immutable. */
 public final class ItemShape {
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
     private final String[] names;
     private final byte[][] encoded;
 
@@ -15,6 +22,12 @@ public final class ItemShape {
     private final int[] byText;
 
     private final int[] byBytes;
+
+    /** For each place the {@link #beginning} of its name. */
+    private final long[] beginnings;
+
+    /** A bit for each length of a name, modulo 64. */
+    private final long lengths;
 
     private final Set<String> asSet = new AbstractSet<>() {
         @Override
@@ -33,7 +46,7 @@ public final class ItemShape {
         }
     };
 
-    /** More names are not told apart by a few of their bytes, and chosen names could fill the tables with collisions. */
+    /** Bounds what names that were chosen to collide can cost. */
     public static final int MAX_NAMES = 512;
 
     /** @throws IllegalArgumentException if a name is there twice, or there are more than {@link #MAX_NAMES} */
@@ -43,6 +56,7 @@ public final class ItemShape {
         }
         this.names = names.toArray(String[]::new);
         this.encoded = new byte[this.names.length][];
+        this.beginnings = new long[this.names.length];
         this.byText = new int[Integer.highestOneBit(this.names.length + 1) * 8];
         this.byBytes = new int[byText.length];
         for (int place = 0; place < this.names.length; place++) {
@@ -51,11 +65,13 @@ public final class ItemShape {
                 throw new IllegalArgumentException("it has the attribute " + name + " twice");
             }
             encoded[place] = name.getBytes(StandardCharsets.UTF_8);
+            beginnings[place] = beginning(encoded[place], 0, encoded[place].length);
             insert(byText, name.hashCode(), place);
             if (isWellFormed(place)) {
                 insert(byBytes, hash(encoded[place], 0, encoded[place].length), place);
             }
         }
+        this.lengths = Stream.of(encoded).mapToLong(name -> 1L << name.length).reduce(0, (left, right) -> left | right);
     }
 
     /** Half a surrogate pair is encoded as a question mark, and must not find the attribute that has one. */
@@ -75,11 +91,26 @@ public final class ItemShape {
         return (hash * 0x9E3779B9 >>> 16) & (table.length - 1);
     }
 
-    /** Names of a table differ most in their lengths and at their ends. */
+    /** The hash of a name in UTF-8, of its first and its last eight bytes. */
     public static int hash(byte[] bytes, int from, int length) {
-        return length < 2
-                ? (length == 0 ? 0 : bytes[from])
-                : length << 24 ^ bytes[from] << 16 ^ bytes[from + length - 2] << 8 ^ bytes[from + length - 1];
+        return Long.hashCode((beginning(bytes, from, length) + 31 * ending(bytes, from, length)) * 0x9E3779B97F4A7C15L);
+    }
+
+    /** The first eight bytes as a number, as if zeros followed a shorter name. A scan compares names with no loop. */
+    private static long beginning(byte[] bytes, int from, int length) {
+        if (from + Long.BYTES <= bytes.length) {
+            long word = (long) LONGS.get(bytes, from);
+            return length >= Long.BYTES ? word : word & ((1L << (Byte.SIZE * length)) - 1);
+        }
+        long word = 0;
+        for (int i = 0; i < length; i++) {
+            word |= (bytes[from + i] & 0xffL) << (Byte.SIZE * i);
+        }
+        return word;
+    }
+
+    private static long ending(byte[] bytes, int from, int length) {
+        return length > Long.BYTES ? (long) LONGS.get(bytes, from + length - Long.BYTES) : 0;
     }
 
     public int size() {
@@ -111,6 +142,9 @@ public final class ItemShape {
 
     /** The place of a name in UTF-8, or -1. */
     public int placeOf(byte[] bytes, int from, int length) {
+        if ((lengths >>> length & 1) == 0) {
+            return -1;
+        }
         for (int slot = slot(byBytes, hash(bytes, from, length));
                 byBytes[slot] != 0;
                 slot = (slot + 1) & (byBytes.length - 1)) {
@@ -124,14 +158,9 @@ public final class ItemShape {
     /** Whether the name at a place is this one in UTF-8. */
     public boolean hasAt(int place, byte[] bytes, int from, int length) {
         byte[] name = encoded[place];
-        if (name.length != length) {
-            return false;
-        }
-        for (int i = 0; i < name.length; i++) {
-            if (name[i] != bytes[from + i]) {
-                return false;
-            }
-        }
-        return true;
+        return name.length == length
+                && beginnings[place] == beginning(bytes, from, length)
+                && ending(name, 0, length) == ending(bytes, from, length)
+                && (length <= 2 * Long.BYTES || Arrays.equals(name, 0, length, bytes, from, from + length));
     }
 }

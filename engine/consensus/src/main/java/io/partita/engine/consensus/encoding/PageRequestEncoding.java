@@ -2,11 +2,12 @@ package io.partita.engine.consensus.encoding;
 
 import io.partita.engine.api.encoding.ByteReader;
 import io.partita.engine.api.encoding.ByteWriter;
+import io.partita.engine.api.encoding.PathEncoding;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.expression.Projection;
+import io.partita.engine.api.reduction.Reducer;
 import io.partita.engine.partitions.command.encoding.ConditionEncoding;
-import io.partita.engine.partitions.command.encoding.PathEncoding;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.partition.pages.PageRequest;
@@ -25,6 +26,7 @@ import java.util.List;
  * projection   number of paths, and each
  * filter       condition, if there is one
  * fetch from   keyspace, if there is one
+ * reducer      length and bytes, if there is one
  * </pre>
  */
 final class PageRequestEncoding {
@@ -33,7 +35,8 @@ final class PageRequestEncoding {
     private static final int WHOLE = 4;
     private static final int HAS_FILTER = 8;
     private static final int FETCHES = 16;
-    private static final int ALL_FLAGS = DESCENDING | COUNT_ONLY | WHOLE | HAS_FILTER | FETCHES;
+    private static final int REDUCES = 32;
+    private static final int ALL_FLAGS = DESCENDING | COUNT_ONLY | WHOLE | HAS_FILTER | FETCHES | REDUCES;
 
     private PageRequestEncoding() {}
 
@@ -52,6 +55,9 @@ final class PageRequestEncoding {
         if (evaluation.fetchFrom() != null) {
             KeyspaceEncoding.write(writer, evaluation.fetchFrom());
         }
+        if (evaluation.reducer() != null) {
+            writer.writeBytes(evaluation.reducer().encoded());
+        }
     }
 
     private static int flags(PageRequest request) {
@@ -60,7 +66,8 @@ final class PageRequestEncoding {
                 | (evaluation.countOnly() ? COUNT_ONLY : 0)
                 | (evaluation.projection().whole() ? WHOLE : 0)
                 | (evaluation.filter() != null ? HAS_FILTER : 0)
-                | (evaluation.fetchFrom() != null ? FETCHES : 0);
+                | (evaluation.fetchFrom() != null ? FETCHES : 0)
+                | (evaluation.reducer() != null ? REDUCES : 0);
     }
 
     static PageRequest read(ByteReader reader) {
@@ -78,7 +85,8 @@ final class PageRequestEncoding {
         List<Path> paths = PathEncoding.readPaths(reader);
         Condition filter = (flags & HAS_FILTER) == 0 ? null : ConditionEncoding.read(reader);
         Keyspace fetchFrom = (flags & FETCHES) == 0 ? null : KeyspaceEncoding.read(reader);
+        Reducer reducer = (flags & REDUCES) == 0 ? null : Reducer.of(reader.readBytes());
         return new Evaluation(
-                filter, new Projection(paths, (flags & WHOLE) != 0), (flags & COUNT_ONLY) != 0, fetchFrom);
+                filter, new Projection(paths, (flags & WHOLE) != 0), (flags & COUNT_ONLY) != 0, fetchFrom, reducer);
     }
 }

@@ -11,7 +11,7 @@ public final class FeatureLevel {
     /** Release 0.2.0 adds transactions, string sizes in UTF-16 code units, and the times of throughput changes. */
     public static final int TRANSACTIONS = 2;
 
-    /** Release 0.3.0 adds commit times, snapshots, commits without a central ledger, and schema records. */
+    /** Release 0.3.0 adds commit times, snapshots, commits without a central ledger, schema records, and reductions. */
     public static final int COMMIT_TIMES = 3;
 
     /** The highest level that this program supports. */

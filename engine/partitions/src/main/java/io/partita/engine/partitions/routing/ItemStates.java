@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The items of global tables with their origins, for replication. No capacity is counted. Safe for any number of threads. */
 public final class ItemStates {
-    private static final PageRequest.Bounds PAGE = new PageRequest.Bounds(500, PageReads.MAX_PAGE_BYTES);
+    private static final PageRequest.Bounds PAGE = new PageRequest.Bounds(500, PageRequest.Bounds.PAGE_BYTES);
 
     private final Tables tables;
     private final ReplicaSets sets;

@@ -1,6 +1,7 @@
 package io.partita.engine.partitions.routing;
 
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.reduction.Reduction;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.partitions.keyspace.KeyRange;
@@ -17,7 +18,9 @@ final class PageAssembly {
     private final PageRequest.Evaluation evaluation;
     private final List<Item> items = new ArrayList<>();
     private int entriesLeft;
-    private long bytesLeft = PageReads.MAX_PAGE_BYTES;
+    private final long mostBytes;
+    private long bytes;
+    private long resultBytes;
     private int count;
     private int scannedCount;
     private double fetchUnits;
@@ -26,15 +29,23 @@ final class PageAssembly {
     PageAssembly(ReadTarget target, ReadOptions options) {
         this.target = target;
         this.consistent = options.consistent();
+        Reduction reduction = options.countOnly() ? null : options.reduction();
+        this.mostBytes = PageRequest.Bounds.PAGE_BYTES * (reduction == null ? 1 : reduction.megabytes());
         this.evaluation = new PageRequest.Evaluation(
-                options.filter(), options.projection(), options.countOnly(), target.fetchFrom(options));
+                options.filter(),
+                options.projection(),
+                options.countOnly(),
+                target.fetchFrom(options),
+                reduction == null ? null : reduction.reducer());
         this.entriesLeft = options.limit() == 0 ? Integer.MAX_VALUE : options.limit();
     }
 
     /** What to ask the next partition for. */
     PageRequest next(KeyRange range, boolean descending) {
+        // One more entry gives a page with large results the key at which it ends.
+        int entries = resultBytes < PageRequest.Bounds.PAGE_BYTES ? entriesLeft : 1;
         return new PageRequest(
-                target.keyspace(), range, descending, evaluation, new PageRequest.Bounds(entriesLeft, bytesLeft));
+                target.keyspace(), range, descending, evaluation, new PageRequest.Bounds(entries, mostBytes - bytes));
     }
 
     void add(PartialPage part) {
@@ -42,9 +53,12 @@ final class PageAssembly {
         count += part.count();
         scannedCount += part.scannedCount();
         entriesLeft -= part.scannedCount();
-        bytesLeft -= part.bytes();
-        for (int bytes : part.fetchedBytes()) {
-            fetchUnits += CapacityUnits.read(bytes, consistent);
+        bytes += part.bytes();
+        if (evaluation.reducer() != null && part.lastKey() == null) {
+            resultBytes += part.items().stream().mapToLong(Item::sizeBytes).sum();
+        }
+        for (int fetched : part.fetchedBytes()) {
+            fetchUnits += CapacityUnits.read(fetched, consistent);
         }
         lastKey = part.lastKey();
     }
@@ -54,7 +68,7 @@ final class PageAssembly {
     }
 
     Page finished() {
-        double units = CapacityUnits.read(PageReads.MAX_PAGE_BYTES - bytesLeft, consistent);
+        double units = CapacityUnits.read(bytes, consistent);
         return new Page(items, count, scannedCount, lastKey, target.consumed(units, fetchUnits));
     }
 }

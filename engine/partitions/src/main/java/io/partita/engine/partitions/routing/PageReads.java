@@ -27,8 +27,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Query and Scan: one page each, from one partition or from several one after the other. */
 final class PageReads {
-    /** The most bytes of entries evaluated for one page: 1 MB. */
-    static final long MAX_PAGE_BYTES = 1L << 20;
 
     private static final int MAX_SEGMENTS = 1_000_000;
 
@@ -160,6 +158,7 @@ final class PageReads {
         return new PageAssembly(
                 target,
                 options.withFilter(tables.understood(options.filter()))
+                        .reducedBy(tables.understood(options.reduction()))
                         .withConsistent(options.consistent() && !target.isGlobalIndex()));
     }
 

@@ -260,7 +260,8 @@ public final class RoutedStore implements ItemStore {
                 BatchWriteRequest.MAX_WRITES,
                 TransactionLimit.PARTITA,
                 true,
-                coordinator.isAlone() ? Snapshot.Support.LOCAL : Snapshot.Support.DISTRIBUTED);
+                coordinator.isAlone() ? Snapshot.Support.LOCAL : Snapshot.Support.DISTRIBUTED,
+                true);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Condition;
+import io.partita.engine.api.reduction.Reduction;
 import io.partita.engine.api.table.TableDescription.Status;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Index;
@@ -51,6 +52,12 @@ final class Tables {
         return condition != null && source.featureLevel() < FeatureLevel.TRANSACTIONS
                 ? OlderRelease.condition(condition)
                 : condition;
+    }
+
+    /** A reduction, or null while a node may not know them. */
+    @Nullable
+    Reduction understood(@Nullable Reduction reduction) {
+        return reduction != null && source.featureLevel() < FeatureLevel.COMMIT_TIMES ? null : reduction;
     }
 
     /** The catalog with every change that was made before the call. */

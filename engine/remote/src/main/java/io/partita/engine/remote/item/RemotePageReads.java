@@ -5,6 +5,7 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.reduction.Reduction;
 import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
@@ -162,6 +163,11 @@ public final class RemotePageReads {
             String operation, String table, @Nullable String index, ReadOptions options) {
         Consumer<AwsRequestOverrideConfiguration.Builder> plain = OtherTarget.in(options.snapshot())
                 .andThen(call -> call.putHeader(EncodedPage.HEADER, EncodedPage.FORM));
+        Reduction reduction = options.reduction();
+        // A projection that is too long for the request is applied here, to stored items.
+        if (reduction != null && probe.get().reductions() && !ExpressionWriter.isTooLong(options.projection())) {
+            plain = plain.andThen(call -> call.putHeader(Reduction.HEADER, reduction.text()));
+        }
         if (index == null
                 || !options.consistent()
                 || !probe.get().consistentIndexes()

@@ -114,7 +114,8 @@ public final class EndpointProbe implements Supplier<Capabilities> {
                     Arrays.stream(Snapshot.Support.values())
                             .filter(support -> support.name().equals(answer.get("Snapshots")))
                             .findAny()
-                            .orElse(Snapshot.Support.NONE));
+                            .orElse(Snapshot.Support.NONE),
+                    Boolean.parseBoolean(answer.get("Reductions")));
         } catch (NumberFormatException unanswered) {
             return plain;
         }

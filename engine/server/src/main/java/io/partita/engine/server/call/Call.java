@@ -1,6 +1,7 @@
 package io.partita.engine.server.call;
 
 import com.fasterxml.jackson.core.JsonParser;
+import io.partita.engine.api.reduction.Reduction;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.wire.Parameters;
@@ -19,7 +20,11 @@ public final class Call {
     private final TableNames names;
 
     /** What the headers of a request say of its sender. */
-    public record Client(@Nullable String host, boolean isDriver, boolean readsEncodedPages) {}
+    public record Client(
+            @Nullable String host,
+            boolean isDriver,
+            boolean readsEncodedPages,
+            @Nullable String reduction) {}
 
     @FunctionalInterface
     private interface Request {
@@ -118,6 +123,15 @@ public final class Call {
     /** Whether the caller takes the items of a page in their encoding, instead of JSON. */
     public boolean readsEncodedPages() {
         return client.readsEncodedPages();
+    }
+
+    /**
+     * What the caller offers to take in place of the items of a page, or null.
+     *
+     * @throws io.partita.engine.api.error.StoreException VALIDATION if it is malformed
+     */
+    public @Nullable Reduction reduction() {
+        return client.reduction() == null ? null : Reduction.parse(client.reduction());
     }
 
     /** The snapshot to read, or null for the current state. */

@@ -34,10 +34,14 @@ final class DescribeExtensions implements Operation {
         Capabilities capabilities = store.capabilities();
         return new TagsAnswer(Map.of(
                 "TransactionItems",
-                        String.valueOf(capabilities.transactionLimit().items()),
+                String.valueOf(capabilities.transactionLimit().items()),
                 "TransactionBytes",
-                        String.valueOf(capabilities.transactionLimit().bytes()),
-                "ConsistentIndexes", String.valueOf(capabilities.consistentIndexes()),
-                "Snapshots", capabilities.snapshots().name()));
+                String.valueOf(capabilities.transactionLimit().bytes()),
+                "ConsistentIndexes",
+                String.valueOf(capabilities.consistentIndexes()),
+                "Snapshots",
+                capabilities.snapshots().name(),
+                "Reductions",
+                String.valueOf(capabilities.reductions())));
     }
 }

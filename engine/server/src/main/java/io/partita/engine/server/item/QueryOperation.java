@@ -92,7 +92,8 @@ final class QueryOperation implements Operation {
     @Override
     public Answer answer(Call call) throws IOException {
         CheckedPage<QueryRequest> page = check(call);
-        return page.answer(store.query(page.read()));
+        return page.answer(
+                store.query(page.read().withOptions(page.read().options().reducedBy(call.reduction()))));
     }
 
     /** Checks a request, and asks the caller's policy about it. */

@@ -81,7 +81,8 @@ final class ScanOperation implements Operation {
     @Override
     public Answer answer(Call call) throws IOException {
         CheckedPage<ScanRequest> page = check(call);
-        return page.answer(store.scan(page.read()));
+        return page.answer(
+                store.scan(page.read().withOptions(page.read().options().reducedBy(call.reduction()))));
     }
 
     /** Checks a request, and asks the caller's policy about it. */

@@ -5,6 +5,7 @@ import io.partita.engine.api.Pending;
 import io.partita.engine.api.encoding.EncodedPage;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.reduction.Reduction;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.server.call.Answer;
 import io.partita.engine.server.call.Call;
@@ -269,7 +270,8 @@ public final class Endpoint implements HttpService {
                         new Call.Client(
                                 call.header("Host"),
                                 isOfDriver(call),
-                                EncodedPage.FORM.equals(call.header(EncodedPage.HEADER))),
+                                EncodedPage.FORM.equals(call.header(EncodedPage.HEADER)),
+                                call.header(Reduction.HEADER)),
                         resources);
                 String snapshot = call.header(SNAPSHOT_HEADER);
                 if (snapshot != null && !operation.readsSnapshots()) {

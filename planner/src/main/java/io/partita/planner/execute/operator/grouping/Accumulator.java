@@ -14,15 +14,17 @@ public interface Accumulator {
      */
     void add(AttributeValue value, Row row);
 
-    /**
-     * Sees what another one has seen, which is not used any more.
-     *
-     * @param other of the same call
-     */
-    void merge(Accumulator other);
-
     /** The result; NULL if there is none. */
     AttributeValue result();
+
+    /** One whose state is a value, so that parts of a group can be aggregated apart, also in other processes. */
+    interface Mergeable extends Accumulator {
+        /** What it has seen, exactly. */
+        AttributeValue state();
+
+        /** Sees what the state of another accumulator of the same call stands for. */
+        void merge(AttributeValue state);
+    }
 
     /** One that can forget a value again, so that a frame may slide over rows. */
     interface Reversible extends Accumulator {

@@ -14,6 +14,7 @@ import io.partita.planner.model.expression.AggregateFunction;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.plan.AggregateCall;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
@@ -34,6 +35,9 @@ public final class Aggregation {
     private final Arguments arguments;
     private final boolean countsNulls;
     private final List<AttributeType> types;
+    /** The column that holds states to merge, or -1 if the rows hold values. */
+    private final int stateColumn;
+
     private final @Nullable Scalar operand;
     private final @Nullable RowOrder order;
     private final @Nullable Comparator<AttributeValue> extremeOrder;
@@ -44,6 +48,12 @@ public final class Aggregation {
      * @throws QueryException TYPE_MISMATCH if a constant operand is not what the function takes
      */
     public Aggregation(AggregateCall call, Arguments arguments) {
+        this(call, arguments, -1);
+    }
+
+    /** The same over tuples that hold the states of partial aggregates. */
+    Aggregation(AggregateCall call, Arguments arguments, int stateColumn) {
+        this.stateColumn = stateColumn;
         this.call = call;
         this.arguments = arguments;
         this.countsNulls = switch (call.function()) {
@@ -117,9 +127,14 @@ public final class Aggregation {
 
     /** Whether its accumulator grows with the values that it sees. */
     boolean grows() {
-        return switch (call.function()) {
+        return collects(call.function()) || isDistinct();
+    }
+
+    /** Whether a function needs all its values at once. The accumulators of the others are {@link Accumulator.Mergeable}. */
+    static boolean collects(AggregateFunction function) {
+        return switch (function) {
             case ARRAY_AGG, LISTAGG, PERCENTILE_CONT, PERCENTILE_DISC, INTERVAL_PERCENTILE, MODE -> true;
-            default -> isDistinct();
+            default -> false;
         };
     }
 
@@ -186,10 +201,27 @@ public final class Aggregation {
 
     /** Lets the accumulator see a row. */
     void add(Accumulator accumulator, Row row) {
+        if (stateColumn >= 0) {
+            ((Accumulator.Mergeable) accumulator).merge(state(row));
+            return;
+        }
         AttributeValue value = value(row);
         if (value != null) {
             accumulator.add(value, row);
         }
+    }
+
+    private AttributeValue state(Row row) {
+        return Objects.requireNonNull(((Tuple) row).value(stateColumn));
+    }
+
+    /** The values that a row adds to an accumulator that {@link #grows}. */
+    List<AttributeValue> values(Row row) {
+        if (stateColumn >= 0) {
+            return ((AttributeValue.ListValue) state(row)).elements();
+        }
+        AttributeValue value = value(row);
+        return value == null ? List.of() : List.of(value);
     }
 
     /** What the function sees of a row; null if the row does not count. */

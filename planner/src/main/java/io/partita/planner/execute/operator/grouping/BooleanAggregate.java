@@ -6,7 +6,7 @@ import io.partita.engine.api.item.AttributeValue.NullValue;
 import io.partita.planner.model.expression.Row;
 
 /** EVERY and SOME of the booleans among the values. */
-final class BooleanAggregate implements Accumulator.Reversible {
+final class BooleanAggregate implements Accumulator.Reversible, Accumulator.Mergeable {
     private final boolean every;
     private long yes;
     private long no;
@@ -33,10 +33,13 @@ final class BooleanAggregate implements Accumulator.Reversible {
     }
 
     @Override
-    public void merge(Accumulator other) {
-        BooleanAggregate that = (BooleanAggregate) other;
-        yes += that.yes;
-        no += that.no;
+    public AttributeValue state() {
+        return result();
+    }
+
+    @Override
+    public void merge(AttributeValue state) {
+        count(state, 1);
     }
 
     @Override

@@ -43,15 +43,7 @@ final class CollectedValues implements Accumulator {
 
     @Override
     public void add(AttributeValue value, Row row) {
-        hold(new Collected(value, order == null ? Collected.UNORDERED : order.keys(row, arguments)));
-    }
-
-    @Override
-    public void merge(Accumulator other) {
-        ((CollectedValues) other).collected.forEach(this::hold);
-    }
-
-    private void hold(Collected each) {
+        Collected each = new Collected(value, order == null ? Collected.UNORDERED : order.keys(row, arguments));
         memory.add(HeapSize.of(each.value()) + HeapSize.of(each.keys()));
         collected.add(each);
     }

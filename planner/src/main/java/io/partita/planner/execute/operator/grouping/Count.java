@@ -4,7 +4,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.model.expression.Row;
 
 /** COUNT. */
-final class Count implements Accumulator.Reversible {
+final class Count implements Accumulator.Reversible, Accumulator.Mergeable {
     private long count;
 
     @Override
@@ -18,8 +18,13 @@ final class Count implements Accumulator.Reversible {
     }
 
     @Override
-    public void merge(Accumulator other) {
-        count += ((Count) other).count;
+    public AttributeValue state() {
+        return result();
+    }
+
+    @Override
+    public void merge(AttributeValue state) {
+        count += ((AttributeValue.NumberValue) state).value().longValue();
     }
 
     @Override

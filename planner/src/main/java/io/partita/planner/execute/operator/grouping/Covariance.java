@@ -7,7 +7,7 @@ import java.math.BigDecimal;
 import java.util.List;
 
 /** Covariances, correlation and linear regression of pairs of numbers, from their exact sums. */
-final class Covariance implements Accumulator.Reversible {
+final class Covariance implements Accumulator.Reversible, Accumulator.Mergeable {
     private final AggregateFunction function;
     private BigDecimal n = BigDecimal.ZERO;
     private BigDecimal x = BigDecimal.ZERO;
@@ -43,14 +43,18 @@ final class Covariance implements Accumulator.Reversible {
     }
 
     @Override
-    public void merge(Accumulator other) {
-        Covariance that = (Covariance) other;
-        n = n.add(that.n);
-        x = x.add(that.x);
-        y = y.add(that.y);
-        xx = xx.add(that.xx);
-        yy = yy.add(that.yy);
-        xy = xy.add(that.xy);
+    public AttributeValue state() {
+        return ExactNumbers.state(n, x, y, xx, yy, xy);
+    }
+
+    @Override
+    public void merge(AttributeValue state) {
+        n = n.add(ExactNumbers.ofState(state, 0));
+        x = x.add(ExactNumbers.ofState(state, 1));
+        y = y.add(ExactNumbers.ofState(state, 2));
+        xx = xx.add(ExactNumbers.ofState(state, 3));
+        yy = yy.add(ExactNumbers.ofState(state, 4));
+        xy = xy.add(ExactNumbers.ofState(state, 5));
     }
 
     /** SQL:2016, 10.9. */

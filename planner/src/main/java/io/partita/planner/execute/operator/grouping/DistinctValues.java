@@ -5,10 +5,11 @@ import io.partita.planner.execute.memory.HeapSize;
 import io.partita.planner.execute.read.MemoryBound;
 import io.partita.planner.model.expression.Row;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Hands each value on once, with the first row that has it. */
-final class DistinctValues implements Accumulator {
+final class DistinctValues implements Accumulator.Mergeable {
     private final Accumulator function;
     private final boolean keepsRows;
     private final MemoryBound memory;
@@ -44,8 +45,13 @@ final class DistinctValues implements Accumulator {
     }
 
     @Override
-    public void merge(Accumulator other) {
-        ((DistinctValues) other).seen.forEach(this::add);
+    public AttributeValue state() {
+        return AttributeValue.of(List.copyOf(seen.keySet()));
+    }
+
+    @Override
+    public void merge(AttributeValue state) {
+        ((AttributeValue.ListValue) state).elements().forEach(value -> add(value, Row.EMPTY));
     }
 
     @Override

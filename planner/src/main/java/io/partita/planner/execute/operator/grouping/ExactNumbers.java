@@ -7,6 +7,7 @@ import io.partita.planner.model.error.QueryException;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.util.stream.Stream;
 
 /**
  * Results of exact arithmetic as values. What is summed is exact, however many digits that takes, so that the order of
@@ -38,5 +39,18 @@ final class ExactNumbers {
 
     static AttributeValue quotient(BigDecimal dividend, long divisor, String function) {
         return value(dividend.divide(BigDecimal.valueOf(divisor), PRECISION), function);
+    }
+
+    /** Exact numbers as the state of an accumulator: a list of their texts, because they may have more than 38 digits. */
+    static AttributeValue state(BigDecimal... numbers) {
+        return AttributeValue.of(Stream.of(numbers)
+                .map(number -> AttributeValue.of(number.toString()))
+                .toList());
+    }
+
+    static BigDecimal ofState(AttributeValue state, int place) {
+        return new BigDecimal(((AttributeValue.StringValue)
+                        ((AttributeValue.ListValue) state).elements().get(place))
+                .value());
     }
 }

@@ -8,7 +8,7 @@ import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /** MIN and MAX, by the order that ORDER BY has. */
-final class Extreme implements Accumulator {
+final class Extreme implements Accumulator.Mergeable {
     private final Comparator<AttributeValue> order;
     private final MemoryBound memory;
     private @Nullable AttributeValue extreme;
@@ -31,10 +31,14 @@ final class Extreme implements Accumulator {
     }
 
     @Override
-    public void merge(Accumulator other) {
-        AttributeValue that = ((Extreme) other).extreme;
-        if (that != null) {
-            add(that, Row.EMPTY);
+    public AttributeValue state() {
+        return result();
+    }
+
+    @Override
+    public void merge(AttributeValue state) {
+        if (state != NullValue.NULL) {
+            add(state, Row.EMPTY);
         }
     }
 

@@ -6,10 +6,11 @@ import io.partita.planner.execute.read.MemoryBound;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Row;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** ANY_VALUE, which takes the first, and SINGLE_VALUE, which allows no second. */
-final class FirstValue implements Accumulator {
+final class FirstValue implements Accumulator.Mergeable {
     private final boolean single;
     private final MemoryBound memory;
     private @Nullable AttributeValue first;
@@ -33,11 +34,13 @@ final class FirstValue implements Accumulator {
     }
 
     @Override
-    public void merge(Accumulator other) {
-        AttributeValue that = ((FirstValue) other).first;
-        if (that != null) {
-            add(that, Row.EMPTY);
-        }
+    public AttributeValue state() {
+        return AttributeValue.of(first == null ? List.of() : List.of(first));
+    }
+
+    @Override
+    public void merge(AttributeValue state) {
+        ((AttributeValue.ListValue) state).elements().forEach(value -> add(value, Row.EMPTY));
     }
 
     @Override

@@ -4,7 +4,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.model.expression.Row;
 
 /** The value of GROUPING, which is the same whatever rows there are. */
-record FixedValue(AttributeValue result) implements Accumulator {
+record FixedValue(AttributeValue result) implements Accumulator.Mergeable {
 
     @Override
     public void add(AttributeValue value, Row row) {
@@ -12,7 +12,12 @@ record FixedValue(AttributeValue result) implements Accumulator {
     }
 
     @Override
-    public void merge(Accumulator other) {
+    public AttributeValue state() {
+        return result;
+    }
+
+    @Override
+    public void merge(AttributeValue state) {
         // The same group has the same value.
     }
 }

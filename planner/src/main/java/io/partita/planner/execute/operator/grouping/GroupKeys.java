@@ -6,7 +6,6 @@ import io.partita.planner.execute.operator.tuples.TupleKey;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
-import io.partita.planner.model.plan.RowNode;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,21 +24,20 @@ final class GroupKeys {
         this.sets = sets;
     }
 
-    static GroupKeys of(RowNode.Aggregate node, Arguments arguments) {
-        if (node.sets().isEmpty()) {
-            return new GroupKeys(node.keys().size(), List.of(), List.of(new Columns(node.keys(), arguments)));
+    static GroupKeys of(List<Scalar> keys, List<List<Integer>> groupingSets, Arguments arguments) {
+        if (groupingSets.isEmpty()) {
+            return new GroupKeys(keys.size(), List.of(), List.of(new Columns(keys, arguments)));
         }
         List<Columns> sets = new ArrayList<>();
-        for (List<Integer> places : node.sets()) {
+        for (List<Integer> places : groupingSets) {
             List<Scalar> columns = new ArrayList<>();
             columns.add(new Scalar.Constant(AttributeValue.of(sets.size())));
-            for (int key = 0; key < node.keys().size(); key++) {
-                columns.add(
-                        places.contains(key) ? node.keys().get(key) : new Scalar.Constant(AttributeValue.nullValue()));
+            for (int key = 0; key < keys.size(); key++) {
+                columns.add(places.contains(key) ? keys.get(key) : new Scalar.Constant(AttributeValue.nullValue()));
             }
             sets.add(new Columns(columns, arguments));
         }
-        return new GroupKeys(node.keys().size(), node.sets(), sets);
+        return new GroupKeys(keys.size(), groupingSets, sets);
     }
 
     /** How many keys there are, which the tuple of a group begins with. */

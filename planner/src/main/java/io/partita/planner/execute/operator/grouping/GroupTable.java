@@ -10,12 +10,14 @@ import io.partita.planner.execute.spill.Overflow;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.session.Execution;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,15 +75,11 @@ final class GroupTable implements Cursor<Row> {
         return group;
     }
 
-    /** Takes a row unless the memory is full, so that nothing overflows and the table can be {@linkplain #absorb absorbed}. */
-    boolean offer(Row row) {
-        if (memory.isFull()) {
-            return false;
-        }
+    /** Takes a row, however full the memory is. */
+    void add(Row row) {
         for (int set = 0; set < keys.sets(); set++) {
             add(set, row);
         }
-        return true;
     }
 
     /** Takes all rows of a cursor. */
@@ -100,9 +98,7 @@ final class GroupTable implements Cursor<Row> {
                                 .intValueExact(),
                         Objects.requireNonNull(rows.next()));
             } else {
-                for (int set = 0; set < keys.sets(); set++) {
-                    add(set, row);
-                }
+                add(row);
             }
         }
     }
@@ -127,17 +123,12 @@ final class GroupTable implements Cursor<Row> {
         }
     }
 
-    /** Takes over what another table has seen of the same calls; that one is empty afterwards. */
-    void absorb(GroupTable other) {
-        // Each group leaves the other table as it enters this one, so it is held and counted once.
-        other.memory.release();
-        for (var each = other.groups.entrySet().iterator(); each.hasNext(); each.remove()) {
-            Map.Entry<TupleKey, OpenGroup> theirs = each.next();
-            OpenGroup ours = groups.containsKey(theirs.getKey()) ? groups.get(theirs.getKey()) : start(theirs.getKey());
-            for (int i = 0; i < aggregations.length; i++) {
-                ours.accumulators[i].merge(theirs.getValue().accumulators[i]);
-            }
-        }
+    /** For each group a tuple of its keys, and then the states of its accumulators. Nothing may have overflown. */
+    List<Tuple> states() {
+        List<Tuple> states = new ArrayList<>(groups.size());
+        groups.forEach((sought, group) ->
+                states.add(tuple(sought, group, accumulator -> ((Accumulator.Mergeable) accumulator).state())));
+        return states;
     }
 
     /** The tuple of the next group: keys, then results. */
@@ -172,13 +163,17 @@ final class GroupTable implements Cursor<Row> {
         if (late != null) {
             late.complete(group.number, group.accumulators, memory);
         }
+        return tuple(sought, group, Accumulator::result);
+    }
+
+    private Tuple tuple(TupleKey sought, OpenGroup group, Function<Accumulator, AttributeValue> outcome) {
         int width = keys.width();
         @Nullable AttributeValue[] values = new AttributeValue[width + aggregations.length];
         for (int i = 0; i < width; i++) {
             values[i] = keys.value(sought, i);
         }
         for (int i = 0; i < aggregations.length; i++) {
-            values[width + i] = group.accumulators[i].result();
+            values[width + i] = outcome.apply(group.accumulators[i]);
         }
         return new Tuple(values);
     }

@@ -1,76 +1,54 @@
 package io.partita.planner.execute.operator.grouping;
 
-import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
-import io.partita.planner.execute.operator.tuples.ListedTuples;
 import io.partita.planner.execute.read.Cursor;
-import io.partita.planner.execute.read.Demand;
 import io.partita.planner.execute.read.ReadContext;
-import io.partita.planner.execute.read.TableReader;
-import io.partita.planner.execute.spill.RowFile;
-import io.partita.planner.execute.spill.SpillFile;
-import io.partita.planner.model.expression.ItemRow;
 import io.partita.planner.model.expression.Row;
-import io.partita.planner.model.expression.Tuple;
+import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.RowNode;
-import io.partita.planner.model.plan.TableAccess;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.IntStream;
 
-/**
- * GROUP BY: reads everything when it is opened. A scan is grouped by the threads that read it, page by page, and what
- * they have is put together in the end.
- */
+/** GROUP BY: reads everything when it is opened. */
 public final class Grouping {
-    private final GroupKeys keys;
-    private final List<Aggregation> aggregations;
-    private final ReadContext context;
+    private Grouping() {}
 
-    private Grouping(RowNode.Aggregate node, ReadContext context) {
-        this.keys = GroupKeys.of(node, context.arguments());
-        this.aggregations = node.calls().stream()
-                .map(call -> new Aggregation(call, context.arguments()))
-                .toList();
-        this.context = context;
+    /**
+     * The groups of rows.
+     *
+     * @param input opens the rows
+     */
+    public static Cursor<Row> open(RowNode.Aggregate node, Supplier<Cursor<Row>> input, ReadContext context) {
+        return grouped(
+                GroupKeys.of(node.keys(), node.sets(), context.arguments()),
+                node.calls().stream()
+                        .map(call -> new Aggregation(call, context.arguments()))
+                        .toList(),
+                input,
+                context);
     }
 
     /**
-     * The groups.
+     * The same groups, of the tuples that {@link PartialGroups} has made of the rows.
      *
-     * @param input opens the rows
-     * @param demand for all rows
+     * @param keys stand for those of the node, over those tuples
+     * @param firstState the column of the state of the first call
      */
-    public static Cursor<Row> open(
-            RowNode.Aggregate node, Supplier<Cursor<Row>> input, ReadContext context, Demand demand) {
-        Grouping grouping = new Grouping(node, context);
-        if (node.input() instanceof RowNode.Access access) {
-            if (RowCount.isAll(node)) {
-                return grouping.counted(TableReader.count(access.access(), context, demand));
-            }
-            GroupTable table = grouping.byPages(access.access(), demand);
-            if (table != null) {
-                return table;
-            }
-        }
-        return grouping.byRows(input);
+    public static Cursor<Row> merge(
+            RowNode.Aggregate node,
+            List<Scalar> keys,
+            int firstState,
+            Supplier<Cursor<Row>> states,
+            ReadContext context) {
+        List<Aggregation> aggregations = IntStream.range(0, node.calls().size())
+                .mapToObj(i -> new Aggregation(node.calls().get(i), context.arguments(), firstState + i))
+                .toList();
+        return grouped(GroupKeys.of(keys, node.sets(), context.arguments()), aggregations, states, context);
     }
 
-    private Cursor<Row> counted(long rows) {
-        @Nullable AttributeValue[] counts = new AttributeValue[aggregations.size()];
-        Arrays.fill(counts, AttributeValue.of(rows));
-        return new ListedTuples(List.of(new Tuple(counts)));
-    }
-
-    private GroupTable table() {
-        return new GroupTable(keys, aggregations, context.execution(), 0);
-    }
-
-    private GroupTable byRows(Supplier<Cursor<Row>> input) {
-        GroupTable table = table();
+    private static Cursor<Row> grouped(
+            GroupKeys keys, List<Aggregation> aggregations, Supplier<Cursor<Row>> input, ReadContext context) {
+        GroupTable table = new GroupTable(keys, aggregations, context.execution(), 0);
         try (Cursor<Row> rows = input.get()) {
             table.addAll(rows);
             return table;
@@ -78,48 +56,5 @@ public final class Grouping {
             table.close();
             throw failure;
         }
-    }
-
-    /**
-     * Null if the access does not come as pages. There are never more tables than threads that read. The rows that a full
-     * table refuses wait in a file until all tables are one.
-     */
-    private @Nullable GroupTable byPages(TableAccess access, Demand demand) {
-        Queue<GroupTable> tables = new ConcurrentLinkedQueue<>();
-        try (RowFile refused = new RowFile(new SpillFile(context.execution()))) {
-            boolean read = TableReader.eachPage(access, context, demand, items -> {
-                GroupTable idle = tables.poll();
-                GroupTable table = idle == null ? table() : idle;
-                try {
-                    for (Item each : items) {
-                        Row item = new ItemRow(each);
-                        if (!table.offer(item)) {
-                            synchronized (refused) {
-                                refused.add(item);
-                            }
-                        }
-                    }
-                } finally {
-                    tables.add(table);
-                }
-            });
-            return read ? together(tables, refused) : null;
-        } catch (RuntimeException failure) {
-            tables.forEach(GroupTable::close);
-            throw failure;
-        }
-    }
-
-    private GroupTable together(Queue<GroupTable> tables, RowFile refused) {
-        GroupTable first = tables.peek();
-        GroupTable all = first == null ? table() : first;
-        for (GroupTable table : tables) {
-            context.execution().checkRunning();
-            if (table != all) {
-                all.absorb(table);
-            }
-        }
-        all.addAll(refused.drain());
-        return all;
     }
 }

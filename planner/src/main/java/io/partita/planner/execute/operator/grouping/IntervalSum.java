@@ -6,7 +6,7 @@ import io.partita.planner.model.interval.Interval;
 import java.math.BigDecimal;
 
 /** SUM and AVG of intervals. */
-final class IntervalSum implements Accumulator.Reversible {
+final class IntervalSum implements Accumulator.Reversible, Accumulator.Mergeable {
     private final boolean average;
     private Interval sum = Interval.ZERO;
     private long count;
@@ -28,10 +28,15 @@ final class IntervalSum implements Accumulator.Reversible {
     }
 
     @Override
-    public void merge(Accumulator other) {
-        IntervalSum that = (IntervalSum) other;
-        sum = sum.plus(that.sum);
-        count += that.count;
+    public AttributeValue state() {
+        return ExactNumbers.state(sum.months(), sum.days(), sum.seconds(), BigDecimal.valueOf(count));
+    }
+
+    @Override
+    public void merge(AttributeValue state) {
+        sum = sum.plus(new Interval(
+                ExactNumbers.ofState(state, 0), ExactNumbers.ofState(state, 1), ExactNumbers.ofState(state, 2)));
+        count += ExactNumbers.ofState(state, 3).longValue();
     }
 
     @Override

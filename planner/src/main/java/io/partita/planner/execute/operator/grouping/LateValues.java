@@ -25,13 +25,14 @@ final class LateValues implements AutoCloseable {
     }
 
     void add(int group, int call, Accumulator accumulator, Row row) {
-        AttributeValue value = aggregations[call].value(row);
-        if (value != null && !(accumulator instanceof DistinctValues distinct && distinct.has(value))) {
-            sorter.add(
-                    new AttributeValue[] {
-                        AttributeValue.of(group), AttributeValue.of(call), areSortedByValue(call) ? value : null
-                    },
-                    aggregations[call].isOrdered() ? row : areSortedByValue(call) ? new Tuple() : new Tuple(value));
+        for (AttributeValue value : aggregations[call].values(row)) {
+            if (!(accumulator instanceof DistinctValues distinct && distinct.has(value))) {
+                sorter.add(
+                        new AttributeValue[] {
+                            AttributeValue.of(group), AttributeValue.of(call), areSortedByValue(call) ? value : null
+                        },
+                        aggregations[call].isOrdered() ? row : areSortedByValue(call) ? new Tuple() : new Tuple(value));
+            }
         }
     }
 

@@ -8,7 +8,7 @@ import io.partita.planner.model.expression.Row;
 import java.math.BigDecimal;
 
 /** Variances and standard deviations of the numbers among the values, of their exact sums. */
-final class Variance implements Accumulator.Reversible {
+final class Variance implements Accumulator.Reversible, Accumulator.Mergeable {
 
     private final AggregateFunction function;
     private BigDecimal sum = BigDecimal.ZERO;
@@ -38,11 +38,15 @@ final class Variance implements Accumulator.Reversible {
     }
 
     @Override
-    public void merge(Accumulator other) {
-        Variance that = (Variance) other;
-        sum = sum.add(that.sum);
-        squares = squares.add(that.squares);
-        count += that.count;
+    public AttributeValue state() {
+        return ExactNumbers.state(sum, squares, BigDecimal.valueOf(count));
+    }
+
+    @Override
+    public void merge(AttributeValue state) {
+        sum = sum.add(ExactNumbers.ofState(state, 0));
+        squares = squares.add(ExactNumbers.ofState(state, 1));
+        count += ExactNumbers.ofState(state, 2).longValue();
     }
 
     /** (n Σx² - (Σx)²) / (n d), where d is n for a population and n - 1 for a sample. */

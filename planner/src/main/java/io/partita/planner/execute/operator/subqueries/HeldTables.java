@@ -82,7 +82,7 @@ public final class HeldTables implements AutoCloseable {
                 Row kept = memory.compact(item);
                 boolean isNewKey = !byKey.containsKey(key.fill(keys, item));
                 long bytes = HeapSize.of(kept) + (isNewKey ? key.heapBytesBeside(kept) + MemoryBound.OVERHEAD : 0);
-                if (execution.hold(0) + bytes > most) {
+                if (execution.held() + bytes > most) {
                     memory.remove(held - MemoryBound.OVERHEAD);
                     return null;
                 }

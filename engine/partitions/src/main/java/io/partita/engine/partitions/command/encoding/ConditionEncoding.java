@@ -2,6 +2,7 @@ package io.partita.engine.partitions.command.encoding;
 
 import io.partita.engine.api.encoding.ByteReader;
 import io.partita.engine.api.encoding.ByteWriter;
+import io.partita.engine.api.encoding.PathEncoding;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Condition.Comparator;
 import io.partita.engine.api.expression.Operand;

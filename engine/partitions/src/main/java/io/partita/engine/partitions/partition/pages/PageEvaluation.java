@@ -1,42 +1,106 @@
 package io.partita.engine.partitions.partition.pages;
 
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.reduction.Reducer;
 import io.partita.engine.partitions.keyspace.Keyspace;
+import io.partita.engine.storage.OrderedStore;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** A page as it fills, entry by entry. */
-final class PageEvaluation {
-    private final PageRequest.Bounds bounds;
-    private final PageRequest.Evaluation evaluation;
+/** The items of a page, as it fills entry by entry. */
+final class PageEvaluation implements Iterator<Item> {
+    private final PageRequest request;
+    private final OrderedStore.Entries entries;
     private final PartitionReader reader;
     private final UnaryOperator<Item> projection;
-    private final List<Item> items = new ArrayList<>();
     private final List<Integer> fetchedBytes = new ArrayList<>();
     private int count;
     private int scannedCount;
     private long bytes;
+    /** The entry that was evaluated last; null before the first, and after the range has ended. */
+    private @Nullable Item last;
+    /** An item that has passed the filter and was not taken yet. */
+    private @Nullable Item found;
 
-    PageEvaluation(PageRequest request, PartitionReader reader) {
-        this.bounds = request.bounds();
-        this.evaluation = request.evaluation();
+    private boolean hasEnded;
+
+    PageEvaluation(PageRequest request, OrderedStore.Entries entries, PartitionReader reader) {
+        this.request = request;
+        this.entries = entries;
         this.reader = reader;
-        this.projection = evaluation.projection().prepared();
+        this.projection = request.evaluation().projection().prepared();
     }
 
-    void add(Item entry) {
+    /** The page, or null if its reducer declines. */
+    @Nullable
+    PartialPage page() {
+        Reducer reducer = request.evaluation().reducer();
+        List<Item> items = reducer == null ? stored() : reducer.reduce(this);
+        return items == null
+                ? null
+                : new PartialPage(
+                        items,
+                        count,
+                        scannedCount,
+                        bytes,
+                        fetchedBytes,
+                        last == null ? null : request.keyspace().keyAttributes(last));
+    }
+
+    private List<Item> stored() {
+        List<Item> items = new ArrayList<>();
+        while (hasNext()) {
+            if (request.evaluation().countOnly()) {
+                found = null;
+            } else {
+                items.add(next());
+            }
+        }
+        return items;
+    }
+
+    @Override
+    public boolean hasNext() {
+        while (found == null && !hasEnded) {
+            if (entries.next()) {
+                last = ItemEncoding.decode(entries.value());
+                evaluate(last);
+            } else {
+                last = null;
+                hasEnded = true;
+            }
+        }
+        return found != null;
+    }
+
+    @Override
+    public Item next() {
+        if (!hasNext()) {
+            throw new NoSuchElementException();
+        }
+        Item item = projection.apply(Objects.requireNonNull(found));
+        found = null;
+        return item;
+    }
+
+    private void evaluate(Item entry) {
         scannedCount++;
         bytes += entry.sizeBytes();
-        Item item = evaluation.fetchFrom() == null ? entry : fetch(evaluation.fetchFrom(), entry);
-        Condition filter = evaluation.filter();
+        hasEnded = scannedCount >= request.bounds().entries()
+                || bytes >= request.bounds().bytes();
+        Keyspace table = request.evaluation().fetchFrom();
+        Item item = table == null ? entry : fetch(table, entry);
+        Condition filter = request.evaluation().filter();
         if (item != null && (filter == null || filter.test(item))) {
             count++;
-            if (!evaluation.countOnly()) {
-                items.add(projection.apply(item));
-            }
+            found = item;
         }
     }
 
@@ -48,13 +112,5 @@ final class PageEvaluation {
             fetchedBytes.add(item.sizeBytes());
         }
         return item;
-    }
-
-    boolean isFull() {
-        return scannedCount >= bounds.entries() || bytes >= bounds.bytes();
-    }
-
-    PartialPage page(@Nullable Item lastKey) {
-        return new PartialPage(items, count, scannedCount, bytes, fetchedBytes, lastKey);
     }
 }

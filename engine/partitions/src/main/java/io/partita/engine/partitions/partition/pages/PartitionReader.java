@@ -33,24 +33,18 @@ public final class PartitionReader {
     }
 
     /**
-     * Evaluates entries until the range ends or the page is full. As the service has it, a page that is full says
-     * where it ended even if nothing follows.
+     * Evaluates entries until the range ends or the page is full. As the service has it, a page that is full says where
+     * it ended even if nothing follows.
      */
     public PartialPage read(PageRequest request) {
-        PageEvaluation evaluation = new PageEvaluation(request, this);
         KeyRange range = request.range();
         if (range.isEmpty()) {
-            return evaluation.page(null);
+            return new PartialPage(List.of(), 0, 0, 0, List.of(), null);
         }
+        PartialPage page;
         try (OrderedStore.Entries entries = store.range(range.from(), range.to(), request.descending())) {
-            while (entries.next()) {
-                Item entry = ItemEncoding.decode(entries.value());
-                evaluation.add(entry);
-                if (evaluation.isFull()) {
-                    return evaluation.page(request.keyspace().keyAttributes(entry));
-                }
-            }
+            page = new PageEvaluation(request, entries, this).page();
         }
-        return evaluation.page(null);
+        return page == null ? read(request.unreduced()) : page;
     }
 }

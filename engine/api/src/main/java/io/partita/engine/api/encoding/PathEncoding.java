@@ -1,8 +1,5 @@
-package io.partita.engine.partitions.command.encoding;
+package io.partita.engine.api.encoding;
 
-import io.partita.engine.api.encoding.ByteReader;
-import io.partita.engine.api.encoding.ByteWriter;
-import io.partita.engine.api.encoding.ValueEncoding;
 import io.partita.engine.api.expression.Operand;
 import io.partita.engine.api.expression.Path;
 import java.util.ArrayList;

@@ -1,0 +1,47 @@
+package io.partita.engine.api.reduction;
+
+import io.partita.engine.api.error.StoreException;
+import java.util.Base64;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Asks a Query or Scan for the results of a reducer in place of its items. It is an offer: any store may answer with
+ * the stored items, for the whole page or for some partitions. Counts and consumed units are those of the stored items.
+ *
+ * @param megabytes of entries that the page may evaluate, from 1 to {@link #MAX_MEGABYTES}
+ */
+public record Reduction(Reducer reducer, int megabytes) {
+    public static final int MAX_MEGABYTES = 16;
+
+    /** The header of a request that carries the {@link #text}. */
+    public static final String HEADER = "X-Partita-Reduction";
+
+    private static final Pattern TEXT = Pattern.compile("([1-9][0-9]?) ([A-Za-z0-9+/=]+)");
+
+    public Reduction {
+        if (megabytes < 1 || megabytes > MAX_MEGABYTES) {
+            throw new IllegalArgumentException("a page has 1 to " + MAX_MEGABYTES + " megabytes, not " + megabytes);
+        }
+    }
+
+    /** The megabytes, a space, and the reducer in Base64. */
+    public String text() {
+        return megabytes + " " + Base64.getEncoder().encodeToString(reducer.encoded());
+    }
+
+    /** @throws StoreException VALIDATION if the text is no reduction */
+    public static Reduction parse(String text) {
+        Matcher parts = TEXT.matcher(text);
+        try {
+            if (parts.matches()) {
+                return new Reduction(
+                        Reducer.of(Base64.getDecoder().decode(parts.group(2))), Integer.parseInt(parts.group(1)));
+            }
+        } catch (IllegalArgumentException malformed) {
+            // Refused below.
+        }
+        throw StoreException.validation("The header " + HEADER + " is a number of megabytes from 1 to " + MAX_MEGABYTES
+                + ", a space, and Base64");
+    }
+}

@@ -1,0 +1,51 @@
+package io.partita.planner.execute.reduction;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.reduction.Reducer;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.session.SessionOptions.Dialect;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.Iterator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A {@link PagePlan} as the engine runs it. It declines whatever the statement would have to hear of: an error, a
+ * warning, or an expression that is long work. The driver then computes that page itself, and reports as usual.
+ *
+ * @param values of the argument slots
+ * @param dialect decides whether values of a wrong type cause warnings
+ */
+record PlanReducer(PagePlan plan, List<@Nullable AttributeValue> values, Instant now, ZoneId zone, Dialect dialect)
+        implements Reducer {
+    /** A page ends early after this time, so that costly expressions hold no thread of the engine for long. */
+    private static final long MOST_NANOS = 1_000_000_000;
+
+    @Override
+    public @Nullable List<Item> reduce(Iterator<Item> items) {
+        Execution watched =
+                new Execution(SessionOptions.DEFAULT.withDialect(dialect), 0, 0, Execution.Deadline.NEVER, zone);
+        long begin = System.nanoTime();
+        try {
+            PageResult result = new PageRun(plan, Arguments.ofShortWork(values, now, watched))
+                    .run(
+                            items,
+                            () -> System.nanoTime() - begin < MOST_NANOS
+                                    && watched.warnings().isEmpty());
+            return watched.warnings().isEmpty() ? result.items() : null;
+        } catch (RuntimeException failure) {
+            // Bytes from outside may call a function with any operands. A failure of the store happens again without
+            // this.
+            return null;
+        }
+    }
+
+    @Override
+    public byte[] encoded() {
+        return ReducerEncoding.encode(this);
+    }
+}
