@@ -12,6 +12,11 @@ public interface OrderedReads {
     /** The values of some keys, in their order, null where there is none. */
     List<byte @Nullable []> multiGet(List<byte[]> keys);
 
+    /** As an ascending {@link #range}, for a range that may be read again soon. A store may answer from memory. */
+    default OrderedStore.Entries cachedRange(byte[] from, byte[] to) {
+        return range(from, to, false);
+    }
+
     /**
      * The entries from one key (inclusive) to another (exclusive), as they were when this was called.
      * Must be closed.

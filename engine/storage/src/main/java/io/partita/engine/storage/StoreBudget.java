@@ -8,17 +8,27 @@ package io.partita.engine.storage;
  * @param writeBufferBytes outside of the heap, for writes that are in the log and not yet in sorted files; two
  *     such buffers at most
  * @param rowCacheBytes on the heap, for rows that are read often; 0 for none
+ * @param rangeCacheBytes on the heap, for long ranges that are read again; 0 for none
  */
-public record StoreBudget(long blockCacheBytes, long writeBufferBytes, long rowCacheBytes) {
+public record StoreBudget(long blockCacheBytes, long writeBufferBytes, long rowCacheBytes, long rangeCacheBytes) {
     private static final long MEGABYTE = 1 << 20;
 
-    /** 64 MB of blocks, two write buffers of 32 MB, 32 MB of rows. */
-    public static final StoreBudget DEFAULT = new StoreBudget(64 * MEGABYTE, 32 * MEGABYTE, 32 * MEGABYTE);
+    /** 64 MB of blocks, two write buffers of 32 MB, 32 MB of rows, and of ranges a sixteenth of the heap, up to 256 MB. */
+    public static final StoreBudget DEFAULT = new StoreBudget(
+            64 * MEGABYTE,
+            32 * MEGABYTE,
+            32 * MEGABYTE,
+            Math.min(256 * MEGABYTE, Runtime.getRuntime().maxMemory() / 16));
+
+    /** A budget with as much for ranges as for rows. */
+    public StoreBudget(long blockCacheBytes, long writeBufferBytes, long rowCacheBytes) {
+        this(blockCacheBytes, writeBufferBytes, rowCacheBytes, rowCacheBytes);
+    }
 
     public StoreBudget {
-        if (blockCacheBytes < 0 || writeBufferBytes < 64 << 10 || rowCacheBytes < 0) {
+        if (blockCacheBytes < 0 || writeBufferBytes < 64 << 10 || rowCacheBytes < 0 || rangeCacheBytes < 0) {
             throw new IllegalArgumentException("caches have 0 bytes or more and a write buffer has 64 KB or more, not "
-                    + blockCacheBytes + ", " + rowCacheBytes + " and " + writeBufferBytes);
+                    + blockCacheBytes + ", " + rowCacheBytes + ", " + rangeCacheBytes + " and " + writeBufferBytes);
         }
     }
 }

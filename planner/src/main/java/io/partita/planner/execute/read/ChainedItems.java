@@ -14,6 +14,7 @@ final class ChainedItems implements Cursor<Item> {
     private final Deque<AheadPages> started = new ArrayDeque<>();
     private @Nullable PagedItems current;
 
+    /** @param ahead 0 if the thread of the statement reads each first page when it needs it */
     ChainedItems(List<AheadPages> branches, int ahead) {
         this.waiting = branches.iterator();
         this.ahead = ahead;
@@ -47,7 +48,10 @@ final class ChainedItems implements Cursor<Item> {
             branch.start();
             started.add(branch);
         }
-        return started.isEmpty() ? null : new PagedItems(started.pop());
+        if (started.isEmpty()) {
+            return waiting.hasNext() ? new PagedItems(waiting.next()) : null;
+        }
+        return new PagedItems(started.pop());
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.reduction.Reduction;
+import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.ReadOptions;
@@ -34,8 +35,8 @@ final class QueryReader {
     /** How many items a merge of many branches holds at most, all pages together. */
     private static final int MAX_MERGED_ITEMS = 10_000;
 
-    /** Branches that are read one after the other where the store is in this process: less than handing them over costs. */
-    private static final int FEW_BRANCHES = 3;
+    /** An embedded engine reads so many branches, a batch of a join, in less time than it takes to hand them over. */
+    private static final int FEW_BRANCHES = BatchGetRequest.MAX_KEYS;
 
     private final AccessRead read;
     private final List<Branch> branches;
@@ -111,8 +112,9 @@ final class QueryReader {
     private Cursor<Item> manyBranches(ReadOptions options, PageSize size) {
         List<AheadPages> pages = new ArrayList<>(branches.size());
         branches.forEach(branch -> pages.add(pages(branch, options, size)));
-        boolean isQuick = branches.size() <= FEW_BRANCHES && read.store().isInThisProcess();
-        int parallelism = isQuick ? 1 : read.workers().parallelism();
+        boolean isQuick = branches.size() <= FEW_BRANCHES
+                && read.context().store().capabilities().isEmbedded();
+        int parallelism = isQuick ? 0 : read.workers().parallelism();
         Branch first = branches.get(0);
         boolean samePrefix =
                 branches.stream().allMatch(branch -> branch.sortPrefix().equals(first.sortPrefix()));

@@ -4,9 +4,12 @@ import io.partita.planner.execute.operator.tuples.ChainedTuples;
 import io.partita.planner.execute.read.Cursor;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.session.Execution;
+import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +64,13 @@ public final class Overflow implements AutoCloseable {
 
     /** Ends the adding, and frees its buffers. */
     public void flush() {
-        IntStream.range(0, PARTS).filter(this::has).forEach(part -> parts[part].flush());
+        forEachFile(RowFile::flush);
+    }
+
+    private void forEachFile(Consumer<RowFile> action) {
+        if (parts != null) {
+            Stream.of(parts).filter(Objects::nonNull).forEach(action);
+        }
     }
 
     /** The rows of a part in the order in which they came. Only once. */
@@ -80,6 +89,6 @@ public final class Overflow implements AutoCloseable {
 
     @Override
     public void close() {
-        IntStream.range(0, PARTS).filter(this::has).forEach(part -> parts[part].close());
+        forEachFile(RowFile::close);
     }
 }

@@ -20,7 +20,9 @@ public final class ValueOrder implements Comparator<AttributeValue> {
 
     @Override
     public int compare(AttributeValue left, AttributeValue right) {
-        if (left.type() != right.type()) {
+        if (left instanceof AttributeValue.NumberValue one && right instanceof AttributeValue.NumberValue other) {
+            return one.compareTo(other);
+        } else if (left.type() != right.type()) {
             return left.type().compareTo(right.type());
         }
         return switch (left.type()) {

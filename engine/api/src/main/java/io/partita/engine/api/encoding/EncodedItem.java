@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * compares names without making strings of them, and decodes that one value.
  */
 final class EncodedItem implements Item {
+    private static final int USUAL_HEADER = 5;
+
     private final byte[] bytes;
     private final int sizeBytes;
     private final int count;
@@ -23,6 +25,20 @@ final class EncodedItem implements Item {
 
     EncodedItem(byte[] bytes) {
         this.bytes = bytes;
+        int at = bytes.length > 0 && bytes[0] == ItemEncoding.STAMPED ? 1 + Long.BYTES : 1;
+        if (bytes.length > at + USUAL_HEADER && (at > 1 || bytes[0] == ItemEncoding.VERSION)) {
+            // Most items have less than 16 KB and a short directory, and a scan makes one of these for each.
+            int size = bytes[at] >= 0 ? bytes[at++] : (bytes[at++] & 0x7f) | bytes[at++] << 7;
+            int length = bytes[at + 1] >= 0 ? bytes[at + 1] : (bytes[at + 1] & 0x7f) | bytes[at + 2] << 7;
+            int first = at + (bytes[at + 1] >= 0 ? 2 : 3);
+            if ((size | bytes[at] | length) >= 0 && length <= bytes.length - first) {
+                sizeBytes = size;
+                count = bytes[at];
+                directory = first;
+                values = first + length;
+                return;
+            }
+        }
         ByteReader reader = new ByteReader(bytes, 0, bytes.length);
         byte version = reader.readByte();
         if (version == ItemEncoding.STAMPED) {
@@ -49,8 +65,8 @@ final class EncodedItem implements Item {
             return all.get(name);
         }
         ItemDirectory entries = entries();
-        for (int i = 0; i < count; i++) {
-            entries.next();
+        long lengths = ItemDirectory.lengthsOf(name);
+        while (entries.nextOfLength(lengths)) {
             if (entries.hasName(name)) {
                 return entries.value();
             }
@@ -66,8 +82,7 @@ final class EncodedItem implements Item {
     public ShapedItem select(ItemShape wanted) {
         @Nullable AttributeValue[] found = new AttributeValue[wanted.size()];
         ItemDirectory entries = entries();
-        for (int i = 0, missing = found.length; i < count && missing > 0; i++) {
-            entries.next();
+        for (int missing = found.length; missing > 0 && entries.nextOfLength(wanted.lengths()); ) {
             int place = entries.placeIn(wanted);
             if (place >= 0) {
                 found[place] = entries.value();

@@ -37,6 +37,38 @@ final class ItemDirectory {
         }
     }
 
+    /**
+     * Steps to the next attribute whose name has one of some lengths; false if there is none.
+     *
+     * @param lengths as {@link ItemShape#lengths}
+     */
+    boolean nextOfLength(long lengths) {
+        while (position < end) {
+            // Passes over short names of short values without a call.
+            byte[] item = bytes;
+            int at = position;
+            int skipped = 0;
+            for (int length = item[at];
+                    length >= 0 && (lengths >>> length & 1) == 0 && at + length + 2 < end && item[at + length + 1] >= 0;
+                    length = item[at]) {
+                skipped += item[at + length + 1];
+                at += length + 2;
+            }
+            position = at;
+            valueLength += skipped;
+            next();
+            if ((lengths >>> nameLength & 1) != 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The lengths that a name may have in UTF-8: at least that of its text. */
+    static long lengthsOf(String name) {
+        return name.length() < Long.SIZE / 3 ? -1L << name.length() : -1L;
+    }
+
     private int length() {
         if (position < end && bytes[position] >= 0) {
             return bytes[position++];

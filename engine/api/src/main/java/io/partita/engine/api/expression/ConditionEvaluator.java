@@ -10,7 +10,12 @@ final class ConditionEvaluator {
     private ConditionEvaluator() {}
 
     static boolean test(Condition condition, Item item) {
-        if (condition instanceof Condition.And and) {
+        if (condition instanceof Condition.Comparison comparison) {
+            return compare(
+                    comparison.comparator(),
+                    comparison.left().in(item),
+                    comparison.right().in(item));
+        } else if (condition instanceof Condition.And and) {
             List<Condition> all = and.conditions();
             for (int i = 0; i < all.size(); i++) {
                 if (!test(all.get(i), item)) {
@@ -27,11 +32,6 @@ final class ConditionEvaluator {
             return false;
         } else if (condition instanceof Condition.Not not) {
             return !test(not.condition(), item);
-        } else if (condition instanceof Condition.Comparison comparison) {
-            return compare(
-                    comparison.comparator(),
-                    comparison.left().in(item),
-                    comparison.right().in(item));
         } else if (condition instanceof Condition.Between between) {
             AttributeValue value = between.operand().in(item);
             return compare(

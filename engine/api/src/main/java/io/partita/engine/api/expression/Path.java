@@ -33,7 +33,7 @@ public record Path(String attribute, List<Step> steps) implements Operand {
     @Override
     public @Nullable AttributeValue in(Item item) {
         AttributeValue value = item.get(attribute);
-        for (int i = 0; i < steps.size() && value != null; i++) {
+        for (int i = 0; value != null && i < steps.size(); i++) {
             value = steps.get(i).in(value);
         }
         return value;

@@ -2,9 +2,7 @@ package io.partita.engine.api.expression;
 
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.ItemShape;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
@@ -53,9 +51,7 @@ public record Projection(List<Path> paths, boolean whole) {
         if (isAll() || paths.size() > ItemShape.MAX_NAMES || !ProjectionApplication.areTopLevel(paths)) {
             return this::apply;
         }
-        Set<String> names = new LinkedHashSet<>();
-        paths.forEach(path -> names.add(path.attribute()));
-        ItemShape shape = new ItemShape(List.copyOf(names));
+        ItemShape shape = ProjectionApplication.shape(paths);
         return item -> item.select(shape);
     }
 

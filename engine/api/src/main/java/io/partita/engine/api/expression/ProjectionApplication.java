@@ -4,6 +4,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.ListValue;
 import io.partita.engine.api.item.AttributeValue.MapValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.ItemShape;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Takes the parts of items that paths lead to. */
 final class ProjectionApplication {
+    private static final @Nullable KnownShape[] SHAPES = new KnownShape[256];
+
+    private record KnownShape(List<Path> paths, ItemShape shape) {}
+
     private ProjectionApplication() {}
 
     static Item apply(List<Path> paths, Item item) {
@@ -72,5 +77,18 @@ final class ProjectionApplication {
             }
         });
         return parts.isEmpty() ? null : AttributeValue.of(parts);
+    }
+
+    /** The shape of top-level paths. Most requests repeat a projection, so its shape is kept until another takes the slot. */
+    static ItemShape shape(List<Path> paths) {
+        int slot = paths.hashCode() & (SHAPES.length - 1);
+        KnownShape known = SHAPES[slot];
+        if (known == null || !known.paths.equals(paths)) {
+            known = new KnownShape(
+                    paths,
+                    new ItemShape(paths.stream().map(Path::attribute).distinct().toList()));
+            SHAPES[slot] = known;
+        }
+        return known.shape;
     }
 }

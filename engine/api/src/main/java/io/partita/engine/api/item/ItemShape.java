@@ -26,7 +26,6 @@ public final class ItemShape {
     /** For each place the {@link #beginning} of its name. */
     private final long[] beginnings;
 
-    /** A bit for each length of a name, modulo 64. */
     private final long lengths;
 
     private final Set<String> asSet = new AbstractSet<>() {
@@ -125,6 +124,11 @@ public final class ItemShape {
         return encoded[place].length;
     }
 
+    /** A bit for the length in UTF-8 of each name, modulo 64. */
+    public long lengths() {
+        return lengths;
+    }
+
     /** The same set for every call. */
     public Set<String> names() {
         return asSet;
@@ -142,9 +146,7 @@ public final class ItemShape {
 
     /** The place of a name in UTF-8, or -1. */
     public int placeOf(byte[] bytes, int from, int length) {
-        if ((lengths >>> length & 1) == 0) {
-            return -1;
-        }
+
         for (int slot = slot(byBytes, hash(bytes, from, length));
                 byBytes[slot] != 0;
                 slot = (slot + 1) & (byBytes.length - 1)) {

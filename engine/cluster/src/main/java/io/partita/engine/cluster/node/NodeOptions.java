@@ -123,7 +123,8 @@ public record NodeOptions(
         return new StoreBudget(
                 budget.blockCacheBytes() / USUAL_REPLICAS,
                 Math.max(LEAST_BUFFER, budget.writeBufferBytes() / USUAL_REPLICAS),
-                budget.rowCacheBytes() / USUAL_REPLICAS);
+                budget.rowCacheBytes() / USUAL_REPLICAS,
+                budget.rangeCacheBytes() / USUAL_REPLICAS);
     }
 
     public MessagingOptions messaging() {

@@ -20,7 +20,10 @@ final class PageAssembly {
     private int entriesLeft;
     private final long mostBytes;
     private long bytes;
+    /** Of the first results of a reducer; they are measured only if another partition follows. */
     private long resultBytes;
+
+    private int measured;
     private int count;
     private int scannedCount;
     private double fetchUnits;
@@ -42,6 +45,9 @@ final class PageAssembly {
 
     /** What to ask the next partition for. */
     PageRequest next(KeyRange range, boolean descending) {
+        for (; evaluation.reducer() != null && measured < items.size(); measured++) {
+            resultBytes += items.get(measured).sizeBytes();
+        }
         // One more entry gives a page with large results the key at which it ends.
         int entries = resultBytes < PageRequest.Bounds.PAGE_BYTES ? entriesLeft : 1;
         return new PageRequest(
@@ -54,9 +60,7 @@ final class PageAssembly {
         scannedCount += part.scannedCount();
         entriesLeft -= part.scannedCount();
         bytes += part.bytes();
-        if (evaluation.reducer() != null && part.lastKey() == null) {
-            resultBytes += part.items().stream().mapToLong(Item::sizeBytes).sum();
-        }
+
         for (int fetched : part.fetchedBytes()) {
             fetchUnits += CapacityUnits.read(fetched, consistent);
         }

@@ -22,7 +22,7 @@ import org.rocksdb.Snapshot;
  */
 final class RocksEntries implements OrderedStore.Entries {
     private final OpenWalks walks;
-    private final byte[] from;
+    private byte[] from;
     private final boolean descending;
     private final RocksIterator iterator;
     /** What the iterator points to, so that it is closed after it. */
@@ -82,6 +82,13 @@ final class RocksEntries implements OrderedStore.Entries {
             checkStatus();
         }
         return onEntry;
+    }
+
+    /** Lets an ascending walk go on before another key of its range, in the same state. */
+    synchronized void restartAt(byte[] key) {
+        from = key;
+        started = false;
+        onEntry = false;
     }
 
     /** What is not valid can be the end, or damage. */
@@ -144,7 +151,7 @@ final class RocksEntries implements OrderedStore.Entries {
         }
     }
 
-    private void checkOpen() {
+    synchronized void checkOpen() {
         if (closed) {
             throw new StoreException(
                     ErrorCode.UNAVAILABLE,

@@ -25,13 +25,17 @@ final class RocksState implements OrderedStore.State {
     /** The count of commits around the snapshot. While it stays, the row cache shows the same state. Odd if that is unknown. */
     private final long commits;
 
+    /** {@link RangeCache#written} before the snapshot. */
+    private final long written;
+
     /** Held shared during a read, because a read of a released snapshot would end the process. */
     private final StampedLock use = new StampedLock();
 
     private boolean isClosed;
 
     /** The caller keeps the database open during this call. */
-    RocksState(RocksStore store, RocksDB database, RowCache rows, OpenWalks walks) {
+    RocksState(RocksStore store, RocksDB database, RowCache rows, long written, OpenWalks walks) {
+        this.written = written;
         long before = rows.commits();
         this.store = store;
         this.database = database;
@@ -71,6 +75,11 @@ final class RocksState implements OrderedStore.State {
     @Override
     public OrderedStore.Entries range(byte[] from, byte[] to, boolean descending) {
         return read(open -> walks.begin(open, snapshot, from, to, descending));
+    }
+
+    @Override
+    public OrderedStore.Entries cachedRange(byte[] from, byte[] to) {
+        return store.cached(range(from, to, false), from, to, written);
     }
 
     private <T extends @Nullable Object> T read(RocksStore.Read<T> read) {

@@ -19,7 +19,7 @@ import org.rocksdb.SizeApproximationFlag;
 import org.rocksdb.Slice;
 
 /**
- * A store in a directory, over RocksDB, with a cache of rows on the heap in front of {@link #get}. A commit is one
+ * A store in a directory, over RocksDB, with caches on the heap in front of {@link #get} and {@link #cachedRange}. A commit is one
  * batch in RocksDB's log, synced before it returns unless it is a lazy one. Blocks are checked by checksum whenever they are read.
  *
  * <p>After a commit has failed, none is accepted until the store is known to be good again: the next commit first
@@ -43,6 +43,7 @@ public final class RocksStore implements UnloggedStore {
     private final boolean logged;
     private final StoreBudget budget;
     private final RowCache rows;
+    private final RangeCache ranges;
     private final OpenWalks walks;
 
     /** Held shared by whoever uses the database, alone by whoever opens or closes it. */
@@ -61,6 +62,7 @@ public final class RocksStore implements UnloggedStore {
         this.logged = directory.kind() == StoreKind.LOGGED;
         this.budget = budget;
         this.rows = new RowCache(budget.rowCacheBytes());
+        this.ranges = new RangeCache(budget.rangeCacheBytes());
         this.walks = new OpenWalks(directory.path());
     }
 
@@ -157,8 +159,19 @@ public final class RocksStore implements UnloggedStore {
     }
 
     @Override
+    public Entries cachedRange(byte[] from, byte[] to) {
+        long written = ranges.written();
+        return cached(range(from, to, false), from, to, written);
+    }
+
+    /** @param written by the range cache, before the state of the entries was fixed */
+    Entries cached(Entries entries, byte[] from, byte[] to, long written) {
+        return entries instanceof RocksEntries stored ? new CachedEntries(ranges, stored, from, to, written) : entries;
+    }
+
+    @Override
     public State freeze() {
-        return read(database -> walks.frozen(new RocksState(this, database, rows, walks)));
+        return read(database -> walks.frozen(new RocksState(this, database, rows, ranges.written(), walks)));
     }
 
     /** By the sizes of files, in which data is compressed, and of the write buffers. */
@@ -204,11 +217,13 @@ public final class RocksStore implements UnloggedStore {
             recover(cause);
         }
         Set<RowKey> cached = rows.begin(batch);
+        ranges.begin(batch);
         boolean written = false;
         try {
             write(batch, sync);
             written = true;
         } finally {
+            ranges.end();
             rows.end(batch, written ? cached : Set.of());
         }
     }
@@ -265,6 +280,7 @@ public final class RocksStore implements UnloggedStore {
     /** Ends all that use the database, and the database; forgets what was cached. */
     private void closeDatabase() {
         rows.suspend();
+        ranges.clear();
         walks.endAll();
         RocksDatabase open = database;
         database = null;

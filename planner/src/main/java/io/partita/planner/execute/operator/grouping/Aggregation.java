@@ -35,6 +35,8 @@ public final class Aggregation {
     private final Arguments arguments;
     private final boolean countsNulls;
     private final List<AttributeType> types;
+    private final @Nullable AttributeType usualType;
+    private final boolean takesSeveral;
     /** The column that holds states to merge, or -1 if the rows hold values. */
     private final int stateColumn;
 
@@ -63,6 +65,10 @@ public final class Aggregation {
         this.operand = call.operands().isEmpty() ? null : call.operands().get(0);
         this.order = call.order().isEmpty() ? null : new RowOrder(call.order());
         this.types = call.function().operandTypes();
+        this.usualType = types.isEmpty() ? null : types.get(0);
+        this.takesSeveral = call.function().takesPairs()
+                || (call.function() == AggregateFunction.COUNT
+                        && call.operands().size() > 1);
         Comparator<AttributeValue> plain = call.function().extremeOrder();
         this.extremeOrder = plain == null ? null : warning(plain);
         requireType();
@@ -170,7 +176,7 @@ public final class Aggregation {
 
     private Comparator<AttributeValue> warning(Comparator<AttributeValue> plain) {
         return (left, right) -> {
-            if (left.type() != right.type()) {
+            if (left.getClass() != right.getClass()) {
                 arguments.reportMixedTypes(call.operands().get(0));
             }
             return plain.compare(left, right);
@@ -233,9 +239,7 @@ public final class Aggregation {
         if (operand == null) {
             return ROW;
         }
-        if (call.function().takesPairs()
-                || (call.function() == AggregateFunction.COUNT
-                        && call.operands().size() > 1)) {
+        if (takesSeveral) {
             return together(row);
         }
         AttributeValue value = operand.evaluate(row, arguments);
@@ -246,7 +250,9 @@ public final class Aggregation {
     }
 
     private boolean isTaken(Row row, Scalar of, AttributeValue value) {
-        if (types.isEmpty() || types.contains(value.type())) {
+        if (usualType == null
+                || (usualType == AttributeType.N && value instanceof NumberValue)
+                || types.contains(value.type())) {
             return true;
         }
         arguments.reportType(row, call, of, value, SqlType.of(types.get(0)).sqlName());

@@ -16,12 +16,12 @@ import java.util.List;
 final class GroupKeys {
     private final int width;
     private final List<List<Integer>> places;
-    private final List<Columns> sets;
+    private final Columns[] sets;
 
     private GroupKeys(int width, List<List<Integer>> places, List<Columns> sets) {
         this.width = width;
         this.places = places;
-        this.sets = sets;
+        this.sets = sets.toArray(Columns[]::new);
     }
 
     static GroupKeys of(List<Scalar> keys, List<List<Integer>> groupingSets, Arguments arguments) {
@@ -47,11 +47,11 @@ final class GroupKeys {
 
     /** How many values the key of a group has. */
     int columns() {
-        return sets.get(0).width();
+        return sets[0].width();
     }
 
     int sets() {
-        return sets.size();
+        return sets.length;
     }
 
     /** Whether a set has no keys, so that there is a group of it even of no rows. */
@@ -60,7 +60,7 @@ final class GroupKeys {
     }
 
     TupleKey fill(TupleKey key, int set, Row row) {
-        return key.fill(sets.get(set), row);
+        return key.fill(sets[set], row);
     }
 
     AttributeValue value(TupleKey group, int key) {

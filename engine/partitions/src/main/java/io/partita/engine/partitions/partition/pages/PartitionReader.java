@@ -42,7 +42,9 @@ public final class PartitionReader {
             return new PartialPage(List.of(), 0, 0, 0, List.of(), null);
         }
         PartialPage page;
-        try (OrderedStore.Entries entries = store.range(range.from(), range.to(), request.descending())) {
+        try (OrderedStore.Entries entries = request.descending()
+                ? store.range(range.from(), range.to(), true)
+                : store.cachedRange(range.from(), range.to())) {
             page = new PageEvaluation(request, entries, this).page();
         }
         return page == null ? read(request.unreduced()) : page;

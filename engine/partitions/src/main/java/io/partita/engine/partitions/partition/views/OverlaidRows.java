@@ -46,6 +46,12 @@ final class OverlaidRows implements OrderedReads {
                 descending ? -1 : 1);
     }
 
+    @Override
+    public OrderedStore.Entries cachedRange(byte[] from, byte[] to) {
+        return new Merge(
+                below.cachedRange(from, to), changes.subMap(from, to).values().iterator(), 1);
+    }
+
     /** How many more rows a range has than in the state below. */
     long growth(KeyRange range) {
         return changes.subMap(range.from(), range.to()).values().stream()

@@ -1,0 +1,82 @@
+package io.partita.engine.storage.rocks;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+
+/** All entries of a range of keys, as they have been since some change. Only {@link #usedAt} ever changes. */
+final class CachedRun {
+    /** What the arrays and the cache take for an entry and for a run, besides keys and values. */
+    static final int ENTRY_OVERHEAD_BYTES = 28;
+
+    private static final int OVERHEAD_BYTES = 200;
+
+    /** Inclusive. */
+    final byte[] from;
+
+    /** Exclusive, and never empty. */
+    final byte[] to;
+
+    /** No change with a higher number has touched the range. */
+    final long since;
+
+    final byte[][] values;
+
+    /** Scans seldom ask for keys, so these lie in one array. */
+    private final byte[] keys;
+
+    private final int[] keyStarts;
+    private final long bytes;
+
+    /** By the clock of the cache. */
+    volatile long usedAt;
+
+    CachedRun(byte[] from, byte[] to, long since, List<byte[]> keys, List<byte[]> values) {
+        this.from = from;
+        this.to = to;
+        this.since = since;
+        this.values = values.toArray(byte[][]::new);
+        this.keyStarts = new int[keys.size() + 1];
+        ByteBuffer all =
+                ByteBuffer.allocate(keys.stream().mapToInt(key -> key.length).sum());
+        for (int i = 0; i < keys.size(); i++) {
+            keyStarts[i + 1] = all.put(keys.get(i)).position();
+        }
+        this.keys = all.array();
+        this.bytes = OVERHEAD_BYTES
+                + from.length
+                + to.length
+                + all.capacity()
+                + values.stream()
+                        .mapToLong(value -> value.length + ENTRY_OVERHEAD_BYTES)
+                        .sum();
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    byte[] key(int index) {
+        return Arrays.copyOfRange(keys, keyStarts[index], keyStarts[index + 1]);
+    }
+
+    /** How many of its keys are less than a key. */
+    int lowerBound(byte[] key) {
+        int low = 0;
+        int high = values.length;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (Arrays.compareUnsigned(keys, keyStarts[middle], keyStarts[middle + 1], key, 0, key.length) < 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
+    /** Whether it ends after a key. */
+    boolean reaches(byte[] key) {
+        return Arrays.compareUnsigned(key, to) < 0;
+    }
+}

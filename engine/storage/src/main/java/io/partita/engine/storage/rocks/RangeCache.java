@@ -1,0 +1,166 @@
+package io.partita.engine.storage.rocks;
+
+import io.partita.engine.storage.WriteBatch;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.ConcurrentNavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs of entries that scans have read, on the heap. A step of RocksDB's iterator costs several times as much as all
+ * that a report does with the entry.
+ *
+ * <p>The protocol: the changes of commits are numbered.
+ *
+ * <ol>
+ *   <li>A commit removes the runs that its changes touch, and logs the changes, before it writes to the database.
+ *   <li>A reader notes the number of the last change that was completely written, and then fixes its state.
+ *   <li>It may leave a run if no later change in the log touches the run. The run then has that number.
+ *   <li>It may use a run whose number is not above its own: the run has been the same from before its state until now.
+ * </ol>
+ *
+ * <p>A full cache takes a run only in the place of runs that were not used for long. So a scan of more than it can
+ * hold keeps its first part cached, and makes little garbage. Safe for any number of readers and one committer.
+ */
+final class RangeCache {
+    private static final int LOGGED_CHANGES = 1_024;
+
+    /** A run is old when this many times the size of the cache were read since its last use. */
+    private static final int OLD_AFTER_SIZES = 8;
+
+    private final long maxBytes;
+    /** By their first keys. They do not overlap. */
+    private final ConcurrentNavigableMap<byte[], CachedRun> runs = new ConcurrentSkipListMap<>(Arrays::compareUnsigned);
+
+    /** The first keys of the latest changes, and their ends if they remove ranges; change n is at n modulo the length. */
+    private final byte[][] changedFrom = new byte[LOGGED_CHANGES][];
+
+    private final byte[] @Nullable [] changedTo = new byte[LOGGED_CHANGES][];
+    /** The bytes that long walks have read. */
+    private final AtomicLong clock = new AtomicLong();
+
+    private long logged;
+    private volatile long written;
+    private volatile long bytes;
+    /** Before this time of the clock, no run can be old. */
+    private volatile long nextSweep;
+
+    RangeCache(long maxBytes) {
+        this.maxBytes = maxBytes;
+    }
+
+    /** To be noted before the state of a walk is fixed. */
+    long written() {
+        return written;
+    }
+
+    /** The run that holds a key and shows the state of a reader, or null. */
+    @Nullable
+    CachedRun find(byte[] key, long state) {
+        Map.Entry<byte[], CachedRun> before = runs.floorEntry(key);
+        CachedRun run = before == null ? null : before.getValue();
+        if (run == null || !run.reaches(key) || run.since > state) {
+            return null;
+        }
+        run.usedAt = clock.get();
+        return run;
+    }
+
+    /** Where the next run after a key begins, or null. */
+    byte @Nullable [] nextRun(byte[] key) {
+        return runs.higherKey(key);
+    }
+
+    /** Takes note of bytes that a long walk has read, from here or from the database. */
+    void advance(long read) {
+        clock.addAndGet(read);
+    }
+
+    /** Whether a run of this size is worth making. */
+    boolean hasRoom(long more) {
+        if (bytes + more > maxBytes && more <= maxBytes && clock.get() >= nextSweep) {
+            sweep();
+        }
+        return bytes + more <= maxBytes;
+    }
+
+    private synchronized void sweep() {
+        long now = clock.get();
+        runs.values().stream()
+                .filter(run -> now - run.usedAt > OLD_AFTER_SIZES * maxBytes)
+                .forEach(this::remove);
+        nextSweep = now + maxBytes;
+    }
+
+    synchronized void offer(CachedRun run) {
+        Map.Entry<byte[], CachedRun> last = runs.lowerEntry(run.to);
+        if (bytes + run.bytes() <= maxBytes
+                && (last == null || !last.getValue().reaches(run.from))
+                && isUnchanged(run)) {
+            run.usedAt = clock.get();
+            runs.put(run.from, run);
+            bytes += run.bytes();
+        }
+    }
+
+    private boolean isUnchanged(CachedRun run) {
+        if (logged - run.since > LOGGED_CHANGES) {
+            return false;
+        }
+        for (long change = run.since; change < logged; change++) {
+            int at = (int) (change % LOGGED_CHANGES);
+            if (touches(changedFrom[at], changedTo[at], run)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** @param to exclusive, empty for no end; null if only the first key changes */
+    private static boolean touches(byte[] from, byte @Nullable [] to, CachedRun run) {
+        return run.reaches(from)
+                && (to == null
+                        ? Arrays.compareUnsigned(from, run.from) >= 0
+                        : to.length == 0 || Arrays.compareUnsigned(to, run.from) > 0);
+    }
+
+    /** Removes what a batch is about to change. */
+    synchronized void begin(WriteBatch batch) {
+        for (WriteBatch.Change change : batch.changes()) {
+            change(change.key(), change.kind() == WriteBatch.Kind.DELETE_RANGE ? change.operand() : null);
+        }
+    }
+
+    private void change(byte[] from, byte @Nullable [] to) {
+        int at = (int) (logged++ % LOGGED_CHANGES);
+        changedFrom[at] = from;
+        changedTo[at] = to;
+        Map.Entry<byte[], CachedRun> before = runs.floorEntry(from);
+        if (before != null && touches(from, to, before.getValue())) {
+            remove(before.getValue());
+        }
+        if (to != null) {
+            runs.tailMap(from).values().stream()
+                    .takeWhile(run -> touches(from, to, run))
+                    .forEach(this::remove);
+        }
+    }
+
+    private void remove(CachedRun run) {
+        runs.remove(run.from);
+        bytes -= run.bytes();
+    }
+
+    /** The database has the batch, or will never get it. */
+    synchronized void end() {
+        written = logged;
+    }
+
+    /** Forgets everything, and refuses the runs of all walks that have begun. */
+    synchronized void clear() {
+        change(new byte[0], new byte[0]);
+        end();
+    }
+}
