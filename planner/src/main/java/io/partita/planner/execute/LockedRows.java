@@ -63,7 +63,7 @@ final class LockedRows {
     private List<ColumnDescription> columns = List.of();
     private boolean isDenied;
 
-    private record Row(List<@Nullable AttributeValue> values, List<ItemId> items) {}
+    private record LockedRow(List<@Nullable AttributeValue> values, List<ItemId> items) {}
 
     /**
      * @param query opens the rows of the plan's query
@@ -94,8 +94,8 @@ final class LockedRows {
         long maxRows = context.execution().maxRows();
         try {
             transaction.requireRoomForLocks(0);
-            List<Row> rows = lock(bounds.below(maxRows > 0 ? Demand.ALL.atMost(maxRows) : Demand.ALL));
-            for (Row row : rows) {
+            List<LockedRow> rows = lock(bounds.below(maxRows > 0 ? Demand.ALL.atMost(maxRows) : Demand.ALL));
+            for (LockedRow row : rows) {
                 for (ItemId id : row.items()) {
                     transaction.keepLocked(id, locked.get(id).orElse(null));
                     provisional.remove(id);
@@ -103,7 +103,7 @@ final class LockedRows {
             }
             return new ListedRows(
                     columns.subList(0, columns.size() - plan.hidden()),
-                    rows.stream().skip(bounds.skipped()).map(Row::values).toList());
+                    rows.stream().skip(bounds.skipped()).map(LockedRow::values).toList());
         } catch (StoreException failure) {
             throw QueryException.of(failure);
         } finally {
@@ -113,20 +113,22 @@ final class LockedRows {
     }
 
     /** The demanded rows, or all that can be locked if those are fewer. */
-    private List<Row> lock(Demand demand) {
+    private List<LockedRow> lock(Demand demand) {
         long wanted = demand.items();
         boolean hasSeenAll = false;
         while (true) {
             long spare = 2L * (locked.size() + skipped.size()) + (plan.skipsLocked() ? SPARE_ROWS : 0);
             long window = wanted > Long.MAX_VALUE - spare ? Long.MAX_VALUE : wanted + spare;
-            List<Row> rows = read(new Demand(window, demand.bounded(), true));
-            List<Row> ready = rows.stream().filter(this::isLocked).limit(wanted).toList();
+            List<LockedRow> rows = read(new Demand(window, demand.bounded(), true));
+            List<LockedRow> ready =
+                    rows.stream().filter(this::isLocked).limit(wanted).toList();
             // Rows that appear after a complete pass were written after the statement began.
             if (ready.size() == wanted || (hasSeenAll && rows.size() < window)) {
                 return ready;
             }
             long missing = wanted - ready.size();
-            List<Row> candidates = rows.stream().filter(row -> !isLocked(row)).toList();
+            List<LockedRow> candidates =
+                    rows.stream().filter(row -> !isLocked(row)).toList();
             long gained = lock(candidates, missing);
             hasSeenAll = rows.size() < window && gained < missing;
             if (hasSeenAll && gained == 0) {
@@ -136,7 +138,7 @@ final class LockedRows {
     }
 
     /** Locks rows in their order, and returns of how many it has got all locks. */
-    private long lock(List<Row> candidates, long most) {
+    private long lock(List<LockedRow> candidates, long most) {
         if (!plan.skipsLocked()) {
             transaction.requireRoomForLocks((int) candidates.stream()
                     .limit(most)
@@ -152,7 +154,7 @@ final class LockedRows {
         return gained;
     }
 
-    private boolean isLocked(Row row) {
+    private boolean isLocked(LockedRow row) {
         return locked.keySet().containsAll(row.items());
     }
 
@@ -211,16 +213,16 @@ final class LockedRows {
                         + id.text(table.description().definition().key()) + "; " + cure);
     }
 
-    private List<Row> read(Demand demand) {
+    private List<LockedRow> read(Demand demand) {
         memory.release();
-        List<Row> rows = new ArrayList<>();
+        List<LockedRow> rows = new ArrayList<>();
         try (RowCursor cursor = query.apply(demand)) {
             columns = cursor.columns();
             while (rows.size() < demand.items() && cursor.next()) {
                 @Nullable AttributeValue[] values = new AttributeValue[columns.size()];
                 Arrays.setAll(values, cursor::value);
                 memory.add(HeapSize.of(values) + MemoryBound.OVERHEAD);
-                rows.add(new Row(Arrays.asList(values), items(values)));
+                rows.add(new LockedRow(Arrays.asList(values), items(values)));
             }
         }
         return rows;

@@ -29,7 +29,7 @@ public final class HeapSize {
 
     private static final int REFERENCE = 4;
     private static final int STRING = 24;
-    private static final int NUMBER = 32;
+
     private static final int DECIMAL = 40;
     private static final int BIG_INTEGER = 72;
     private static final int LONG_DIGITS = 18;
@@ -72,7 +72,7 @@ public final class HeapSize {
         return switch (value.type()) {
             case BOOL, NULL -> 0;
             case S -> OBJECT + text(((StringValue) value).value());
-            case N -> ((NumberValue) value).isCompact() ? NUMBER : NUMBER + DECIMAL + BIG_INTEGER;
+            case N -> OBJECT + number(((NumberValue) value).value());
             case B -> OBJECT + array(((BinaryValue) value).bytes().length);
             case M -> OBJECT + map(((MapValue) value).entries());
             case L -> 2 * OBJECT + LIST + sum(((ListValue) value).elements(), REFERENCE, HeapSize::of);

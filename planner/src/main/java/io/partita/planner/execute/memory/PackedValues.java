@@ -37,6 +37,7 @@ public final class PackedValues {
     private static final AttributeType[] TYPES = AttributeType.values();
     private static final int MISSING = TYPES.length;
     private static final int MAX_COUNT_BYTES = 5;
+    private static final int INT_DIGITS = 9;
 
     private byte[] bytes;
     private int position;
@@ -111,11 +112,11 @@ public final class PackedValues {
             case NULL -> {}
             case BOOL -> putCount(((BooleanValue) value).value() ? 1 : 0);
             case S -> putText(((StringValue) value).value());
-            case N -> putNumber((NumberValue) value);
+            case N -> putNumber(((NumberValue) value).value());
             case B -> putBytes(((BinaryValue) value).bytes());
             case L -> putAll(((ListValue) value).elements(), this::putValue);
             case SS -> putAll(((StringSetValue) value).elements(), this::putText);
-            case NS -> putAll(((NumberSetValue) value).elements(), element -> putNumber(new NumberValue(element)));
+            case NS -> putAll(((NumberSetValue) value).elements(), this::putNumber);
             case BS -> putAll(((BinarySetValue) value).elements(), element -> putBytes(element.bytes()));
             case M -> putEntries(((MapValue) value).entries());
         }
@@ -137,11 +138,11 @@ public final class PackedValues {
             case NULL -> AttributeValue.nullValue();
             case BOOL -> AttributeValue.of(takeCount() == 1);
             case S -> AttributeValue.of(takeText());
-            case N -> takeNumber();
+            case N -> AttributeValue.of(takeNumber());
             case B -> AttributeValue.of(takeBytes());
             case L -> new ListValue(takeAll(() -> Objects.requireNonNull(takeValue())));
             case SS -> StringSetValue.of(takeAll(this::takeText));
-            case NS -> NumberSetValue.of(takeAll(() -> takeNumber().value()));
+            case NS -> NumberSetValue.of(takeAll(this::takeNumber));
             case BS -> BinarySetValue.of(takeAll(() -> new BinaryValue(takeBytes())));
             case M -> AttributeValue.of(takeEntries());
         };
@@ -184,25 +185,26 @@ public final class PackedValues {
         return new String(text);
     }
 
-    private void putNumber(NumberValue number) {
-        putCount(number.scale() << 1 | (number.isCompact() ? 1 : 0));
-        if (number.isCompact()) {
-            long folded = (number.digits() << 1) ^ (number.digits() >> (Long.SIZE - 1));
-            putCount((int) folded);
-            putCount((int) (folded >>> Integer.SIZE));
+    private void putNumber(BigDecimal number) {
+        boolean isSmall = number.precision() <= INT_DIGITS;
+        putCount(number.scale() << 1 | (isSmall ? 1 : 0));
+        if (isSmall) {
+            putCount(number.scaleByPowerOfTen(number.scale()).intValue());
         } else {
-            putBytes(number.value().unscaledValue().toByteArray());
+            putBytes(number.unscaledValue().toByteArray());
         }
     }
 
-    private NumberValue takeNumber() {
+    private BigDecimal takeNumber() {
         int head = takeCount();
         int scale = head >> 1;
-        if ((head & 1) == 0) {
-            return new NumberValue(new BigDecimal(new BigInteger(takeBytes()), scale));
+        if ((head & 1) == 1) {
+            return BigDecimal.valueOf(takeCount(), scale);
         }
-        long folded = Integer.toUnsignedLong(takeCount()) | (long) takeCount() << Integer.SIZE;
-        return NumberValue.of((folded >>> 1) ^ -(folded & 1), scale);
+        BigInteger digits = new BigInteger(takeBytes());
+        return digits.bitLength() < Long.SIZE
+                ? BigDecimal.valueOf(digits.longValue(), scale)
+                : new BigDecimal(digits, scale);
     }
 
     private void putBytes(byte[] value) {

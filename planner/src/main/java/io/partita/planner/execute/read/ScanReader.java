@@ -139,9 +139,7 @@ final class ScanReader {
         boolean consistent = read.isConsistent(index);
         long most = Math.min(read.store().affordableItems(average, consistent), pace.itemsOfAPage(average, consistent));
         int fetchSize = read.context().execution().fetchSize();
-        if (filter == null
-                && read.access().remainder() == null
-                && (read.work() == null || !read.demand().waitsForEnd())) {
+        if (filter == null && read.access().remainder() == null && !isReadInBulk()) {
             most = Math.min(most, read.demand().items());
             most = fetchSize > 0
                     ? Math.min(most, Math.max(fetchSize, gate.leastItemsOfAPage(average, consistent)))
@@ -177,6 +175,11 @@ final class ScanReader {
                 ? Math.max(2, bytes / REDUCED_SEGMENT_BYTES)
                 : bytes / SEGMENT_BYTES;
         return (int) Math.max(1, Math.min(read.workers().parallelism(), segments));
+    }
+
+    /** Whether no row waits for a small page, and the scan policy has room for large ones. */
+    private boolean isReadInBulk() {
+        return isReducing() && read.demand().waitsForEnd() && read.store().affordableMegabytes(1) > 1;
     }
 
     private boolean isReducing() {

@@ -6,8 +6,8 @@ import io.partita.engine.api.reduction.Reducer;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
-import io.partita.planner.model.session.SessionOptions.Dialect;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.Iterator;
 import java.util.List;
@@ -18,23 +18,23 @@ import org.jspecify.annotations.Nullable;
  * warning, or an expression that is long work. The driver then computes that page itself, and reports as usual.
  *
  * @param values of the argument slots
- * @param dialect decides whether values of a wrong type cause warnings
+ * @param clock ends a page that takes long; in the process of the statement, its cancellation and time-out do
  */
-record PlanReducer(PagePlan plan, List<@Nullable AttributeValue> values, Instant now, ZoneId zone, Dialect dialect)
+record PlanReducer(PagePlan plan, List<@Nullable AttributeValue> values, Instant now, ZoneId zone, InstantSource clock)
         implements Reducer {
     /** A page ends early after this time, so that costly expressions hold no thread of the engine for long. */
-    private static final long MOST_NANOS = 1_000_000_000;
+    private static final long MOST_MILLIS = 1_000;
 
     @Override
     public @Nullable List<Item> reduce(Iterator<Item> items) {
-        Execution watched =
-                new Execution(SessionOptions.DEFAULT.withDialect(dialect), 0, 0, Execution.Deadline.NEVER, zone);
-        long begin = System.nanoTime();
+        Execution watched = new Execution(SessionOptions.DEFAULT, 0, 0, Execution.Deadline.NEVER, zone);
+        long begin = clock.millis();
         try {
             PageResult result = new PageRun(plan, Arguments.ofShortWork(values, now, watched))
                     .run(
                             items,
-                            () -> System.nanoTime() - begin < MOST_NANOS
+                            () -> clock.millis() - begin < MOST_MILLIS
+                                    && watched.reasonToStop(0) == null
                                     && watched.warnings().isEmpty());
             return watched.warnings().isEmpty() ? result.items() : null;
         } catch (RuntimeException failure) {

@@ -25,6 +25,7 @@ import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowTree;
 import io.partita.planner.model.plan.TableAccess;
 import io.partita.planner.model.session.SessionOptions;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -128,7 +129,11 @@ public final class ReducedRead implements PageWork {
         }
         Arguments arguments = context.arguments();
         PlanReducer offer = new PlanReducer(
-                plan, arguments.values(), arguments.now(), context.execution().timeZone(), options.dialect());
+                plan,
+                arguments.values(),
+                arguments.now(),
+                context.execution().timeZone(),
+                InstantSource.fixed(arguments.now()));
         try {
             return store.isEmbedded() || offer.encoded().length <= Reducer.MAX_BYTES ? offer : null;
         } catch (StoreException cannotTravel) {

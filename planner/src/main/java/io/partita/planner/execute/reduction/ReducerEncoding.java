@@ -19,9 +19,9 @@ import io.partita.planner.model.expression.AggregateFunction;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.AggregateCall;
 import io.partita.planner.model.plan.RowNode.SortTerm;
-import io.partita.planner.model.session.SessionOptions.Dialect;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * version      1 byte
- * session      dialect, time zone, seconds and nanoseconds of the statement's time
+ * session      time zone, seconds and nanoseconds of the statement's time
  * steps        their number, and for each whether it computes, and its scalars
  * summary      a kind, and what that kind has
  * arguments    their number, and for each slot that is read its number and its value
@@ -57,7 +57,7 @@ public final class ReducerEncoding implements ReducerProvider {
     static byte[] encode(PlanReducer reducer) {
         ByteWriter writer = new ByteWriter(256);
         writer.writeByte(VERSION);
-        writer.writeString(reducer.dialect().name());
+
         writer.writeString(reducer.zone().getId());
         writer.writeSigned(reducer.now().getEpochSecond());
         writer.writeVariable(reducer.now().getNano());
@@ -129,7 +129,7 @@ public final class ReducerEncoding implements ReducerProvider {
         if (reader.readByte() != VERSION) {
             throw reader.corrupt("it has another version");
         }
-        Dialect dialect = Dialect.valueOf(reader.readString());
+
         ZoneId zone = ZoneId.of(reader.readString());
         Instant now = Instant.ofEpochSecond(reader.readSignedLong(), reader.readVariableInt());
         List<RowStep> steps = reader.readList(step ->
@@ -145,7 +145,7 @@ public final class ReducerEncoding implements ReducerProvider {
             values.add(ValueEncoding.read(reader));
         }
         reader.checkEnd();
-        return new PlanReducer(plan, values, now, zone, dialect);
+        return new PlanReducer(plan, values, now, zone, InstantSource.system());
     }
 
     private static Summary readSummary(ByteReader reader) {

@@ -4,13 +4,11 @@ import com.google.errorprone.annotations.Immutable;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.Numbers;
-import io.partita.engine.api.item.ScaledLongs;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Arithmetic on exact numbers. A result of more than 38 digits is rounded to 38, half up; one beyond the magnitude of
@@ -36,41 +34,9 @@ public final class Arithmetic {
         return Evaluation.strict(
                 "NUMBER",
                 value -> value instanceof NumberValue,
-                (left, right) ->
-                        left instanceof NumberValue l && right instanceof NumberValue r ? function.of(l, r) : null);
-    }
-
-    static AttributeValue add(NumberValue left, NumberValue right) {
-        AttributeValue sum = compactSum(left, 1, right);
-        return sum != null ? sum : number(left.value().add(right.value()));
-    }
-
-    static AttributeValue subtract(NumberValue left, NumberValue right) {
-        AttributeValue difference = compactSum(left, -1, right);
-        return difference != null ? difference : number(left.value().subtract(right.value()));
-    }
-
-    private static @Nullable AttributeValue compactSum(NumberValue left, int sign, NumberValue right) {
-        int scale = Math.max(left.scale(), right.scale());
-        return left.isCompact() && right.isCompact()
-                ? compact(
-                        ScaledLongs.sum(
-                                ScaledLongs.shifted(left.digits(), scale - left.scale()),
-                                ScaledLongs.shifted(sign * right.digits(), scale - right.scale())),
-                        scale)
-                : null;
-    }
-
-    static AttributeValue multiply(NumberValue left, NumberValue right) {
-        AttributeValue product = left.isCompact() && right.isCompact()
-                ? compact(ScaledLongs.product(left.digits(), right.digits()), left.scale() + right.scale())
-                : null;
-        return product != null ? product : number(left.value().multiply(right.value()));
-    }
-
-    /** Null if the result needs a BigDecimal, or its magnitude has to be checked. */
-    private static @Nullable AttributeValue compact(long digits, int scale) {
-        return ScaledLongs.isOrdinary(digits, scale) ? NumberValue.of(digits, scale) : null;
+                (left, right) -> left instanceof NumberValue l && right instanceof NumberValue r
+                        ? number(function.of(l.value(), r.value()))
+                        : null);
     }
 
     /**
@@ -122,6 +88,6 @@ public final class Arithmetic {
     @Immutable
     @FunctionalInterface
     interface OfNumbers {
-        AttributeValue of(NumberValue left, NumberValue right);
+        BigDecimal of(BigDecimal left, BigDecimal right);
     }
 }

@@ -56,13 +56,11 @@ public enum ScalarFunctions implements ScalarFunction {
     LIKE("LIKE", StringOperators::like),
     /** As LIKE, and capitals are not told apart. */
     ILIKE("ILIKE", StringOperators::likeIgnoringCase),
-    PLUS("+", Arithmetic.binary(Arithmetic::add)),
-    MINUS("-", Arithmetic.binary(Arithmetic::subtract)),
-    TIMES("*", Arithmetic.binary(Arithmetic::multiply)),
-    DIVIDE("/", Arithmetic.binary((left, right) -> Arithmetic.number(Arithmetic.divide(left.value(), right.value())))),
-    REMAINDER(
-            "%",
-            Arithmetic.binary((left, right) -> Arithmetic.number(Arithmetic.remainder(left.value(), right.value())))),
+    PLUS("+", Arithmetic.binary(BigDecimal::add)),
+    MINUS("-", Arithmetic.binary(BigDecimal::subtract)),
+    TIMES("*", Arithmetic.binary(BigDecimal::multiply)),
+    DIVIDE("/", Arithmetic.binary(Arithmetic::divide)),
+    REMAINDER("%", Arithmetic.binary(Arithmetic::remainder)),
     NEGATE("-", Arithmetic.unary(BigDecimal::negate)),
     CONCATENATE(
             "||",

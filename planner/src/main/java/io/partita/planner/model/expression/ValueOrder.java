@@ -21,7 +21,7 @@ public final class ValueOrder implements Comparator<AttributeValue> {
     @Override
     public int compare(AttributeValue left, AttributeValue right) {
         if (left instanceof AttributeValue.NumberValue one && right instanceof AttributeValue.NumberValue other) {
-            return one.compareTo(other);
+            return one.value().compareTo(other.value());
         } else if (left.type() != right.type()) {
             return left.type().compareTo(right.type());
         }

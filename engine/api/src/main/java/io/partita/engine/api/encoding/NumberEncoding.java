@@ -1,6 +1,6 @@
 package io.partita.engine.api.encoding;
 
-import io.partita.engine.api.item.AttributeValue.NumberValue;
+import io.partita.engine.api.item.Numbers;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
@@ -19,17 +19,19 @@ final class NumberEncoding {
 
     private NumberEncoding() {}
 
-    static void write(ByteWriter writer, NumberValue number) {
-        writer.writeSigned(((long) number.scale() << 1) | (number.isCompact() ? 0 : 1));
-        if (number.isCompact()) {
-            writer.writeSigned(number.digits());
+    static void write(ByteWriter writer, BigDecimal number) {
+        int scale = number.scale();
+        if (Numbers.isShort(number)) {
+            writer.writeSigned((long) scale << 1);
+            writer.writeSigned(Numbers.digits(number));
         } else {
-            writer.writeBytes(number.value().unscaledValue().toByteArray());
+            writer.writeSigned(((long) scale << 1) | 1);
+            writer.writeBytes(number.unscaledValue().toByteArray());
         }
     }
 
     /** The number that at least two bytes are, if it has one byte of scale and at most eight of digits; otherwise null. */
-    static @Nullable NumberValue readShort(byte[] bytes, int from, int to) {
+    static @Nullable BigDecimal readShort(byte[] bytes, int from, int to) {
         int scaleAndForm = (bytes[from] >>> 1) ^ -(bytes[from] & 1);
         if (bytes[from] < 0 || (scaleAndForm & 1) != 0 || to - from > 1 + Long.BYTES || bytes[to - 1] < 0) {
             return null;
@@ -41,7 +43,7 @@ final class NumberEncoding {
             }
             digits = digits << 7 | (bytes[at] & 0x7f);
         }
-        return NumberValue.of((digits >>> 1) ^ -(digits & 1), scaleAndForm >> 1);
+        return BigDecimal.valueOf((digits >>> 1) ^ -(digits & 1), scaleAndForm >> 1);
     }
 
     static BigDecimal read(ByteReader reader) {

@@ -11,6 +11,7 @@ import io.partita.engine.api.item.AttributeValue.NumberSetValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringSetValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -67,7 +68,7 @@ public final class ValueEncoding {
             writer.writeString(string.value());
         } else if (value instanceof NumberValue number) {
             writer.writeByte(NUMBER);
-            NumberEncoding.write(writer, number);
+            NumberEncoding.write(writer, number.value());
         } else if (value instanceof BinaryValue binary) {
             writer.writeByte(BINARY);
             writer.writeBytes(binary.bytes());
@@ -92,7 +93,7 @@ public final class ValueEncoding {
         } else if (value instanceof NumberSetValue set) {
             writer.writeByte(NUMBER_SET);
             writer.writeVariable(set.elements().size());
-            set.elements().forEach(element -> NumberEncoding.write(writer, new NumberValue(element)));
+            set.elements().forEach(element -> NumberEncoding.write(writer, element));
         } else if (value instanceof BinarySetValue set) {
             writer.writeByte(BINARY_SET);
             writer.writeVariable(set.elements().size());
@@ -138,7 +139,7 @@ public final class ValueEncoding {
         }
     }
 
-    /** The one value that some bytes are. Scans decode little else than short strings and compact numbers, so these need no reader. */
+    /** The one value that some bytes are. Scans decode little else than short strings and numbers, so these need no reader. */
     static AttributeValue readWhole(byte[] bytes, int from, int length) {
         if (length >= 2 && bytes[from] == STRING && bytes[from + 1] == length - 2) {
             String text = new String(bytes, from + 2, length - 2, StandardCharsets.UTF_8);
@@ -146,9 +147,9 @@ public final class ValueEncoding {
                 return AttributeValue.of(text);
             }
         } else if (length >= 3 && bytes[from] == NUMBER) {
-            NumberValue number = NumberEncoding.readShort(bytes, from + 1, from + length);
+            BigDecimal number = NumberEncoding.readShort(bytes, from + 1, from + length);
             if (number != null) {
-                return number;
+                return AttributeValue.of(number);
             }
         }
         return readWhole(new ByteReader(bytes, from, from + length));

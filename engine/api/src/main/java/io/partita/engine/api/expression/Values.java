@@ -21,7 +21,7 @@ public final class Values {
         if (left instanceof StringValue l && right instanceof StringValue r) {
             return compareByUtf8(l.value(), r.value());
         } else if (left instanceof NumberValue l && right instanceof NumberValue r) {
-            return l.compareTo(r);
+            return l.value().compareTo(r.value());
         } else if (left instanceof BinaryValue l && right instanceof BinaryValue r) {
             return Arrays.compareUnsigned(l.bytes(), r.bytes());
         }

@@ -8,9 +8,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One value of one of the ten types. Values are immutable: a container given to a constructor belongs
@@ -30,7 +28,7 @@ public sealed interface AttributeValue {
     }
 
     static AttributeValue of(long value) {
-        return NumberValue.of(value, 0);
+        return new NumberValue(BigDecimal.valueOf(value));
     }
 
     /**
@@ -75,65 +73,14 @@ public sealed interface AttributeValue {
      * An exact decimal number of at most 38 significant digits, magnitude 1E-130 to 9.99…E+125, or zero.
      * Always normalised: no trailing zeros, and one zero, so that equals is numeric equality.
      */
-    final class NumberValue implements AttributeValue, Comparable<NumberValue> {
-        private final long digits;
-        private final int scale;
-        /** Null if the number is compact. */
-        private final @Nullable BigDecimal large;
-
+    record NumberValue(BigDecimal value) implements AttributeValue {
         /**
          * Normalises the number.
          *
          * @throws IllegalArgumentException if it does not fit the model; the message says which bound it passed
          */
-        public NumberValue(BigDecimal value) {
-            BigDecimal normalized = Numbers.normalize(value);
-            boolean isCompact = normalized.precision() <= ScaledLongs.MAX_DIGITS;
-            this.scale = normalized.scale();
-            this.digits = isCompact ? normalized.scaleByPowerOfTen(scale).longValue() : 0;
-            this.large = isCompact ? null : normalized;
-        }
-
-        private NumberValue(long digits, int scale) {
-            this.digits = digits;
-            this.scale = scale;
-            this.large = null;
-        }
-
-        /**
-         * The number {@code digits} × 10<sup>-scale</sup>.
-         *
-         * @throws IllegalArgumentException if it does not fit the model
-         */
-        public static NumberValue of(long digits, int scale) {
-            if (!ScaledLongs.isOrdinary(digits, scale)) {
-                return new NumberValue(BigDecimal.valueOf(digits, scale));
-            }
-            long stripped = digits;
-            int left = digits == 0 ? 0 : scale;
-            for (; stripped != 0 && stripped % 10 == 0; left--) {
-                stripped /= 10;
-            }
-            return new NumberValue(stripped, left);
-        }
-
-        public BigDecimal value() {
-            return large == null ? BigDecimal.valueOf(digits, scale) : large;
-        }
-
-        /** Whether it has at most 18 digits. Such a number is {@link #digits} and {@link #scale}, and needs no BigDecimal. */
-        public boolean isCompact() {
-            return large == null;
-        }
-
-        /** The unscaled value of a compact number. */
-        public long digits() {
-            return digits;
-        }
-
-        /** As {@link BigDecimal#scale}; negative for a whole number that ends in zeros. */
-        public int scale() {
-            return scale;
+        public NumberValue {
+            value = Numbers.normalize(value);
         }
 
         @Override
@@ -143,40 +90,9 @@ public sealed interface AttributeValue {
 
         /** The number in plain digits, without an exponent, as the protocol sends it. */
         public String text() {
-            long whole = large == null && scale <= 0 ? ScaledLongs.shifted(digits, -scale) : ScaledLongs.OVERFLOW;
-            return whole == ScaledLongs.OVERFLOW ? value().toPlainString() : Long.toString(whole);
-        }
-
-        @Override
-        public int compareTo(NumberValue other) {
-            if (large == null && other.large == null) {
-                int common = Math.max(scale, other.scale);
-                long left = ScaledLongs.shifted(digits, common - scale);
-                long right = ScaledLongs.shifted(other.digits, common - other.scale);
-                if (left != ScaledLongs.OVERFLOW && right != ScaledLongs.OVERFLOW) {
-                    return Long.compare(left, right);
-                }
-            }
-            return value().compareTo(other.value());
-        }
-
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof NumberValue that
-                    && digits == that.digits
-                    && scale == that.scale
-                    && Objects.equals(large, that.large);
-        }
-
-        @Override
-        public int hashCode() {
-            return large == null ? 31 * Long.hashCode(digits) + scale : large.hashCode();
-        }
-
-        /** Page tokens hold a digest of this text, so it stays as it is. */
-        @Override
-        public String toString() {
-            return "NumberValue[value=" + value() + "]";
+            return value.scale() == 0 && Numbers.isShort(value)
+                    ? Long.toString(value.longValue())
+                    : value.toPlainString();
         }
     }
 

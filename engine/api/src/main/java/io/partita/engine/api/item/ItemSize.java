@@ -30,7 +30,7 @@ public final class ItemSize {
     public static int of(AttributeValue value) {
         return switch (value.type()) {
             case S -> utf8Length(((AttributeValue.StringValue) value).value());
-            case N -> ofNumber((AttributeValue.NumberValue) value);
+            case N -> of(((AttributeValue.NumberValue) value).value());
             case B -> ((AttributeValue.BinaryValue) value).bytes().length;
             case BOOL, NULL -> 1;
             case M -> {
@@ -68,18 +68,11 @@ public final class ItemSize {
         };
     }
 
-    private static int ofNumber(AttributeValue.NumberValue number) {
-        return number.isCompact()
-                ? ofNumber(Long.signum(number.digits()), ScaledLongs.precision(number.digits()))
-                : of(number.value());
-    }
-
     private static int of(BigDecimal number) {
-        return ofNumber(number.signum(), number.precision());
-    }
-
-    private static int ofNumber(int sign, int digits) {
-        return sign == 0 ? 1 : (digits + 1) / 2 + 1 + (sign < 0 ? 1 : 0);
+        if (number.signum() == 0) {
+            return 1;
+        }
+        return (number.precision() + 1) / 2 + 1 + (number.signum() < 0 ? 1 : 0);
     }
 
     /** The length of the text in UTF-8 without encoding it. */

@@ -12,6 +12,12 @@ public final class Numbers {
     /** The most significant digits that a number can have. */
     public static final int MAX_DIGITS = 38;
 
+    /** So many digits always fit a long. */
+    private static final int MAX_LONG_DIGITS = 18;
+
+    /** With a scale within this, no short number leaves the magnitude of the model. */
+    private static final int SAFE_SCALE = 100;
+
     private static final int MAX_EXPONENT = 125;
     private static final int MIN_EXPONENT = -130;
 
@@ -26,7 +32,7 @@ public final class Numbers {
         if (number.signum() == 0) {
             return BigDecimal.ZERO;
         }
-        if (isShortInteger(number) && number.longValue() % 10 != 0) {
+        if (isShort(number) && Math.abs((long) number.scale()) <= SAFE_SCALE && digits(number) % 10 != 0) {
             return number;
         }
         BigDecimal stripped = number.stripTrailingZeros();
@@ -46,8 +52,13 @@ public final class Numbers {
         return stripped;
     }
 
-    /** Most numbers are, and nothing else has to be checked of them. */
-    private static boolean isShortInteger(BigDecimal number) {
-        return number.scale() == 0 && number.precision() <= ScaledLongs.MAX_DIGITS;
+    /** Whether the digits of a number fit a long, as those of most numbers do. */
+    public static boolean isShort(BigDecimal number) {
+        return number.precision() <= MAX_LONG_DIGITS;
+    }
+
+    /** The unscaled value of a short number, without a BigInteger. */
+    public static long digits(BigDecimal number) {
+        return (number.scale() == 0 ? number : number.scaleByPowerOfTen(number.scale())).longValue();
     }
 }

@@ -10,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.expression.Condition.Comparator;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.reduction.Reducer;
+import io.partita.engine.api.reduction.Reduction;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
@@ -29,6 +31,16 @@ interface ScanContract extends StoreUnderTest {
         IntStream.range(0, count).forEach(i -> items.add(item("pk", "item-" + i, "n", i)));
         items.forEach(item -> put(table, item));
         return items;
+    }
+
+    @Test
+    default void aReducerThatTheStoreCannotReadLeavesTheStoredItems() {
+        String table = table(PK);
+        List<Item> items = fill(table, 60);
+        ReadOptions offering =
+                ReadOptions.DEFAULT.withLimit(25).reducedBy(new Reduction(Reducer.of(new byte[] {-1}), 4));
+
+        assertThat(scanAll(new ScanRequest(table, null, 0, 1, offering))).containsExactlyInAnyOrderElementsOf(items);
     }
 
     @Test

@@ -33,7 +33,7 @@ final class ChangedKeys {
     private final Streams streams;
     private final StreamId stream;
     private final KeySchema key;
-    private final SortedMap<String, Cursor> cursors = new TreeMap<>();
+    private final SortedMap<String, ShardProgress> cursors = new TreeMap<>();
     private String lastShard;
     private long through;
 
@@ -41,7 +41,7 @@ final class ChangedKeys {
     private long closed;
 
     /** @param reached every record of the shard up to this time was delivered */
-    private record Cursor(String iterator, long reached) {}
+    private record ShardProgress(String iterator, long reached) {}
 
     ChangedKeys(Streams streams, Table table, StreamPosition from) {
         this.streams = streams;
@@ -74,7 +74,7 @@ final class ChangedKeys {
                         .text();
                 cursors.put(
                         shard.id(),
-                        new Cursor(
+                        new ShardProgress(
                                 streams.iterator(stream, shard.id(), new ShardPosition.Numbered(after, false)),
                                 through));
                 lastShard = isNew ? shard.id() : lastShard;
@@ -118,11 +118,12 @@ final class ChangedKeys {
         }
         advance(pages, keys, receiver);
         through = Math.max(
-                through, cursors.values().stream().mapToLong(Cursor::reached).reduce(closed, Math::min));
+                through,
+                cursors.values().stream().mapToLong(ShardProgress::reached).reduce(closed, Math::min));
         return hasMore;
     }
 
-    private RecordPage read(Cursor cursor) {
+    private RecordPage read(ShardProgress cursor) {
         try {
             return streams.read(stream, cursor.iterator(), Streams.MAX_RECORDS);
         } catch (StoreException failure) {
@@ -140,7 +141,7 @@ final class ChangedKeys {
                 shard,
                 (same, cursor) -> page.next() == null
                         ? null
-                        : new Cursor(page.next(), Math.max(cursor.reached(), reached(page)))));
+                        : new ShardProgress(page.next(), Math.max(cursor.reached(), reached(page)))));
         pages.clear();
         keys.clear();
     }

@@ -3,17 +3,24 @@ package io.partita.planner.execute.operator.grouping;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NullValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
-import io.partita.engine.api.item.ScaledLongs;
+import io.partita.engine.api.item.Numbers;
 import io.partita.planner.model.expression.Row;
 import java.math.BigDecimal;
 
 /** SUM and AVG of the numbers among the values. */
 final class Sum implements Accumulator.Reversible, Accumulator.Mergeable {
-    private final boolean average;
-    /** The sum is these digits at this scale, plus the large part. */
-    private long digits;
+    private static final long[] POWERS = {1, 10, 100, 1_000, 10_000};
 
+    /** A number of so many digits times any of these powers can be added to {@link #MOST} in a long. */
+    private static final int SMALL_DIGITS = 14;
+
+    private static final long MOST = Long.MAX_VALUE / 2;
+
+    private final boolean average;
+    /** The sum is the small part at this scale, plus the large part. */
     private int scale;
+
+    private long small;
     private BigDecimal large = BigDecimal.ZERO;
     private long count;
 
@@ -25,7 +32,7 @@ final class Sum implements Accumulator.Reversible, Accumulator.Mergeable {
     public void add(AttributeValue value, Row row) {
         if (value instanceof NumberValue number) {
             count++;
-            plus(number, 1);
+            plus(number.value());
         }
     }
 
@@ -33,23 +40,27 @@ final class Sum implements Accumulator.Reversible, Accumulator.Mergeable {
     public void remove(AttributeValue value) {
         if (value instanceof NumberValue number) {
             count--;
-            plus(number, -1);
+            plus(number.value().negate());
         }
     }
 
-    private void plus(NumberValue number, int sign) {
-        int common = Math.max(scale, number.scale());
-        long sum = ScaledLongs.sum(
-                ScaledLongs.shifted(digits, common - scale),
-                ScaledLongs.shifted(sign * number.digits(), common - number.scale()));
-        if (number.isCompact() && sum != ScaledLongs.OVERFLOW) {
-            digits = sum;
-            scale = common;
-        } else {
-            large = sum().add(sign < 0 ? number.value().negate() : number.value());
-            digits = 0;
-            scale = 0;
+    /** Counts and amounts of money are added in a long, which makes no garbage. */
+    private void plus(BigDecimal number) {
+        if ((number.scale() > scale && number.scale() < POWERS.length) || Math.abs(small) > MOST) {
+            large = sum();
+            small = 0;
+            scale = Math.max(scale, Math.min(number.scale(), POWERS.length - 1));
         }
+        int zeros = scale - number.scale();
+        if (zeros >= 0 && zeros < POWERS.length && number.precision() <= SMALL_DIGITS) {
+            small += Numbers.digits(number) * POWERS[zeros];
+        } else {
+            large = large.add(number);
+        }
+    }
+
+    private BigDecimal sum() {
+        return large.add(BigDecimal.valueOf(small, scale));
     }
 
     /** A SUM that is an ordinary number is its own state. */
@@ -58,9 +69,10 @@ final class Sum implements Accumulator.Reversible, Accumulator.Mergeable {
         if (count == 0) {
             return NullValue.NULL;
         }
-        return !average && large.signum() == 0 && ScaledLongs.isOrdinary(digits, scale)
-                ? NumberValue.of(digits, scale)
-                : ExactNumbers.state(sum(), BigDecimal.valueOf(count));
+        BigDecimal sum = sum();
+        return !average && Numbers.isShort(sum) && Math.abs(sum.scale()) < Numbers.MAX_DIGITS
+                ? AttributeValue.of(sum)
+                : ExactNumbers.state(sum, BigDecimal.valueOf(count));
     }
 
     @Override
@@ -71,10 +83,6 @@ final class Sum implements Accumulator.Reversible, Accumulator.Mergeable {
         } else {
             add(state, Row.EMPTY);
         }
-    }
-
-    private BigDecimal sum() {
-        return large.add(BigDecimal.valueOf(digits, scale));
     }
 
     @Override

@@ -2,9 +2,11 @@ package io.partita.planner.execute.operator.tuples;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NullValue;
+import io.partita.engine.api.item.Numbers;
 import io.partita.planner.execute.memory.HeapSize;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Tuple;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -15,10 +17,14 @@ import org.jspecify.annotations.Nullable;
  * again to look something up, but not once it is in a table: {@link #copy} is for that.
  */
 public final class TupleKey {
-    private static final int OWN_BYTES = 24;
+    private static final int OWN_BYTES = 32;
+    private static final int CODED_DIGITS = 15;
 
     private final @Nullable AttributeValue[] values;
     private int hash;
+    /** Stands for the key exactly if that is one small number, so that a lookup need not visit the values; or else 0. */
+    private long code;
+
     private boolean hasNull;
 
     /** A key to be filled. */
@@ -58,14 +64,23 @@ public final class TupleKey {
 
     /** Values that depend on each other have sums of hashes that share their low bits, so those are mixed. */
     private void seal() {
-        int mixed = Arrays.hashCode(values) * 0x9E3779B9;
+        code = values.length == 1 && values[0] instanceof AttributeValue.NumberValue number ? code(number.value()) : 0;
+        int mixed = (code == 0 ? Arrays.hashCode(values) : Long.hashCode(code)) * 0x9E3779B9;
         hash = mixed ^ (mixed >>> 15);
+    }
+
+    /** A bit that is set, nine bits of scale, and the digits. */
+    private static long code(BigDecimal number) {
+        return number.precision() <= CODED_DIGITS
+                ? Numbers.digits(number) << 10 | (number.scale() & 0x1ff) << 1 | 1
+                : 0;
     }
 
     /** The same values, to be kept. */
     public TupleKey copy() {
         TupleKey copy = new TupleKey(values.clone());
         copy.hash = hash;
+        copy.code = code;
         copy.hasNull = hasNull;
         return copy;
     }
@@ -107,7 +122,10 @@ public final class TupleKey {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof TupleKey that && hash == that.hash && Arrays.equals(values, that.values);
+        return other instanceof TupleKey that
+                && hash == that.hash
+                && code == that.code
+                && (code != 0 || Arrays.equals(values, that.values));
     }
 
     @Override

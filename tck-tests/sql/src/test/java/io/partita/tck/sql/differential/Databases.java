@@ -23,10 +23,11 @@ final class Databases implements AutoCloseable {
         this.reference = reference;
     }
 
-    /** About half of the databases have so little memory that their statements use temporary files. */
+    /** About half of the databases have so little memory that their statements use temporary files. A third have no push-down. */
     static Databases of(List<RandomTable> tables, Reference judge) throws SQLException {
         Connection reference = judge.connect();
-        Connection ours = filled(tables, tables.get(0).ours().hashCode() % 2 == 0 ? LITTLE_MEMORY : "");
+        int hash = tables.get(0).ours().hashCode();
+        Connection ours = filled(tables, (hash % 2 == 0 ? LITTLE_MEMORY : "") + "&pushDown=" + (hash % 3 != 0));
         for (RandomTable table : tables) {
 
             execute(reference, List.of(table.definition(judge)));

@@ -76,6 +76,17 @@ class GoldenTest {
                         differences));
     }
 
+    /** The driver computes what the engine otherwise would, as it does at other endpoints. */
+    @TestFactory
+    List<DynamicContainer> withoutPushDown() throws IOException {
+        return compared(
+                chosen(),
+                file -> new GoldenFile(
+                        file,
+                        Home.at("jdbc:partita:mem:plain-" + GoldenFile.name(file), Map.of("pushDown", "false")),
+                        Differences.NONE));
+    }
+
     /** All other tests have the zone of the machine. */
     @TestFactory
     List<DynamicContainer> inTimeZones() throws IOException {

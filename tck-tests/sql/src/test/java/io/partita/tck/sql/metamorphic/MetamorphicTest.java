@@ -73,7 +73,7 @@ class MetamorphicTest {
                 String predicate = new MetamorphicPredicate(chance, values, table, dialect, items).text();
                 MetamorphicQuery query = MetamorphicQuery.of(table, dialect, predicate, chance);
                 for (String hint : MetamorphicQuery.hints(table, chance)) {
-                    String complaint = ask(database, query, hint, stored, seed % 3 == 0);
+                    String complaint = ask(database, query, hint, stored, seed);
                     assertThat(complaint)
                             .as(
                                     "seed %d, %s: %s\n%s\n%s",
@@ -101,11 +101,7 @@ class MetamorphicTest {
 
     /** What is wrong with the answer, or nothing. */
     private static String ask(
-            Database database,
-            MetamorphicQuery query,
-            String hint,
-            List<Map<String, Object>> stored,
-            boolean hasLittleMemory)
+            Database database, MetamorphicQuery query, String hint, List<Map<String, Object>> stored, long seed)
             throws SQLException {
         Map<String, String> properties = Map.of(
                 "dialect",
@@ -113,7 +109,9 @@ class MetamorphicTest {
                 "scanPolicy",
                 "allow",
                 "maxIntermediateBytes",
-                hasLittleMemory ? "2000" : "10000000");
+                seed % 3 == 0 ? "2000" : "10000000",
+                "pushDown",
+                String.valueOf(seed % 4 != 0));
         String text = query.text(hint);
         Answer answer = Answer.of(database.connection(properties), text, List.of());
         if (answer.error().isPresent()) {

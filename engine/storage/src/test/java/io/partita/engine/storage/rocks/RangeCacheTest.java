@@ -1,0 +1,132 @@
+package io.partita.engine.storage.rocks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.partita.engine.storage.OrderedReads;
+import io.partita.engine.storage.OrderedStore;
+import io.partita.engine.storage.StoreBudget;
+import io.partita.engine.storage.WriteBatch;
+import io.partita.tck.fixtures.Seeds;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A cached range shows what the database shows in the same state, whatever was committed meanwhile. */
+class RangeCacheTest {
+    private static final int KEYS = 1_500;
+
+    private final Random random = new Random(Seeds.fresh());
+
+    @TempDir
+    private Path directory;
+
+    private RocksStore open(long cacheBytes) {
+        return RocksStore.open(directory, new StoreBudget(1 << 20, 8 << 20, 0, cacheBytes));
+    }
+
+    private static byte[] key(int number) {
+        return ByteBuffer.allocate(Integer.BYTES).putInt(number).array();
+    }
+
+    private static void fill(RocksStore store, int version) {
+        WriteBatch batch = new WriteBatch();
+        IntStream.range(0, KEYS).forEach(i -> batch.put(key(i), Arrays.copyOf(key(version), 300)));
+        store.commitLazily(batch);
+    }
+
+    private static List<ByteBuffer> rest(OrderedStore.Entries entries) {
+        List<ByteBuffer> all = new ArrayList<>();
+        try (entries) {
+            while (entries.next()) {
+                all.add(ByteBuffer.wrap(entries.key()));
+                all.add(ByteBuffer.wrap(entries.value()));
+            }
+        }
+        return all;
+    }
+
+    private void change(RocksStore store, int version) {
+        WriteBatch batch = new WriteBatch();
+        int at = random.nextInt(KEYS);
+        switch (random.nextInt(40)) {
+            case 0 -> fill(store, version);
+            case 1 -> batch.deleteRange(key(at), random.nextBoolean() ? new byte[0] : key(at + random.nextInt(300)));
+            case 2, 3, 4 -> batch.delete(key(at));
+            default -> batch.put(Arrays.copyOf(key(at), Integer.BYTES + random.nextInt(2)), key(version));
+        }
+        store.commitLazily(batch);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 200_000, 10_000_000})
+    void statesAndWalksKeepTheirEntries(long cacheBytes) {
+        try (RocksStore store = open(cacheBytes)) {
+            fill(store, 0);
+            List<OrderedReads> states = new ArrayList<>(List.of(store, store));
+            for (int step = 1; step < 400; step++) {
+                if (random.nextInt(30) == 0) {
+                    states.add(store.freeze());
+                }
+                OrderedReads state = random.nextBoolean() ? store : states.get(random.nextInt(states.size()));
+                byte[] from = key(random.nextInt(KEYS) / (1 + random.nextInt(4)));
+                byte[] to = random.nextInt(3) == 0 ? new byte[0] : key(random.nextInt(KEYS + 1));
+                List<ByteBuffer> expected = rest(state.range(from, to, false));
+                OrderedStore.Entries cached = state.cachedRange(from, to);
+                if (random.nextBoolean()) {
+                    change(store, step);
+                }
+                if (random.nextBoolean()) {
+                    rest(store.cachedRange(from, to));
+                }
+
+                assertThat(rest(cached)).as("step %d", step).isEqualTo(expected);
+            }
+        }
+    }
+
+    @Test
+    void aSecondScanTakesItsValuesFromMemoryUnlessTheyHaveChanged() {
+        try (RocksStore store = open(10_000_000)) {
+            fill(store, 0);
+            List<ByteBuffer> first = rest(store.cachedRange(key(0), key(KEYS)));
+            WriteBatch batch = new WriteBatch();
+            batch.put(key(KEYS - 1), key(1));
+            store.commit(batch);
+            List<ByteBuffer> second = rest(store.cachedRange(key(0), key(KEYS)));
+
+            assertThat(second.get(KEYS + 1).array())
+                    .isSameAs(first.get(KEYS + 1).array());
+            assertThat(second.get(2 * KEYS - 1).array()).isEqualTo(key(1));
+        }
+    }
+
+    @Test
+    void aScanBesideAWriterSeesWholeBatches() throws Exception {
+        try (RocksStore store = open(10_000_000)) {
+            fill(store, 0);
+            CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {
+                for (int version = 1; version < 3_000; version++) {
+                    WriteBatch batch = new WriteBatch();
+                    batch.put(key(200), key(version));
+                    batch.put(key(KEYS - 1), key(version));
+                    store.commitLazily(batch);
+                }
+            });
+            do {
+                List<ByteBuffer> entries = rest(store.cachedRange(key(0), key(KEYS)));
+
+                assertThat(entries.get(2 * 200 + 1)).isEqualTo(entries.get(2 * KEYS - 1));
+            } while (!writer.isDone());
+            writer.get();
+        }
+    }
+}
