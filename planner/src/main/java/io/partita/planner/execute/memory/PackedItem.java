@@ -2,6 +2,8 @@ package io.partita.planner.execute.memory;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.ItemShape;
+import io.partita.engine.api.item.ShapedItem;
 import io.partita.planner.model.expression.ItemRow;
 import io.partita.planner.model.expression.Row;
 import java.util.Map;
@@ -32,5 +34,10 @@ public record PackedItem(PackedRow row) implements Item {
     @Override
     public int sizeBytes() {
         return unpacked(this).item().sizeBytes();
+    }
+
+    @Override
+    public ShapedItem select(ItemShape wanted) {
+        return wanted.read(this);
     }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** The functions that may run on any thread and in the engine, by the names under which they travel. */
 final class PortableFunctions {
     private static final Map<String, ScalarFunction> BY_NAME = new HashMap<>();
-    private static final Map<ScalarFunction, String> NAMES = new IdentityHashMap<>();
+    private static final IdentityHashMap<ScalarFunction, String> NAMES = new IdentityHashMap<>();
 
     static {
         add("", ScalarFunctions.values());

@@ -59,8 +59,9 @@ public final class ReducerEncoding implements ReducerProvider {
         writer.writeByte(VERSION);
 
         writer.writeString(reducer.zone().getId());
-        writer.writeSigned(reducer.now().getEpochSecond());
-        writer.writeVariable(reducer.now().getNano());
+        Instant now = reducer.now();
+        writer.writeSigned(now.getEpochSecond());
+        writer.writeVariable(now.getNano());
         writer.writeVariable(reducer.plan().steps().size());
         for (RowStep step : reducer.plan().steps()) {
             writer.writeByte(step instanceof Computing ? 1 : 0);

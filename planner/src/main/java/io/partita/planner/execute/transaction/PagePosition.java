@@ -2,6 +2,8 @@ package io.partita.planner.execute.transaction;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.ItemShape;
+import io.partita.engine.api.item.ShapedItem;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -35,5 +37,10 @@ record PagePosition(@Nullable Item storeKey, boolean isStoreEnded, int taken) im
     @Override
     public int sizeBytes() {
         return item().sizeBytes();
+    }
+
+    @Override
+    public ShapedItem select(ItemShape wanted) {
+        return wanted.read(this);
     }
 }

@@ -35,7 +35,7 @@ final class KnownShapes {
             entries.next();
             hash = 31 * hash + entries.nameHash();
         }
-        int slot = (hash * 0x9E3779B9 >>> 16) & (SLOTS - 1);
+        int slot = ((hash * 0x9E3779B9) >>> 16) & (SLOTS - 1);
         ItemShape known = SHAPES[slot];
         if (known != null && known.size() == count && matches(known, directory.get())) {
             return known;

@@ -25,13 +25,7 @@ public interface Item {
     AttributeValue get(String name);
 
     /** The attributes that a shape names, as far as the item has them. An encoded item finds them all in one pass. */
-    default ShapedItem select(ItemShape wanted) {
-        @Nullable AttributeValue[] values = new AttributeValue[wanted.size()];
-        for (int place = 0; place < values.length; place++) {
-            values[place] = get(wanted.name(place));
-        }
-        return new ShapedItem(wanted, values);
-    }
+    ShapedItem select(ItemShape wanted);
 
     /** All attributes, unmodifiable. */
     Map<String, AttributeValue> attributes();

@@ -10,6 +10,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Distinct names of attributes, in an order. Items of one shape share it, and each keeps only an array of values. Immutable. */
 public final class ItemShape {
@@ -87,7 +88,7 @@ public final class ItemShape {
     }
 
     private static int slot(int[] table, int hash) {
-        return (hash * 0x9E3779B9 >>> 16) & (table.length - 1);
+        return ((hash * 0x9E3779B9) >>> 16) & (table.length - 1);
     }
 
     /** The hash of a name in UTF-8, of its first and its last eight bytes. */
@@ -110,6 +111,15 @@ public final class ItemShape {
 
     private static long ending(byte[] bytes, int from, int length) {
         return length > Long.BYTES ? (long) LONGS.get(bytes, from + length - Long.BYTES) : 0;
+    }
+
+    /** The attributes of an item that this shape names, asked for one by one. */
+    public ShapedItem read(Item item) {
+        @Nullable AttributeValue[] values = new AttributeValue[names.length];
+        for (int place = 0; place < values.length; place++) {
+            values[place] = item.get(names[place]);
+        }
+        return new ShapedItem(this, values);
     }
 
     public int size() {

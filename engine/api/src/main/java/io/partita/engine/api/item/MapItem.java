@@ -48,4 +48,9 @@ final class MapItem implements Item {
     public String toString() {
         return attributes.toString();
     }
+
+    @Override
+    public ShapedItem select(ItemShape wanted) {
+        return wanted.read(this);
+    }
 }

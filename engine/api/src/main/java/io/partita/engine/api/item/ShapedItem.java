@@ -32,7 +32,7 @@ public final class ShapedItem implements Item {
 
     @Override
     public ShapedItem select(ItemShape wanted) {
-        return wanted == shape ? this : Item.super.select(wanted);
+        return wanted == shape ? this : wanted.read(this);
     }
 
     @Override

@@ -30,7 +30,11 @@ public record Reduction(Reducer reducer, int megabytes) {
         return megabytes + " " + Base64.getEncoder().encodeToString(reducer.encoded());
     }
 
-    /** @throws StoreException VALIDATION if the text is no reduction */
+    /**
+     * The reduction of a {@link #text}.
+     *
+     * @throws StoreException VALIDATION if it is none
+     */
     public static Reduction parse(String text) {
         Matcher parts = TEXT.matcher(text);
         try {

@@ -148,7 +148,7 @@ final class RangeCache {
         }
     }
 
-    private void remove(CachedRun run) {
+    private synchronized void remove(CachedRun run) {
         runs.remove(run.from);
         bytes -= run.bytes();
     }
