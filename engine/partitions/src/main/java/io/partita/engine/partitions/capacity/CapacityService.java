@@ -151,4 +151,8 @@ public final class CapacityService implements Capacity {
                 control.decreases.sum(),
                 control.splits.sum());
     }
+
+    boolean throttles() {
+        return context.options().throttles();
+    }
 }

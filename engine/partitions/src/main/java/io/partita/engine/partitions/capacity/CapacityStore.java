@@ -5,6 +5,7 @@ import io.partita.engine.api.Pending;
 import io.partita.engine.api.capacity.Capacity;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.reduction.Reduction;
 import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
 import io.partita.engine.api.request.BatchWriteRequest;
@@ -14,6 +15,7 @@ import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
+import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.request.TransactGetRequest;
@@ -115,14 +117,24 @@ public final class CapacityStore extends ForwardingStore {
     public Page query(QueryRequest request) {
         return admitted(
                 admission.page(request.table(), request.index(), request.key()),
-                () -> store.query(request),
+                () -> store.query(request.withOptions(paced(request.options()))),
                 Page::consumed);
     }
 
     @Override
     public Page scan(ScanRequest request) {
         return admitted(
-                admission.page(request.table(), request.index(), null), () -> store.scan(request), Page::consumed);
+                admission.page(request.table(), request.index(), null),
+                () -> store.scan(request.withOptions(paced(request.options()))),
+                Page::consumed);
+    }
+
+    /** A page is paid for afterwards, and other readers would wait for the debt of a large one. */
+    private ReadOptions paced(ReadOptions options) {
+        Reduction reduction = options.reduction();
+        return reduction != null && service.throttles()
+                ? options.reducedBy(new Reduction(reduction.reducer(), 1))
+                : options;
     }
 
     @Override
