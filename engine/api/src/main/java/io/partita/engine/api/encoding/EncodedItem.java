@@ -65,8 +65,7 @@ final class EncodedItem implements Item {
             return all.get(name);
         }
         ItemDirectory entries = entries();
-        long lengths = ItemDirectory.lengthsOf(name);
-        while (entries.nextOfLength(lengths)) {
+        while (entries.nextLike(name)) {
             if (entries.hasName(name)) {
                 return entries.value();
             }
@@ -82,7 +81,7 @@ final class EncodedItem implements Item {
     public ShapedItem select(ItemShape wanted) {
         @Nullable AttributeValue[] found = new AttributeValue[wanted.size()];
         ItemDirectory entries = entries();
-        for (int missing = found.length; missing > 0 && entries.nextOfLength(wanted.lengths()); ) {
+        for (int missing = found.length; missing > 0 && entries.nextLike(wanted); ) {
             int place = entries.placeIn(wanted);
             if (place >= 0) {
                 found[place] = entries.value();

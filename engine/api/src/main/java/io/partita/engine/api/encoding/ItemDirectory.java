@@ -37,36 +37,37 @@ final class ItemDirectory {
         }
     }
 
-    /**
-     * Steps to the next attribute whose name has one of some lengths; false if there is none.
-     *
-     * @param lengths as {@link ItemShape#lengths}
-     */
-    boolean nextOfLength(long lengths) {
-        while (position < end) {
-            // Passes over short names of short values without a call.
-            byte[] item = bytes;
-            int at = position;
-            int skipped = 0;
-            for (int length = item[at];
-                    length >= 0 && (lengths >>> length & 1) == 0 && at + length + 2 < end && item[at + length + 1] >= 0;
-                    length = item[at]) {
-                skipped += item[at + length + 1];
-                at += length + 2;
-            }
-            position = at;
-            valueLength += skipped;
-            next();
-            if ((lengths >>> nameLength & 1) != 0) {
-                return true;
-            }
-        }
-        return false;
+    /** Steps to the next attribute whose name may be one of a shape; false if there is none. */
+    boolean nextLike(ItemShape shape) {
+        return nextLike(shape.lengths(), shape.endings());
     }
 
-    /** The lengths that a name may have in UTF-8: at least that of its text. */
-    static long lengthsOf(String name) {
-        return name.length() < Long.SIZE / 3 ? -1L << name.length() : -1L;
+    /** The same for one name, which is at least as long in UTF-8 as it is as text. */
+    boolean nextLike(String expected) {
+        int length = expected.length();
+        char last = length == 0 ? 0 : expected.charAt(length - 1);
+        return nextLike(length < Long.SIZE / 3 ? -1L << length : -1L, last < 0x80 ? 1L << last : -1L);
+    }
+
+    private boolean nextLike(long lengths, long endings) {
+        if (position >= end) {
+            return false;
+        }
+        // Passes over other names as long as lengths take one byte. The last entry is left to the checks of next().
+        byte[] item = bytes;
+        int at = position;
+        int skipped = 0;
+        for (int length = item[at]; length >= 0 && at + length + 2 < end; length = item[at]) {
+            if (((lengths >>> length) & (endings >>> item[at + length]) & 1) != 0 || item[at + length + 1] < 0) {
+                break;
+            }
+            skipped += item[at + length + 1];
+            at += length + 2;
+        }
+        position = at;
+        valueLength += skipped;
+        next();
+        return true;
     }
 
     private int length() {
@@ -85,8 +86,7 @@ final class ItemDirectory {
 
     /** Makes no string if the expected name is in ASCII. */
     boolean hasName(String expected) {
-        if (nameLength < expected.length()
-                || (nameLength > 0 && !expected.isEmpty() && bytes[name] >= 0 && bytes[name] != expected.charAt(0))) {
+        if (nameLength < expected.length()) {
             return false;
         }
         for (int i = 0; i < expected.length(); i++) {

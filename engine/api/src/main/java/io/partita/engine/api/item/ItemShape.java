@@ -28,6 +28,7 @@ public final class ItemShape {
     private final long[] beginnings;
 
     private final long lengths;
+    private final long endings;
 
     private final Set<String> asSet = new AbstractSet<>() {
         @Override
@@ -72,6 +73,9 @@ public final class ItemShape {
             }
         }
         this.lengths = Stream.of(encoded).mapToLong(name -> 1L << name.length).reduce(0, (left, right) -> left | right);
+        this.endings = Stream.of(encoded)
+                .mapToLong(name -> 1L << (name.length == 0 ? 0 : name[name.length - 1]))
+                .reduce(0, (left, right) -> left | right);
     }
 
     /** Half a surrogate pair is encoded as a question mark, and must not find the attribute that has one. */
@@ -137,6 +141,11 @@ public final class ItemShape {
     /** A bit for the length in UTF-8 of each name, modulo 64. */
     public long lengths() {
         return lengths;
+    }
+
+    /** A bit for the last byte of each name, modulo 64; that of 0 for an empty name. */
+    public long endings() {
+        return endings;
     }
 
     /** The same set for every call. */

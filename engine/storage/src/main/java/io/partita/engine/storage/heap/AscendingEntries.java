@@ -5,18 +5,23 @@ import org.jspecify.annotations.Nullable;
 
 /** Walks one state of the tree forwards. */
 final class AscendingEntries extends LeafEntries {
+    private final TreeNode root;
     private final byte @Nullable [] to;
+    /** The leaf in which the range ends; looked for when the walk leaves its first leaf. */
+    private @Nullable TreeLeaf last;
+
     /** The index of the first entry of this leaf that is in the range. */
     private int begin;
     /** The index behind the last entry of this leaf that is in the range. */
     private int end;
 
-    /** What {@link TreeLeaf#prefetch} has read; kept so that the compiler keeps the reads. */
+    /** What prefetching has read; kept so that the compiler keeps the reads. */
     @SuppressWarnings("UnusedVariable")
     private int prefetched;
 
     AscendingEntries(TreeNode root, byte[] from, byte @Nullable [] to) {
         super(new LeafWalk(root, from));
+        this.root = root;
         this.to = to;
         begin = leaf.keys.lowerBound(leaf.size, from);
         end = end();
@@ -31,16 +36,18 @@ final class AscendingEntries extends LeafEntries {
     @Override
     public boolean next() {
         while (++index >= end) {
-            TreeLeaf following = end < leaf.size ? null : walk.step(1);
+            // This spares each further leaf the visit to its last key, which lies elsewhere on the heap.
+            last = last == null && end == leaf.size ? new LeafWalk(root, to).start() : last;
+            TreeLeaf following = end < leaf.size || leaf == last ? null : walk.step(1);
             if (following == null) {
                 index = end;
                 return false;
             }
             leaf = following;
             begin = 0;
-            end = end();
+            end = leaf == last ? end() : leaf.size;
             index = -1;
-            prefetched = leaf.prefetch(end);
+            prefetched = walk.prefetch() + leaf.prefetch(end);
         }
         return true;
     }

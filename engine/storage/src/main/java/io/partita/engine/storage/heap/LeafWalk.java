@@ -40,6 +40,19 @@ final class LeafWalk {
         return null;
     }
 
+    /** On the first leaf of a branch, reads a word of each of its leaves, as {@link TreeLeaf#prefetch} does of values. */
+    int prefetch() {
+        int level = branches.size() - 1;
+        int sum = 0;
+        if (indexes.get(level) == 0) {
+            TreeBranch branch = branches.get(level);
+            for (int i = 0; i < branch.size; i++) {
+                sum += ((TreeLeaf) branch.children[i]).values.length;
+            }
+        }
+        return sum;
+    }
+
     private TreeLeaf descend(int level, TreeNode child, int step) {
         TreeNode node = child;
         for (int below = level + 1; node instanceof TreeBranch branch; below++) {
