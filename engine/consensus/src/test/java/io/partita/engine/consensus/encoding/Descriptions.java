@@ -2,6 +2,7 @@ package io.partita.engine.consensus.encoding;
 
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.reduction.Reducer;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.keyspace.Keyspace;
@@ -39,6 +40,8 @@ final class Descriptions {
             return "StoreException[" + e.code() + ", message=" + of(e.getMessage()) + ", item=" + of(e.item()) + "]";
         } else if (object instanceof Item item) {
             return "Item" + of(item.attributes());
+        } else if (object instanceof Reducer reducer) {
+            return of(reducer.encoded());
         } else if (object instanceof byte[] bytes) {
             return HexFormat.of().formatHex(bytes);
         } else if (object instanceof List<?> list) {

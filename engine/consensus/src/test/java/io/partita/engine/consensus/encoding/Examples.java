@@ -12,7 +12,6 @@ import io.partita.engine.api.expression.Update;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
-import io.partita.engine.api.reduction.Reducer;
 import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.IndexProjection;
@@ -293,12 +292,6 @@ final class Examples {
                 false,
                 new Evaluation(null, Projection.WHOLE_ITEM, true, null),
                 new Bounds(Integer.MAX_VALUE, Long.MAX_VALUE)));
-        requests.add(new PageRequest(
-                items,
-                KeyRange.ofPrefix(new byte[] {1}),
-                false,
-                new Evaluation(null, Projection.ALL, false, null, Reducer.of(new byte[] {1, 2})),
-                new Bounds(100, 16L << 20)));
         return requests;
     }
 

@@ -5,6 +5,7 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.reduction.Reducer;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSettings;
@@ -54,6 +55,7 @@ final class RandomRecords {
         random = new Random(seed);
         values = new RandomItems(random);
         simple.put(boolean.class, random::nextBoolean);
+        simple.put(Reducer.class, () -> Reducer.of(new byte[] {(byte) random.nextInt()}));
         simple.put(int.class, () -> random.nextInt() >> random.nextInt(32));
         simple.put(Integer.class, () -> random.nextInt() >> random.nextInt(32));
         simple.put(long.class, this::number);
