@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Test;
  * its requests, so that a clock of ours can let another thread act exactly then.
  */
 class StoppingTest {
-    private static final String SORTED = "SELECT /*+ SCAN(allow) SEGMENTS(1) */ total FROM orders ORDER BY total";
+    /** A query takes a request for each row at a fetch size of 1. A sorted scan would take one for all. */
+    private static final String SORTED = "SELECT total FROM orders WHERE customer = 'anna' ORDER BY total";
 
     /** EXPLAIN only plans. */
     private static final String PLANNED =
