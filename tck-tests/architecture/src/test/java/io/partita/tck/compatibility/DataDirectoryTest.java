@@ -3,6 +3,7 @@ package io.partita.tck.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.StoreLocation;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.request.ReadOptions;
@@ -11,7 +12,12 @@ import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
 import io.partita.engine.partitions.embedded.EmbeddedOptions;
 import io.partita.engine.regions.RegionalStore;
 import io.partita.engine.regions.message.Peers;
+import io.partita.engine.server.PartitaServer;
+import io.partita.engine.server.ServerOptions;
+import io.partita.engine.server.protocol.Authentication;
 import io.partita.tck.fixtures.Eventually;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -113,12 +119,18 @@ class DataDirectoryTest {
         }
     }
 
-    /** Its records are older than a day. Only a database that is open for reading does not trim them. */
+    /** Its records are older than a day. Only a store that is opened as on read-only storage does not trim them. */
     @Test
     void withAStreamAndATimeToLive() throws Exception {
         Released.unpack("streams.tgz", directory);
-        String url = "jdbc:partita:file:" + directory.resolve("streams") + "?readOnly=true";
-        try (Connection connection = DriverManager.getConnection(url);
+        try (ItemStore store = new EmbeddedItemStoreProvider()
+                        .openReadOnly(new StoreLocation.Directory(directory.resolve("streams")));
+                PartitaServer server = PartitaServer.open(
+                        store,
+                        ServerOptions.of(
+                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Authentication.NONE));
+                Connection connection = DriverManager.getConnection(
+                        "jdbc:partita://127.0.0.1:" + server.address().getPort() + "?readOnly=true");
                 Statement statement = connection.createStatement()) {
             ResultSet changes = statement.executeQuery(
                     "SELECT COUNT(*), SUM(old.n), SUM(new.n), COUNT(*) FILTER (WHERE expired) FROM CHANGES(things)");
