@@ -18,8 +18,8 @@ import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.optimize.algebra.RelationPlanner;
-import io.partita.planner.optimize.algebra.SingleTablePlanner;
 import io.partita.planner.optimize.path.SearchPlanner;
+import io.partita.planner.optimize.path.SingleTablePlanner;
 import java.util.List;
 
 /** One statement on its way from text to plan. */

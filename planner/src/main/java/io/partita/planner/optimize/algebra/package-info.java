@@ -1,7 +1,7 @@
 /**
  * Builds the relational tree of a query, and plans it. Only this package and those below it use Calcite.
  *
- * <p>Start at {@link io.partita.planner.optimize.algebra.SingleTablePlanner}.
+ * <p>Start at {@link io.partita.planner.optimize.algebra.RelationPlanner}.
  */
 @NullMarked
 package io.partita.planner.optimize.algebra;

@@ -4,7 +4,6 @@ import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.path.PathRules;
 import io.partita.planner.model.predicate.AttributePaths;
-import io.partita.planner.model.predicate.KnownValues;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -40,10 +39,5 @@ public record AccessRequest(
     /** The same for other conjuncts. */
     AccessRequest with(List<Scalar> newConjuncts) {
         return new AccessRequest(table, index, newConjuncts, output, ordering, order, sorted, rows, counting, rules);
-    }
-
-    /** The attribute in whose order a scalar is among the items that satisfy conjuncts; null if there is none. */
-    public static @Nullable String orderedBy(Scalar scalar, SqlTable table, List<Scalar> conjuncts, KnownValues known) {
-        return KeyInversion.orderedBy(scalar, table, conjuncts, known);
     }
 }

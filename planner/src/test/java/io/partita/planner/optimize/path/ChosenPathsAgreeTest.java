@@ -22,7 +22,6 @@ import io.partita.planner.model.predicate.PredicateSimplifier;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.SessionOptions.ScanPolicy;
-import io.partita.planner.optimize.algebra.SingleTablePlanner;
 import io.partita.planner.testing.Bench;
 import io.partita.planner.testing.Plans;
 import io.partita.tck.fixtures.Seeds;

@@ -6,7 +6,7 @@ import io.partita.planner.model.expression.Spread;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.predicate.AttributePaths;
 import io.partita.planner.optimize.algebra.node.ItemsRel;
-import io.partita.planner.optimize.algebra.node.PushedDown;
+import io.partita.planner.optimize.path.PushedDown;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -16,7 +16,7 @@ import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.predicate.ComputedKey;
 import io.partita.planner.model.predicate.KnownValues;
 import io.partita.planner.optimize.algebra.conversion.JoinCondition.Equality;
-import io.partita.planner.optimize.algebra.node.ItemSource;
+import io.partita.planner.optimize.path.ItemSource;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -17,11 +17,8 @@ import io.partita.planner.model.predicate.KnownValues;
 import io.partita.planner.model.predicate.PredicateSimplifier;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.SessionOptions.ScanPolicy;
-import io.partita.planner.optimize.algebra.node.ItemSource;
-import io.partita.planner.optimize.algebra.node.PushedDown;
-import io.partita.planner.optimize.algebra.rule.ChoosePathRule;
-import io.partita.planner.optimize.path.AccessRequest;
-import io.partita.planner.optimize.path.OrderTerm;
+import io.partita.planner.optimize.path.ItemSource;
+import io.partita.planner.optimize.path.PushedDown;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -104,18 +101,18 @@ public final class LeafAccess {
 
     /** The path to the items that satisfy these conjuncts too. */
     AccessChoice choose(ConvertedRelation.Leaf leaf, List<Scalar> further) {
-        return ChoosePathRule.choose(leaf.items().source(), pushedDown(leaf, further, List.of()), known);
+        return leaf.items().source().choose(pushedDown(leaf, further, List.of()), known);
     }
 
     /** The path to items in an order, if one delivers it. */
     Ordered ordered(ConvertedRelation.Leaf leaf, List<SortTerm> terms, @Nullable Long limit) {
         List<Scalar> sorted = terms.stream().map(SortTerm::value).toList();
-        PushedDown pushedDown = pushedDown(leaf, List.of(), sorted);
-        if (!terms.isEmpty()) {
-            pushedDown = pushedDown.withOrder(order(terms, leaf, pushedDown.conjuncts()));
-        }
-        AccessChoice choice = ChoosePathRule.choose(
-                leaf.items().source(), limit == null ? pushedDown : pushedDown.withRows(limit), known);
+        ItemSource source = leaf.items().source();
+        AccessChoice choice = source.choose(
+                pushedDown(leaf, List.of(), sorted)
+                        .withOrder(terms, source.table(), known)
+                        .withRows(limit),
+                known);
         return new Ordered(rows(leaf, choice), !terms.isEmpty() && choice.ordered());
     }
 
@@ -140,20 +137,6 @@ public final class LeafAccess {
     private static boolean isExtreme(AggregateCall call) {
         return (call.function() == AggregateFunction.MIN || call.function() == AggregateFunction.MAX)
                 && call.filter() == null;
-    }
-
-    /** The terms, if all of them are in the order of top-level attributes. */
-    private List<OrderTerm> order(List<SortTerm> terms, ConvertedRelation.Leaf leaf, List<Scalar> conjuncts) {
-        List<OrderTerm> order = new ArrayList<>();
-        for (SortTerm term : terms) {
-            String attribute =
-                    AccessRequest.orderedBy(term.value(), leaf.items().source().table(), conjuncts, known);
-            if (attribute == null) {
-                return List.of();
-            }
-            order.add(new OrderTerm(attribute, term.ascending()));
-        }
-        return order;
     }
 
     private static PushedDown pushedDown(ConvertedRelation.Leaf leaf, List<Scalar> further, List<Scalar> alsoRead) {

@@ -21,6 +21,7 @@ import io.partita.planner.optimize.algebra.node.SortTranslation;
 import io.partita.planner.optimize.algebra.node.StandardOperators;
 import io.partita.planner.optimize.algebra.node.UnnestRel;
 import io.partita.planner.optimize.algebra.node.WindowRel;
+import io.partita.planner.optimize.path.RowBounds;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;
@@ -220,14 +221,15 @@ public final class RelationConversion {
         List<SortTerm> terms = SortTranslation.terms(sort, part.fields());
         ConvertedRelation.Rows input;
         if (part instanceof ConvertedRelation.Leaf leaf) {
-            LeafAccess.Ordered ordered = leaves.ordered(leaf, terms, RowCounts.read(sort));
+            LeafAccess.Ordered ordered =
+                    leaves.ordered(leaf, terms, RowCounts.of(sort).read());
             input = ordered.rows();
             terms = ordered.isOrdered() ? List.of() : terms;
         } else {
             input = leaves.rows(part);
         }
-        RowNode node = SortTranslation.node(sort, input.node(), terms);
-        Long read = RowCounts.read(sort);
+        RowNode node = RowCounts.of(sort).sortAndCut(input.node(), terms);
+        Long read = RowCounts.of(sort).read();
         double rows = read == null ? input.rows() : Math.min(input.rows(), read);
         return new ConvertedRelation.Rows(node, input.fields(), rows, input.units());
     }
@@ -252,12 +254,10 @@ public final class RelationConversion {
         if (!terms.stream().allMatch(term -> term.value() instanceof Scalar.Column)) {
             return null;
         }
-        Scalar offset = RowCounts.toScalar(sort.offset);
-        Scalar limit = RowCounts.toScalar(sort.fetch);
-        Long read = RowCounts.read(sort);
-        ConvertedRelation.Rows rows =
-                unions.ordered(union, new UnionConversion.Wanted(terms, RowCounts.kept(offset, limit), read));
-        RowNode node = SortTranslation.node(sort, rows.node(), List.of());
+        RowBounds bounds = RowCounts.of(sort);
+        Long read = bounds.read();
+        ConvertedRelation.Rows rows = unions.ordered(union, new UnionConversion.Wanted(terms, bounds.kept(), read));
+        RowNode node = bounds.cut(rows.node());
         return new ConvertedRelation.Rows(
                 node, fields, read == null ? rows.rows() : Math.min(rows.rows(), read), rows.units());
     }

@@ -2,10 +2,10 @@ package io.partita.planner.optimize.algebra.decorrelation;
 
 import io.partita.engine.api.expression.Path;
 import io.partita.planner.optimize.algebra.conversion.LeafAccess;
-import io.partita.planner.optimize.algebra.node.ItemSource;
 import io.partita.planner.optimize.algebra.node.ItemsRel;
 import io.partita.planner.optimize.algebra.node.ScalarOperator;
 import io.partita.planner.optimize.algebra.node.Types;
+import io.partita.planner.optimize.path.ItemSource;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;

@@ -1,5 +1,7 @@
 package io.partita.planner.optimize.algebra.node;
 
+import io.partita.planner.optimize.path.ItemSource;
+import io.partita.planner.optimize.path.PushedDown;
 import org.apache.calcite.plan.Convention;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.rel.AbstractRelNode;

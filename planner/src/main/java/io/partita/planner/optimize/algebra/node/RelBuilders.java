@@ -4,7 +4,7 @@ import org.apache.calcite.plan.Contexts;
 import org.apache.calcite.tools.RelBuilder;
 import org.apache.calcite.tools.RelBuilderFactory;
 
-/** How both planners build Calcite's trees. */
+/** How the planner builds Calcite's trees. */
 public final class RelBuilders {
     /** Calcite would simplify by its own semantics, which are not those of the language. */
     private static final RelBuilder.Config CONFIG = RelBuilder.Config.DEFAULT

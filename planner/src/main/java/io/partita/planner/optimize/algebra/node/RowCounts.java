@@ -3,9 +3,8 @@ package io.partita.planner.optimize.algebra.node;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.planner.model.expression.Scalar;
-import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.optimize.path.RowBounds;
 import java.math.BigDecimal;
-import java.util.List;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexDynamicParam;
@@ -28,7 +27,11 @@ public final class RowCounts {
         throw new IllegalArgumentException("no count of rows: " + count);
     }
 
-    public static @Nullable Scalar toScalar(@Nullable RexNode count) {
+    public static RowBounds of(Sort sort) {
+        return new RowBounds(toScalar(sort.offset), toScalar(sort.fetch));
+    }
+
+    private static @Nullable Scalar toScalar(@Nullable RexNode count) {
         if (count == null) {
             return null;
         } else if (count instanceof RexDynamicParam parameter) {
@@ -43,22 +46,5 @@ public final class RowCounts {
             throw new IllegalStateException("no count of rows: " + literal);
         }
         return value;
-    }
-
-    /** How many rows are read for a limit, the skipped ones included; null if that is not known or not limited. */
-    public static @Nullable Long read(Sort sort) {
-        if (!(sort.fetch instanceof RexLiteral fetch)
-                || (sort.offset != null && !(sort.offset instanceof RexLiteral))) {
-            return null;
-        }
-        BigDecimal skipped = sort.offset == null ? BigDecimal.ZERO : value((RexLiteral) sort.offset);
-        BigDecimal rows = value(fetch);
-        BigDecimal read = rows.signum() == 0 ? rows : rows.add(skipped);
-        return read.min(BigDecimal.valueOf(Long.MAX_VALUE)).longValue();
-    }
-
-    /** The same as a scalar, for a sort that keeps no more; null if there is no limit. */
-    public static @Nullable Scalar kept(@Nullable Scalar offset, @Nullable Scalar limit) {
-        return offset == null || limit == null ? limit : new Scalar.Call(ScalarFunctions.PLUS, List.of(offset, limit));
     }
 }

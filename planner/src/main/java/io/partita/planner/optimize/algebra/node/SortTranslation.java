@@ -1,14 +1,13 @@
 package io.partita.planner.optimize.algebra.node;
 
 import io.partita.planner.model.expression.Scalar;
-import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowNode.SortTerm;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.core.Sort;
 
-/** ORDER BY, OFFSET and LIMIT between Calcite's form and that of plans, for both planners. */
+/** ORDER BY between Calcite's form and that of plans. */
 public final class SortTranslation {
     private SortTranslation() {}
 
@@ -28,17 +27,5 @@ public final class SortTranslation {
                     collation.nullDirection == RelFieldCollation.NullDirection.FIRST));
         }
         return terms;
-    }
-
-    /**
-     * The input, sorted and cut.
-     *
-     * @param terms empty if the input is in order already
-     */
-    public static RowNode node(Sort sort, RowNode input, List<SortTerm> terms) {
-        Scalar offset = RowCounts.toScalar(sort.offset);
-        Scalar limit = RowCounts.toScalar(sort.fetch);
-        RowNode sorted = terms.isEmpty() ? input : new RowNode.Sort(input, terms, RowCounts.kept(offset, limit));
-        return offset == null && limit == null ? sorted : new RowNode.Limit(sorted, offset, limit);
     }
 }

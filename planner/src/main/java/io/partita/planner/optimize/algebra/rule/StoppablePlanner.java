@@ -3,7 +3,6 @@ package io.partita.planner.optimize.algebra.rule;
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.error.StoreException;
 import io.partita.planner.model.error.QueryException;
-import org.apache.calcite.plan.Context;
 import org.apache.calcite.plan.hep.HepPlanner;
 import org.apache.calcite.plan.hep.HepProgram;
 
@@ -11,10 +10,6 @@ import org.apache.calcite.plan.hep.HepProgram;
 public final class StoppablePlanner extends HepPlanner {
     StoppablePlanner(HepProgram program) {
         super(program);
-    }
-
-    public StoppablePlanner(HepProgram program, Context context) {
-        super(program, context);
     }
 
     /** Calcite calls this before it applies a rule. */

@@ -1,5 +1,5 @@
 /**
- * The rules that move filters, projections, orders and limits into table accesses.
+ * The rules that rewrite the tree, and move filters into table accesses.
  *
  * <p>Start at {@link io.partita.planner.optimize.algebra.rule.Rewrites}.
  */

@@ -1,14 +1,16 @@
-package io.partita.planner.optimize.algebra.node;
+package io.partita.planner.optimize.path;
 
+import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.plan.RowNode.SortTerm;
 import io.partita.planner.model.predicate.AttributePaths;
-import io.partita.planner.optimize.path.OrderTerm;
+import io.partita.planner.model.predicate.KnownValues;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the rules have pushed into a table access before its path is chosen.
+ * What a planner has pushed into a table access before its path is chosen.
  *
  * @param conjuncts the predicate
  * @param output the paths that are read of an item; null as long as nobody has said, which means all
@@ -38,8 +40,18 @@ public record PushedDown(
         return new PushedDown(conjuncts, newOutput, order, sorted, rows, counting);
     }
 
-    public PushedDown withOrder(List<OrderTerm> newOrder) {
-        return new PushedDown(conjuncts, output, newOrder, true, rows, counting);
+    /** A path can deliver the order only if each term is in the order of a top-level attribute. */
+    public PushedDown withOrder(List<SortTerm> terms, SqlTable table, KnownValues known) {
+        List<OrderTerm> attributes = new ArrayList<>();
+        for (SortTerm term : terms) {
+            String attribute = KeyInversion.orderedBy(term.value(), table, conjuncts, known);
+            if (attribute == null) {
+                attributes.clear();
+                break;
+            }
+            attributes.add(new OrderTerm(attribute, term.ascending()));
+        }
+        return new PushedDown(conjuncts, output, attributes, !terms.isEmpty(), rows, counting);
     }
 
     public PushedDown withRows(@Nullable Long newRows) {

@@ -1,0 +1,42 @@
+package io.partita.planner.optimize.path;
+
+import io.partita.parser.syntax.Position;
+import io.partita.planner.bind.bound.BoundHints;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.path.AccessChoice;
+import io.partita.planner.model.predicate.AttributePaths;
+import io.partita.planner.model.predicate.KnownValues;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A table as one statement names it.
+ *
+ * @param index that is named in place of the table, or null
+ * @param position where it is named
+ */
+public record ItemSource(SqlTable table, @Nullable String index, BoundHints hints, Position position) {
+    /** The path for what is wanted of the table. */
+    public AccessChoice choose(PushedDown wanted, KnownValues known) {
+        AccessRequest request = new AccessRequest(
+                table,
+                index,
+                wanted.conjuncts(),
+                wanted.output() == null ? AttributePaths.wholeItem() : wanted.output(),
+                AttributePaths.of(List.of()),
+                wanted.order(),
+                wanted.sorted(),
+                wanted.rows(),
+                wanted.counting(),
+                hints.rules());
+        try {
+            return AccessPathChooser.choose(request, known);
+        } catch (QueryException refused) {
+            // What no path can serve is refused where the table is named.
+            throw refused.position().equals(Position.NONE)
+                    ? new QueryException(refused.code(), refused.getMessage(), position)
+                    : refused;
+        }
+    }
+}

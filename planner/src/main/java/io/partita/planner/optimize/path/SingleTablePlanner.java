@@ -1,0 +1,76 @@
+package io.partita.planner.optimize.path;
+
+import io.partita.planner.bind.bound.BoundQuery;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.path.AccessChoice;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.plan.RowNode;
+import io.partita.planner.model.plan.RowNode.SortTerm;
+import io.partita.planner.model.predicate.AttributePaths;
+import io.partita.planner.model.predicate.KnownValues;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Plans a query that filters, sorts and cuts one table. Such a query has one shape, and only its access path is to be
+ * chosen. So it needs no relational tree, and a program without joins or groups does not wait for Calcite to load.
+ */
+public final class SingleTablePlanner {
+    private final BoundQuery query;
+    private final KnownValues known;
+
+    private SingleTablePlanner(BoundQuery query, KnownValues known) {
+        this.query = query;
+        this.known = known;
+    }
+
+    /**
+     * The plan of a query.
+     *
+     * @throws io.partita.planner.model.error.QueryException if an index that a hint asks for cannot serve
+     */
+    public static Plan.Reading plan(BoundQuery query, KnownValues known) {
+        return new Plan.Reading(new SingleTablePlanner(query, known).rows(), query.columns());
+    }
+
+    private RowNode rows() {
+        RowBounds bounds = new RowBounds(query.offset(), query.limit());
+        if (query.output() instanceof BoundQuery.CountOfItems) {
+            return bounds.cut(
+                    new RowNode.Count(query.hints().access(choose(filtered().counted()))));
+        } else if (query.output() instanceof BoundQuery.Columns columns) {
+            List<Scalar> outputs = columns.scalars();
+            return columns.distinct()
+                    ? bounds.cut(new RowNode.Distinct(new RowNode.Project(items(outputs, RowBounds.NONE), outputs)))
+                    : new RowNode.Project(items(outputs, bounds), outputs);
+        }
+        return new RowNode.AllAttributes(items(List.of(new Scalar.WholeItem()), bounds), query.table());
+    }
+
+    /** The items in the order of the query, with the attributes that the outputs read. */
+    private RowNode items(List<Scalar> outputs, RowBounds bounds) {
+        Map<Scalar, SortTerm> firstTerms = new LinkedHashMap<>();
+        for (SortTerm term : query.order()) {
+            firstTerms.putIfAbsent(term.value(), term);
+        }
+        List<SortTerm> terms = List.copyOf(firstTerms.values());
+        List<Scalar> read = new ArrayList<>(outputs);
+        read.addAll(firstTerms.keySet());
+        AccessChoice choice = choose(filtered()
+                .withOutput(AttributePaths.of(read))
+                .withOrder(terms, query.table(), known)
+                .withRows(bounds.read()));
+        return bounds.sortAndCut(
+                new RowNode.Access(query.hints().access(choice)), choice.ordered() ? List.of() : terms);
+    }
+
+    private PushedDown filtered() {
+        return PushedDown.NONE.withConjuncts(query.conjuncts());
+    }
+
+    private AccessChoice choose(PushedDown wanted) {
+        return new ItemSource(query.table(), query.index(), query.hints(), query.position()).choose(wanted, known);
+    }
+}
