@@ -8,7 +8,7 @@ package io.partita.engine.storage;
  * @param writeBufferBytes outside of the heap, for writes that are in the log and not yet in sorted files; two
  *     such buffers at most
  * @param rowCacheBytes on the heap, for rows that are read often; 0 for none
- * @param rangeCacheBytes on the heap, for long ranges that are read again; 0 for none
+ * @param rangeCacheBytes on the heap, for long ranges that are read again, and a quarter as much again for short ones; 0 for none
  */
 public record StoreBudget(long blockCacheBytes, long writeBufferBytes, long rowCacheBytes, long rangeCacheBytes) {
     private static final long MEGABYTE = 1 << 20;

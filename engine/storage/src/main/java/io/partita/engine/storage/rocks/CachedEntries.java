@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
  * it has turned out to be long, it leaves what it reads there in the cache. For one thread.
  */
 final class CachedEntries implements OrderedStore.Entries {
-    /** A shorter walk is mostly a query by key, of which there are too many different ones. */
-    private static final int LONG_WALK = 64;
+    /** A shorter walk is mostly a query by key, which {@link ShortRanges} keeps. */
+    static final int LONG_WALK = 64;
 
     /** A write to one entry costs the cache about so much. */
-    private static final int RUN_BYTES = 32 << 10;
+    static final int RUN_BYTES = 32 << 10;
 
     private final RangeCache cache;
     private final RocksEntries stored;

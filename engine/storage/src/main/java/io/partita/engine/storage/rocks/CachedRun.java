@@ -9,7 +9,7 @@ final class CachedRun {
     /** What the arrays and the cache take for an entry and for a run, besides keys and values. */
     static final int ENTRY_OVERHEAD_BYTES = 28;
 
-    private static final int OVERHEAD_BYTES = 200;
+    static final int OVERHEAD_BYTES = 200;
 
     /** Inclusive. */
     final byte[] from;
@@ -37,19 +37,15 @@ final class CachedRun {
         this.since = since;
         this.values = values.toArray(byte[][]::new);
         this.keyStarts = new int[keys.size() + 1];
-        ByteBuffer all =
-                ByteBuffer.allocate(keys.stream().mapToInt(key -> key.length).sum());
+        long valueBytes = 0;
         for (int i = 0; i < keys.size(); i++) {
-            keyStarts[i + 1] = all.put(keys.get(i)).position();
+            keyStarts[i + 1] = keyStarts[i] + keys.get(i).length;
+            valueBytes += this.values[i].length + ENTRY_OVERHEAD_BYTES;
         }
+        ByteBuffer all = ByteBuffer.allocate(keyStarts[keys.size()]);
+        keys.forEach(all::put);
         this.keys = all.array();
-        this.bytes = OVERHEAD_BYTES
-                + from.length
-                + to.length
-                + all.capacity()
-                + values.stream()
-                        .mapToLong(value -> value.length + ENTRY_OVERHEAD_BYTES)
-                        .sum();
+        this.bytes = OVERHEAD_BYTES + from.length + to.length + all.capacity() + valueBytes;
     }
 
     long bytes() {

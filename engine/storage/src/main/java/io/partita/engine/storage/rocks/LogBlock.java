@@ -12,7 +12,7 @@ import java.util.zip.CRC32C;
 final class LogBlock {
     static final int BYTES = 32 << 10;
 
-    private static final int HEADER_BYTES = 7;
+    static final int HEADER_BYTES = 7;
     private static final int LENGTH_AT = 4;
     private static final int KIND_AT = 6;
     private static final int SECTOR_BYTES = 512;
@@ -25,7 +25,7 @@ final class LogBlock {
     private static final int LAST_KIND = 4;
 
     /** A batch begins with a sequence number (8 bytes) and a count (4); then comes a blob of one byte, if it is marked. */
-    private static final int BATCH_HEADER_BYTES = 12;
+    static final int BATCH_HEADER_BYTES = 12;
 
     private static final byte[] MARKED = {3, 1, RocksDatabase.ALL_BEFORE_IS_DURABLE};
 
@@ -67,6 +67,19 @@ final class LogBlock {
         return isEnd(at) ? size : at;
     }
 
+    /**
+     * Collects the header of a batch, which may lie in two pieces.
+     *
+     * @return whether this good piece is the last one of its batch
+     */
+    boolean readHeader(int at, ByteBuffer header) {
+        if (kind(at) == WHOLE || kind(at) == FIRST) {
+            header.clear();
+        }
+        header.put(bytes.array(), at + HEADER_BYTES, Math.min(length(at), header.remaining()));
+        return kind(at) == WHOLE || kind(at) == LAST_KIND;
+    }
+
     /** Whether a good piece is or may be the beginning of a batch that was written when all before it was durable. */
     boolean mayProveDurability(int at) {
         if (kind(at) != WHOLE && kind(at) != FIRST) {
@@ -90,7 +103,9 @@ final class LogBlock {
         if (isLast && (from + HEADER_BYTES > size || from + HEADER_BYTES + length(from) > size)) {
             return true;
         }
-        for (int sector = from; sector < to; sector = (sector / SECTOR_BYTES + 1) * SECTOR_BYTES) {
+        // Zeros after the piece say nothing about it: they may be padding.
+        int pieceEnd = Math.min(to, from + HEADER_BYTES + length(from));
+        for (int sector = from; sector < pieceEnd; sector = (sector / SECTOR_BYTES + 1) * SECTOR_BYTES) {
             int end = Math.min(to, (sector / SECTOR_BYTES + 1) * SECTOR_BYTES);
             boolean whole = end % SECTOR_BYTES == 0 || end == size;
             if (whole && isZero(sector, end)) {

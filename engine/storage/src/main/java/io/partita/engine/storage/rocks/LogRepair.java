@@ -3,6 +3,8 @@ package io.partita.engine.storage.rocks;
 import io.partita.engine.api.error.StoreException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * missing: the log is damaged. If none follows, and the gap is zeros or the end of the file, then no missing write had
  * been acknowledged: the end is cut off.
  *
+ * <p>A log that RocksDB has left for the next one may still end in the zeros of {@link LogPadding}. They are no gap if the
+ * next log goes on with the next sequence number.
+ *
  * <p>One case looks exactly like an interrupted write: damage to the length of the very last batch.
  */
 final class LogRepair {
@@ -35,6 +40,12 @@ final class LogRepair {
 
     private long cut;
     private boolean unwritten;
+
+    private final ByteBuffer header =
+            ByteBuffer.allocate(LogBlock.BATCH_HEADER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+
+    /** The sequence number that follows the whole batches before the first damaged position. */
+    private long nextSequence = -1;
 
     private LogRepair(Path directory) {
         this.directory = directory;
@@ -55,7 +66,8 @@ final class LogRepair {
         }
     }
 
-    private static List<Path> logs(Path data) throws IOException {
+    /** The oldest comes first. */
+    static List<Path> logs(Path data) throws IOException {
         try (Stream<Path> files = Files.list(data)) {
             return files.filter(log -> log.getFileName().toString().matches("[0-9]+\\.log"))
                     .sorted(Comparator.comparingLong(LogRepair::number))
@@ -97,12 +109,19 @@ final class LogRepair {
         }
     }
 
-    private void read(Path log, long start, LogBlock block) {
+    private void read(Path log, long start, LogBlock block) throws IOException {
         int at = 0;
         while (!block.isEnd(at)) {
             int end = block.end(at);
             if (end >= 0) {
-                if (file != null && block.mayProveDurability(at)) {
+                boolean endsBatch = block.readHeader(at, header);
+                if (file != null && unwritten && start + at == 0 && header.getLong(0) == nextSequence) {
+                    truncate(file, cut);
+                    file = null;
+                }
+                if (file == null && endsBatch) {
+                    nextSequence = header.getLong(0) + header.getInt(Long.BYTES);
+                } else if (file != null && block.mayProveDurability(at)) {
                     throw damaged();
                 }
                 at = end;
@@ -112,6 +131,9 @@ final class LogRepair {
                     file = log;
                     cut = start + at;
                     unwritten = block.isUnwritten(at, next);
+                } else if (start + at == 0) {
+                    // The gap may be only padding, which must not excuse damage in this log.
+                    unwritten &= block.isUnwritten(at, next);
                 }
                 at = next;
             }

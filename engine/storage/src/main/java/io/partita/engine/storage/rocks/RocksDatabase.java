@@ -57,11 +57,13 @@ final class RocksDatabase implements AutoCloseable {
     private final WriteOptions unlogged;
     private final org.rocksdb.WriteBatch changes;
     private final Deque<RocksObject> owned;
+    private final LogPadding padding;
 
     /** Opening has put all that was there into synced files. */
     private boolean isAllDurable = true;
 
-    private RocksDatabase(RocksDB database, Deque<RocksObject> owned) {
+    private RocksDatabase(RocksDB database, Path data, Deque<RocksObject> owned) {
+        this.padding = new LogPadding(data);
         this.database = database;
         this.owned = owned;
         // A write that waits inside RocksDB for files to be written holds up the recovery that would write them.
@@ -83,7 +85,7 @@ final class RocksDatabase implements AutoCloseable {
         try {
             // Compactions would rewrite the linked files of a working copy into the temporary directory.
             Options options = options(budget, owned).setDisableAutoCompactions(directory.isReadOnly());
-            return new RocksDatabase(RocksDB.open(options, directory.data().toString()), owned);
+            return new RocksDatabase(RocksDB.open(options, directory.data().toString()), directory.data(), owned);
         } catch (RocksDBException | RuntimeException e) {
             owned.forEach(RocksObject::close);
             throw e;
@@ -158,6 +160,7 @@ final class RocksDatabase implements AutoCloseable {
         stage(batch);
         writeWhenFilesKeepUp(sync ? synced : unsynced);
         isAllDurable = sync;
+        padding.written(changes.getDataSize(), sync);
         changes.clear();
     }
 

@@ -79,7 +79,7 @@ final class RocksState implements OrderedStore.State {
 
     @Override
     public OrderedStore.Entries cachedRange(byte[] from, byte[] to) {
-        return store.cached(range(from, to, false), from, to, written);
+        return store.cached(this, from, to, written);
     }
 
     private <T extends @Nullable Object> T read(RocksStore.Read<T> read) {

@@ -2,6 +2,7 @@ package io.partita.engine.storage.rocks;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.storage.OrderedReads;
 import io.partita.engine.storage.StoreBudget;
 import io.partita.engine.storage.UnloggedStore;
 import io.partita.engine.storage.WriteBatch;
@@ -44,6 +45,9 @@ public final class RocksStore implements UnloggedStore {
     private final StoreBudget budget;
     private final RowCache rows;
     private final RangeCache ranges;
+    /** Its cache gets every change before {@link #ranges} does, so the numbers of that one hold for both. */
+    private final ShortRanges shortRanges;
+
     private final OpenWalks walks;
 
     /** Held shared by whoever uses the database, alone by whoever opens or closes it. */
@@ -63,6 +67,7 @@ public final class RocksStore implements UnloggedStore {
         this.budget = budget;
         this.rows = new RowCache(budget.rowCacheBytes());
         this.ranges = new RangeCache(budget.rangeCacheBytes());
+        this.shortRanges = new ShortRanges(new RangeCache(budget.rangeCacheBytes() / 4));
         this.walks = new OpenWalks(directory.path());
     }
 
@@ -160,13 +165,16 @@ public final class RocksStore implements UnloggedStore {
 
     @Override
     public Entries cachedRange(byte[] from, byte[] to) {
-        long written = ranges.written();
-        return cached(range(from, to, false), from, to, written);
+        return cached(this, from, to, ranges.written());
     }
 
-    /** @param written by the range cache, before the state of the entries was fixed */
-    Entries cached(Entries entries, byte[] from, byte[] to, long written) {
-        return entries instanceof RocksEntries stored ? new CachedEntries(ranges, stored, from, to, written) : entries;
+    /** @param written by the range cache, before the state was fixed */
+    Entries cached(OrderedReads state, byte[] from, byte[] to, long written) {
+        Entries known = shortRanges.find(from, to, written);
+        Entries entries = known == null ? state.range(from, to, false) : known;
+        return entries instanceof RocksEntries stored
+                ? shortRanges.recording(new CachedEntries(ranges, stored, from, to, written), from, to, written)
+                : entries;
     }
 
     @Override
@@ -217,6 +225,7 @@ public final class RocksStore implements UnloggedStore {
             recover(cause);
         }
         Set<RowKey> cached = rows.begin(batch);
+        shortRanges.cache().begin(batch);
         ranges.begin(batch);
         boolean written = false;
         try {
@@ -280,6 +289,7 @@ public final class RocksStore implements UnloggedStore {
     /** Ends all that use the database, and the database; forgets what was cached. */
     private void closeDatabase() {
         rows.suspend();
+        shortRanges.cache().clear();
         ranges.clear();
         walks.endAll();
         RocksDatabase open = database;

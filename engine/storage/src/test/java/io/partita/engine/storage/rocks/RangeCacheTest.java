@@ -93,6 +93,39 @@ class RangeCacheTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {200_000, 10_000_000})
+    void shortRangesKeepTheirEntries(long cacheBytes) {
+        try (RocksStore store = open(cacheBytes)) {
+            fill(store, 0);
+            OrderedReads frozen = store.freeze();
+            for (int step = 1; step < 5_000; step++) {
+                frozen = step % 500 == 0 ? store.freeze() : frozen;
+                OrderedReads state = random.nextInt(4) == 0 ? frozen : store;
+                int first = 50 * random.nextInt(KEYS / 50) + random.nextInt(2);
+                byte[] to = key(first + 47 + random.nextInt(2));
+                List<ByteBuffer> expected = rest(state.range(key(first), to, false));
+                OrderedStore.Entries cached = state.cachedRange(key(first), to);
+                if (random.nextInt(5) == 0) {
+                    change(store, step);
+                }
+
+                assertThat(rest(cached)).as("step %d", step).isEqualTo(expected);
+            }
+        }
+    }
+
+    @Test
+    void aShortRangeIsReadFromMemoryTheSecondTime() {
+        try (RocksStore store = open(10_000_000)) {
+            fill(store, 0);
+            List<ByteBuffer> first = rest(store.cachedRange(key(10), key(20)));
+
+            assertThat(rest(store.cachedRange(key(11), key(12))).get(1).array())
+                    .isSameAs(first.get(3).array());
+        }
+    }
+
     @Test
     void aSecondScanTakesItsValuesFromMemoryUnlessTheyHaveChanged() {
         try (RocksStore store = open(10_000_000)) {
