@@ -81,6 +81,7 @@ public final class RaftHost implements Consensus, AutoCloseable {
         ExecutorService requests = (ExecutorService) JRaftUtils.createExecutor("consensus-requests-", RPC_THREADS);
         try {
             Listening listening = new Listening(listen(listen, requests), requests);
+            DirectResponses.install();
             RaftHost host = new RaftHost(cluster, node, address, options, listening);
             NodeManager.getInstance().addAddress(new Endpoint(address.host(), address.port()));
             return host;

@@ -30,6 +30,7 @@ final class RaftLog implements LogStorage {
     private final OrderedStore store;
     private final LogEntryCodecFactory codec;
     private final Consumer<StoreException> onFailure;
+    private final LatestEntries latest = new LatestEntries();
     private volatile long first = 1;
     private volatile long last;
 
@@ -99,6 +100,10 @@ final class RaftLog implements LogStorage {
         if (index < first || index > last) {
             return null;
         }
+        LogEntry kept = latest.find(index);
+        if (kept != null) {
+            return kept;
+        }
         return this.<@Nullable LogEntry>attempt(null, () -> {
             byte[] bytes = store.get(LogRows.entry(index));
             if (bytes == null) {
@@ -138,6 +143,7 @@ final class RaftLog implements LogStorage {
         byte[] bytes = codec.encoder().encode(entry);
         long index = entry.getId().getIndex();
         batch.put(LogRows.entry(index), bytes);
+        latest.add(entry);
         if (entry.getType() == EntryType.ENTRY_TYPE_CONFIGURATION) {
             batch.put(LogRows.membership(index), bytes);
         }
