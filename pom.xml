@@ -120,6 +120,7 @@
 
     <compiler-plugin.version>3.14.1</compiler-plugin.version>
     <dependency-plugin.version>3.8.1</dependency-plugin.version>
+    <exec-plugin.version>3.6.2</exec-plugin.version>
     <jar-plugin.version>3.4.2</jar-plugin.version>
     <plexus-compiler.version>2.15.0</plexus-compiler.version>
     <shade-plugin.version>3.6.2</shade-plugin.version>

@@ -143,6 +143,36 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <!-- Class data sharing: the launcher maps the classes that these statements load, and need not read and verify them. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <version>${exec-plugin.version}</version>
+        <executions>
+          <execution>
+            <id>share-classes</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>-XX:ArchiveClassesAtExit=${project.build.directory}/partita.jsa</argument>
+                <argument>-jar</argument>
+                <argument>${project.build.directory}/partita.jar</argument>
+                <argument>sql</argument>
+                <argument>mem:</argument>
+                <argument>-e</argument>
+                <argument>CREATE TABLE t (k TEXT, n INT, v INT, PRIMARY KEY (k, n)); INSERT INTO t VALUES ('a', 1, 2); UPDATE t SET v = 3 WHERE k = 'a'; SELECT v FROM t WHERE k = 'a' AND n = 1; SELECT a.k, SUM(b.v) FROM t a JOIN t b ON a.k = b.k GROUP BY a.k ORDER BY 2</argument>
+              </arguments>
+              <outputFile>${project.build.directory}/partita.jsa.log</outputFile>
+              <!-- Some JVMs cannot share classes. The launcher works without the archive. -->
+              <successCodes>0,1</successCodes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>

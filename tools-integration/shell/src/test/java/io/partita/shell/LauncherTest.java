@@ -51,6 +51,10 @@ class LauncherTest {
                                 .collect(Collectors.joining(" ")));
         new JarOutputStream(Files.newOutputStream(home.resolve("partita.jar")), manifest).close();
         assertThat(run(2, "no  such *")).contains("no  such *");
+
+        String version = run(0, "--version");
+        Files.writeString(home.resolve("partita.jsa"), "an archive of another Java");
+        assertThat(run(0, "--version")).isEqualTo(version);
     }
 
     private String run(int exitCode, String argument) throws IOException, InterruptedException {
