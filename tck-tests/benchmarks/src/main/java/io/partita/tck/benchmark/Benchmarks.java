@@ -76,6 +76,12 @@ public final class Benchmarks {
         if (settings.wants("protocol")) {
             new Protocol(settings, report, directory).run();
         }
+        if (settings.wants("served")) {
+            ServerComparison.run(settings, report, directory.resolve("served"), new ServedStatements(settings.rows()));
+        }
+        if (settings.wants("ycsb")) {
+            ServerComparison.run(settings, report, directory.resolve("ycsb"), new Ycsb(settings.rows()));
+        }
         if (settings.wants("cluster")) {
             new ClusterRates(settings, report, directory).run();
         }

@@ -10,7 +10,6 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
@@ -18,25 +17,19 @@ import java.util.Random;
 /** The cache of the driver in front of a server process: hits, misses and heap, with Zipf-distributed keys. */
 final class CachedReads {
     private static final int ROWS = 100_000;
-    private static final double SKEW = 0.99;
+
     private static final int WARM_ROUNDS = 12;
 
     private final Settings settings;
     private final Report report;
     private final Path directory;
-    private final double[] cumulated = new double[ROWS];
+    private final Zipf keys = new Zipf(ROWS);
     private final Random random = new Random(1);
 
     CachedReads(Settings settings, Report report, Path directory) {
         this.settings = settings;
         this.report = report;
         this.directory = directory;
-        Arrays.setAll(cumulated, rank -> (rank == 0 ? 0 : cumulated[rank - 1]) + Math.pow(rank + 1, -SKEW));
-    }
-
-    private int zipf() {
-        return Math.min(
-                ROWS - 1, Math.abs(Arrays.binarySearch(cumulated, random.nextDouble() * cumulated[ROWS - 1]) + 1));
     }
 
     void run() throws Exception {
@@ -95,7 +88,7 @@ final class CachedReads {
         return new Workload.Operation() {
             @Override
             public long run() throws SQLException {
-                select.setInt(1, zipf());
+                select.setInt(1, keys.next(random));
                 try (ResultSet rows = select.executeQuery()) {
                     return rows.next() && rows.getString(1).length() == Settings.PAYLOAD_BYTES ? 1 : 0;
                 }

@@ -71,12 +71,17 @@ final class ClusterRates {
             try (ItemRequests requests = new ItemRequests(nodes.port(0), 0)) {
                 requests.createTable("warm-up");
             }
-            once(over(ports, requests -> requests.put("warm-up", KEYS)), 64, FIRST_WARM_UP);
+            Slots warming = over(ports, requests -> requests.put("warm-up", KEYS));
+            series("three, cold, put", warming);
+            once(warming, 64, FIRST_WARM_UP);
             for (int i = 0; i < PartitaNodes.PARTITIONS.size(); i++) {
                 int partitions = PartitaNodes.PARTITIONS.get(i);
                 measure("three, " + partitions + " partitions", "table-" + partitions, ports, nodes.port(i));
             }
             batches(nodes.port(0), "table-256");
+            // The optimizing compiler has not finished when the first table is measured.
+            series("three, 1 partitions, put, again", over(ports, requests -> requests.put("table-1", KEYS)));
+            series("three, get, strong, again", over(ports, requests -> requests.get("table-1", KEYS / 100, true)));
             ratios();
             new Failovers(report, nodes, "table-256", settings.rounds() + 2).run();
         }

@@ -43,7 +43,7 @@ final class Report {
         ratio(all, Contender.PARTITA_FILE, Contender.SQLITE_FULL);
     }
 
-    private void ratio(List<Series> all, String ours, String theirs) {
+    void ratio(List<Series> all, String ours, String theirs) {
         Optional<Series> our =
                 all.stream().filter(each -> each.name().equals(ours)).findFirst();
         Optional<Series> their =

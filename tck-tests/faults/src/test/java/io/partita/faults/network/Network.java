@@ -7,6 +7,7 @@ import io.partita.faults.schedule.Scheduler;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -23,6 +24,8 @@ public final class Network {
     private final TreeMap<Integer, Group> running = new TreeMap<>();
     private final Map<Integer, MessageHandler> handlers = new HashMap<>();
     private final Set<Link> cut = new HashSet<>();
+    private final Map<Integer, Long> requests = new HashMap<>();
+    private long bytes;
     private int lossPercent;
     private Duration slowest = Duration.ofMillis(1);
 
@@ -32,6 +35,24 @@ public final class Network {
     public Network(Scheduler scheduler, int sites) {
         this.scheduler = scheduler;
         this.sites = sites;
+    }
+
+    /** The answered requests between nodes, without those of consensus, and their bytes both ways. */
+    public record Traffic(long requests, long ofBusiestSite, long bytes) {}
+
+    void count(int target, int bothWays) {
+        requests.merge(target, 1L, Long::sum);
+        bytes += bothWays;
+    }
+
+    /** The traffic since the last call. */
+    public Traffic takeTraffic() {
+        LongSummaryStatistics counts =
+                requests.values().stream().mapToLong(Long::longValue).summaryStatistics();
+        Traffic traffic = new Traffic(counts.getSum(), Math.max(0, counts.getMax()), bytes);
+        requests.clear();
+        bytes = 0;
+        return traffic;
     }
 
     public int sites() {

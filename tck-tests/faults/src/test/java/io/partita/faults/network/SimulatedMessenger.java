@@ -77,15 +77,17 @@ public final class SimulatedMessenger implements NodeNetwork {
         long end = scheduler.nanoTime() + time.toNanos();
         network.send(site, target, "request", () -> {
             if (scheduler.nanoTime() < end && network.handler(target) == handler) {
-                scheduler.start(receiver, "request", () -> answer(handler.handle(request), target, answer));
+                scheduler.start(
+                        receiver, "request", () -> answer(handler.handle(request), request.length, target, answer));
             }
         });
         return Pending.from(answer);
     }
 
-    private void answer(Pending<byte[]> handled, int target, CompletableFuture<byte[]> answer) {
+    private void answer(Pending<byte[]> handled, int requestBytes, int target, CompletableFuture<byte[]> answer) {
         handled.onEnd(() -> {
             byte[] bytes = handled.get();
+            network.count(target, requestBytes + bytes.length);
             network.send(target, site, "answer", () -> answer.complete(bytes));
         });
     }

@@ -45,19 +45,7 @@ final class LogLoadTest {
     private static double busiestLog(int nodes) {
         AtomicLong most = new AtomicLong();
         Scheduler.run(nodes, scheduler -> {
-            WorldCluster cluster = new WorldCluster(
-                    scheduler,
-                    Defect.NONE,
-                    nodes,
-                    NodeOptions.of(WorldCluster.NAME).withPartitionsPerTable(PARTITIONS));
-            for (int second = 0; !isSpread(cluster.state(), nodes); second++) {
-                assertThat(second)
-                        .as(() -> "seconds until tokens are spread in " + cluster)
-                        .isLessThan(60);
-
-                scheduler.pause(Duration.ofSeconds(1));
-            }
-            new Asking<>(cluster, cluster.anySite(), node -> node.store().createTable(ACCOUNTS)).answer();
+            WorldCluster cluster = withAccounts(scheduler, nodes);
             List<Long> before = entries(cluster);
             IntStream.range(0, TRANSACTIONS).forEach(number -> transfer(cluster, number));
             List<Long> after = entries(cluster);
@@ -65,6 +53,20 @@ final class LogLoadTest {
                     .forEach(set -> most.accumulateAndGet(after.get(set) - before.get(set), Math::max));
         });
         return (double) most.get() / TRANSACTIONS;
+    }
+
+    /** A cluster that has come to rest, with one table. */
+    static WorldCluster withAccounts(Scheduler scheduler, int nodes) {
+        WorldCluster cluster = new WorldCluster(
+                scheduler, Defect.NONE, nodes, NodeOptions.of(WorldCluster.NAME).withPartitionsPerTable(PARTITIONS));
+        for (int second = 0; !isSpread(cluster.state(), nodes); second++) {
+            assertThat(second)
+                    .as(() -> "seconds until tokens are spread in " + cluster)
+                    .isLessThan(60);
+            scheduler.pause(Duration.ofSeconds(1));
+        }
+        new Asking<>(cluster, cluster.anySite(), node -> node.store().createTable(ACCOUNTS)).answer();
+        return cluster;
     }
 
     private static boolean isSpread(ClusterState state, int nodes) {
