@@ -88,7 +88,7 @@ public final class ItemEncoding {
     }
 
     /** The bytes of an item in version 1, also if it was read with its commit time. */
-    static byte[] encodeWithoutTime(Item item) {
+    public static byte[] encodeWithoutTime(Item item) {
         byte[] bytes = encode(item);
         if (bytes[0] != STAMPED) {
             return bytes;

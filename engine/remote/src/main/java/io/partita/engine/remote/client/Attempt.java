@@ -3,6 +3,7 @@ package io.partita.engine.remote.client;
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.remote.error.FailedAttempt;
 import io.partita.engine.remote.error.FailedAttempt.Ending;
+import io.partita.engine.remote.http.HttpAnswer;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ final class Attempt {
     private volatile @Nullable Ending ending;
     private volatile @Nullable RuntimeException reason;
     private volatile boolean sent;
+    private @Nullable HttpAnswer received;
 
     /** Only for {@link #look}: how long it had waited when it was first found stopped. */
     private long stoppedAfter = -1;
@@ -69,6 +71,16 @@ final class Attempt {
     /** From now on the node may get the request. */
     void markSent() {
         sent = true;
+    }
+
+    /** Keeps the answer for the SDK to read. For the calling thread. */
+    void receive(HttpAnswer answer) {
+        received = answer;
+    }
+
+    @Nullable
+    HttpAnswer received() {
+        return received;
     }
 
     /** Ends the attempt if its time is over or its caller has stopped. For one thread at a time. */

@@ -2,13 +2,17 @@ package io.partita.engine.remote.client;
 
 import io.partita.engine.api.endpoint.EndpointOptions;
 import io.partita.engine.api.endpoint.Transport;
+import io.partita.engine.remote.http.ConnectionPool;
+import io.partita.engine.remote.http.Dialling;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Locale;
+import java.util.function.LongSupplier;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.http.apache5.ProxyConfiguration;
 
-/** The HTTP client that all nodes of an endpoint share. */
+/** The HTTP clients that all nodes of an endpoint share. */
 final class HttpClients {
     private static final int PROBES = 128;
 
@@ -27,6 +31,24 @@ final class HttpClients {
         }
         Trust.of(transport.tls()).ifPresent(builder::tlsSocketStrategy);
         return builder.build();
+    }
+
+    /** The connections to Partita's own servers. */
+    static ConnectionPool pool(EndpointOptions options, LongSupplier nanoTime) {
+        Transport.Tls tls = options.transport().tls();
+        return new ConnectionPool(
+                options.transport().maxConnections(),
+                new Dialling(options.patience().connect(), Trust.context(tls), tls.verifyHostname()),
+                nanoTime);
+    }
+
+    /** Whether the options, the system properties or the environment name a proxy for an address. */
+    static boolean hasProxy(EndpointOptions options, URI address) {
+        ProxyConfiguration ambient = ProxyConfiguration.builder().build();
+        return options.transport().proxy() != null
+                || (ambient.host() != null
+                        && ambient.nonProxyHosts().stream()
+                                .noneMatch(address.getHost().toLowerCase(Locale.ROOT)::matches));
     }
 
     /** What asks whether nodes live, and waits no longer for each step of it than they may be silent. */

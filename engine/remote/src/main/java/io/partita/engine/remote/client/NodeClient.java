@@ -9,9 +9,15 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
  *
  * @param name as a person would name it: its address, or Amazon DynamoDB and the region
  * @param address where it answers, or null if that is the SDK's to know
+ * @param direct null if all requests go through the SDK
  */
 record NodeClient(
-        String name, @Nullable URI address, DynamoDbClient client, StreamsClient streams, NodeLiveness liveness) {
+        String name,
+        @Nullable URI address,
+        DynamoDbClient client,
+        @Nullable DirectClient direct,
+        StreamsClient streams,
+        NodeLiveness liveness) {
     void close() {
         client.close();
         streams.close();

@@ -6,7 +6,9 @@ import io.partita.engine.api.endpoint.Credentials;
 import io.partita.engine.api.endpoint.EndpointOptions;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.remote.http.ConnectionPool;
 import java.net.URI;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -39,6 +41,7 @@ public final class NodeClients {
     private final EndpointOptions options;
     private final Region region;
     private final SdkHttpClient http;
+    private final ConnectionPool pool;
     private final AwsCredentialsProvider credentials;
 
     private final LongSupplier nanoTime;
@@ -48,6 +51,7 @@ public final class NodeClients {
         this.options = location.options();
         this.region = region;
         this.http = http;
+        this.pool = HttpClients.pool(options, nanoTime);
         this.credentials = CredentialSources.of(options.credentials(), region, WatchedClient.forCredentials(http));
 
         this.nanoTime = nanoTime;
@@ -92,7 +96,13 @@ public final class NodeClients {
                     Executors.newCachedThreadPool(NodeClients::thread),
                     nanoTime);
         }
-        return new Nodes(neighbourhood, discovery, http, options.patience(), new AttemptWatch(timer()), nanoTime);
+        return new Nodes(
+                neighbourhood, discovery, this::disconnect, options.patience(), new AttemptWatch(timer()), nanoTime);
+    }
+
+    private void disconnect() {
+        pool.close();
+        http.close();
     }
 
     private static Thread thread(Runnable task) {
@@ -143,20 +153,29 @@ public final class NodeClients {
     private NodeClient node(@Nullable URI address) {
 
         String name = address == null ? "Amazon DynamoDB in " + region.id() : address.toString();
+        // A URI has no host if the name has an underscore. The SDK refuses such an address.
+        boolean isDirect = address != null
+                && address.getHost() != null
+                && options.cluster() != null
+                && !HttpClients.hasProxy(options, address);
+        RequestSigner signer = new RequestSigner(credentials, region.id(), InstantSource.system());
+        SdkHttpClient way = isDirect ? new PooledClient(pool, address, signer) : http;
         return new NodeClient(
                 name,
                 address,
-                client(DynamoDbClient.builder(), address),
-                new StreamsClient(() -> client(DynamoDbStreamsClient.builder(), address)),
+                client(DynamoDbClient.builder(), address, way),
+                isDirect ? new DirectClient(pool, address, signer) : null,
+                new StreamsClient(() -> client(DynamoDbStreamsClient.builder(), address, way)),
                 new NodeLiveness(nanoTime, this::onRequest));
     }
 
     /** Retries and time-outs are those of {@link Nodes}: the SDK knows neither tables nor what was sent. */
     private <C, B extends AwsClientBuilder<B, C> & AwsSyncClientBuilder<B, C>> C client(
-            B builder, @Nullable URI address) {
-        builder.httpClient(WatchedClient.forNodes(http))
+            B builder, @Nullable URI address, SdkHttpClient way) {
+        builder.httpClient(WatchedClient.forNodes(way))
                 .region(region)
-                .credentialsProvider(credentials)
+                .credentialsProvider(
+                        way instanceof PooledClient ? PooledClient.unlessAnswered(credentials) : credentials)
                 .overrideConfiguration(ClientOverrideConfiguration.builder()
                         .retryStrategy(AwsRetryStrategy.doNotRetry())
                         .addExecutionInterceptor(new OtherTarget())

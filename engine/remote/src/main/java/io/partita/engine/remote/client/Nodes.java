@@ -4,10 +4,12 @@ import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.endpoint.Patience;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.request.Page;
 import io.partita.engine.remote.error.FailedAttempt;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -16,8 +18,8 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.dynamodb.model.DynamoDbRequest;
 import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
 
 /**
@@ -46,7 +48,7 @@ public final class Nodes implements AutoCloseable {
 
     private final Neighbourhood neighbourhood;
     private final @Nullable NodeDiscovery discovery;
-    private final SdkHttpClient http;
+    private final Runnable disconnect;
     private final Patience patience;
     private final AttemptWatch attempts;
     private final RetryBudgets budgets;
@@ -55,19 +57,19 @@ public final class Nodes implements AutoCloseable {
 
     /**
      * @param discovery looks after the nodes of a cluster, or null if this is none; it is closed with this
-     * @param http what the clients of all nodes have in common; it is closed with them
+     * @param disconnect closes the connections that the clients of all nodes share
      * @param attempts is closed with this
      */
     Nodes(
             Neighbourhood neighbourhood,
             @Nullable NodeDiscovery discovery,
-            SdkHttpClient http,
+            Runnable disconnect,
             Patience patience,
             AttemptWatch attempts,
             LongSupplier nanoTime) {
         this.neighbourhood = neighbourhood;
         this.discovery = discovery;
-        this.http = http;
+        this.disconnect = disconnect;
         this.patience = patience;
         this.attempts = attempts;
         this.budgets = new RetryBudgets(nanoTime);
@@ -94,6 +96,25 @@ public final class Nodes implements AutoCloseable {
     public <T> T call(CallEffect effect, String resource, Function<DynamoDbClient, T> call) {
         return new RetriedCall(new RetryBudgets.Scope(resource, effect), Duration.ZERO)
                 .make(node -> call.apply(node.client()));
+    }
+
+    /**
+     * Makes a call that a Partita server answers in the compact form, and fails as any other call does.
+     *
+     * @param bySdk makes the same request through the SDK
+     */
+    public Page callForItems(
+            CallEffect effect,
+            String resource,
+            String operation,
+            DynamoDbRequest request,
+            Function<DynamoDbClient, Page> bySdk) {
+        return new RetriedCall(new RetryBudgets.Scope(resource, effect), Duration.ZERO).make(node -> {
+            Page compact = node.direct() == null
+                    ? null
+                    : node.direct().call(operation, request, Objects.requireNonNull(Attempt.current()));
+            return compact == null ? bySdk.apply(node.client()) : compact;
+        });
     }
 
     /** Makes a call to the service of streams, all of which only read. */
@@ -289,7 +310,7 @@ public final class Nodes implements AutoCloseable {
             }
             neighbourhood.all().forEach(NodeClient::close);
             attempts.close();
-            http.close();
+            disconnect.run();
         }
     }
 }

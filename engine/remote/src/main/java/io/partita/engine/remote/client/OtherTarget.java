@@ -12,6 +12,7 @@ import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
 import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.http.SdkHttpRequest;
+import software.amazon.awssdk.services.dynamodb.model.DynamoDbRequest;
 
 /**
  * Sends a request that the SDK knows under the name of one that it does not: another {@code X-Amz-Target}, if need be
@@ -30,6 +31,13 @@ public final class OtherTarget implements ExecutionInterceptor {
     /** Sends a request as one of Partita's own operations. */
     public static Consumer<AwsRequestOverrideConfiguration.Builder> own(String operation) {
         return call -> call.putExecutionAttribute(TARGET, OWN + operation);
+    }
+
+    /** The target of a request that the SDK knows as this operation. */
+    static String of(String operation, DynamoDbRequest request) {
+        return request.overrideConfiguration()
+                .map(options -> options.executionAttributes().getAttribute(TARGET))
+                .orElseGet(() -> "DynamoDB_20120810." + operation);
     }
 
     /** Makes a read use a snapshot, or leaves it as it is for null. */

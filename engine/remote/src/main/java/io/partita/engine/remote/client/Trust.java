@@ -15,6 +15,7 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
@@ -23,6 +24,7 @@ import org.apache.hc.client5.http.ssl.HttpsSupport;
 import org.apache.hc.client5.http.ssl.NoopHostnameVerifier;
 import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.http.SystemPropertyTlsKeyManagersProvider;
 
 /** Which servers are trusted over TLS. */
 final class Trust {
@@ -39,23 +41,42 @@ final class Trust {
         if (tls.equals(Transport.Tls.DEFAULT)) {
             return Optional.empty();
         }
+        return Optional.of(new DefaultClientTlsStrategy(
+                context(tls).get(),
+                // By default the JDK verifies it too, whatever the verifier says.
+                tls.verifyHostname() ? HostnameVerificationPolicy.BOTH : HostnameVerificationPolicy.CLIENT,
+                tls.verifyHostname() ? HttpsSupport.getDefaultHostnameVerifier() : NoopHostnameVerifier.INSTANCE));
+    }
+
+    /** The same as a context. That of the Java installation is loaded only for a connection that needs it. */
+    static Supplier<SSLContext> context(Transport.Tls tls) {
+        if (tls.equals(Transport.Tls.DEFAULT)) {
+            return Trust::ofInstallation;
+        }
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             // Without a store of its own, that of the Java installation.
             trust.init(tls.trustStore() == null ? null : read(tls.trustStore(), tls.password()));
             context.init(null, trust.getTrustManagers(), null);
-            return Optional.of(new DefaultClientTlsStrategy(
-                    context,
-                    // By default the JDK verifies it too, whatever the verifier says.
-                    tls.verifyHostname() ? HostnameVerificationPolicy.BOTH : HostnameVerificationPolicy.CLIENT,
-                    tls.verifyHostname() ? HttpsSupport.getDefaultHostnameVerifier() : NoopHostnameVerifier.INSTANCE));
+            return () -> context;
         } catch (IOException | GeneralSecurityException failure) {
             throw new StoreException(
                     ErrorCode.VALIDATION,
                     "the trust store " + tls.trustStore() + " cannot be read: " + failure.getMessage()
                             + "; it is a file of certificates (PEM), or a PKCS12 or JKS store with its password",
                     failure);
+        }
+    }
+
+    /** As the SDK makes it. The default context of the JVM is not used, because an application may have replaced it. */
+    private static SSLContext ofInstallation() {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(SystemPropertyTlsKeyManagersProvider.create().keyManagers(), null, null);
+            return context;
+        } catch (GeneralSecurityException failure) {
+            throw new IllegalStateException("the trust store of the Java installation cannot be read", failure);
         }
     }
 

@@ -11,6 +11,7 @@ import io.partita.engine.remote.client.CallEffect;
 import io.partita.engine.remote.client.Nodes;
 import io.partita.engine.remote.client.OtherTarget;
 import io.partita.engine.remote.table.KnownKeys;
+import io.partita.engine.remote.value.RequestJson;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

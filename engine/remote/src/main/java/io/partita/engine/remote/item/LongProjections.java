@@ -2,8 +2,8 @@ package io.partita.engine.remote.item;
 
 import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.Page;
 import io.partita.engine.remote.expression.ExpressionWriter;
-import java.util.List;
 
 /** Applies the projections that were too long to be sent to the endpoint. */
 final class LongProjections {
@@ -13,9 +13,14 @@ final class LongProjections {
         return ExpressionWriter.isTooLong(projection) ? projection.apply(answer) : answer;
     }
 
-    static List<Item> apply(Projection projection, List<Item> answer) {
+    static Page apply(Projection projection, Page answer) {
         return ExpressionWriter.isTooLong(projection)
-                ? answer.stream().map(projection::apply).toList()
+                ? new Page(
+                        answer.items().stream().map(projection::apply).toList(),
+                        answer.count(),
+                        answer.scannedCount(),
+                        answer.lastKey(),
+                        answer.consumed())
                 : answer;
     }
 }

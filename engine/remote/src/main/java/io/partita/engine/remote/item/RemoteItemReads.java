@@ -1,5 +1,6 @@
 package io.partita.engine.remote.item;
 
+import io.partita.engine.api.answer.CompactAnswer;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
@@ -7,6 +8,7 @@ import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.GetResponse;
+import io.partita.engine.api.request.Page;
 import io.partita.engine.remote.client.CallEffect;
 import io.partita.engine.remote.client.Nodes;
 import io.partita.engine.remote.client.OtherTarget;
@@ -50,12 +52,18 @@ public final class RemoteItemReads {
                 .returnConsumedCapacity(ReturnConsumedCapacity.TOTAL)
                 .overrideConfiguration(OtherTarget.reading(request.snapshot()))
                 .build();
-        GetItemResponse response = nodes.call(CallEffect.READ, request.table(), client -> client.getItem(wire));
+        Page answer = nodes.callForItems(CallEffect.READ, request.table(), "GetItem", wire, client -> {
+            GetItemResponse response = client.getItem(wire);
+            return CompactAnswer.pageOf(
+                    response.hasItem() ? EngineValues.item(response.item()) : null,
+                    Units.read(response.consumedCapacity()));
+        });
         return new GetResponse(
-                response.hasItem()
-                        ? LongProjections.apply(request.projection(), EngineValues.item(response.item()))
-                        : null,
-                Units.read(response.consumedCapacity()));
+                answer.items().isEmpty()
+                        ? null
+                        : LongProjections.apply(
+                                request.projection(), answer.items().get(0)),
+                answer.consumed());
     }
 
     /** The answer has the items in the order of the keys, whatever order they come in. */

@@ -1,6 +1,9 @@
 package io.partita.engine.remote.item;
 
+import io.partita.engine.api.answer.CompactAnswer;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.ReturnValues;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
@@ -10,11 +13,14 @@ import io.partita.engine.remote.client.Nodes;
 import io.partita.engine.remote.table.KnownKeys;
 import io.partita.engine.remote.value.EngineValues;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.ConsumedCapacity;
 import software.amazon.awssdk.services.dynamodb.model.DeleteItemRequest;
 import software.amazon.awssdk.services.dynamodb.model.DeleteItemResponse;
+import software.amazon.awssdk.services.dynamodb.model.DynamoDbRequest;
 import software.amazon.awssdk.services.dynamodb.model.PutItemRequest;
 import software.amazon.awssdk.services.dynamodb.model.PutItemResponse;
 import software.amazon.awssdk.services.dynamodb.model.UpdateItemRequest;
@@ -44,25 +50,40 @@ public final class RemoteItemWrites {
 
         if (request instanceof WriteRequest.Put put) {
             PutItemRequest wire = WireWrites.put(put);
-            PutItemResponse response = nodes.call(CallEffect.WRITE, request.table(), client -> client.putItem(wire));
-            return written(response.attributes(), response.consumedCapacity());
+            return send(request, "PutItem", wire, client -> {
+                PutItemResponse response = client.putItem(wire);
+                return page(response.attributes(), response.consumedCapacity());
+            });
         } else if (request instanceof WriteRequest.Delete delete) {
             return knownKeys.call(delete.table(), shape -> {
                 DeleteItemRequest wire = WireWrites.delete(delete, shape);
-                DeleteItemResponse response =
-                        nodes.call(CallEffect.WRITE, request.table(), client -> client.deleteItem(wire));
-                return written(response.attributes(), response.consumedCapacity());
+                return send(request, "DeleteItem", wire, client -> {
+                    DeleteItemResponse response = client.deleteItem(wire);
+                    return page(response.attributes(), response.consumedCapacity());
+                });
             });
         }
         if (request instanceof WriteRequest.UpdateItem update) {
             return knownKeys.call(update.table(), shape -> {
                 UpdateItemRequest wire = WireWrites.update(update, shape);
-                UpdateItemResponse response =
-                        nodes.call(CallEffect.WRITE, request.table(), client -> client.updateItem(wire));
-                return written(response.attributes(), response.consumedCapacity());
+                return send(request, "UpdateItem", wire, client -> {
+                    UpdateItemResponse response = client.updateItem(wire);
+                    return page(response.attributes(), response.consumedCapacity());
+                });
             });
         }
         throw WireWrites.noWrite();
+    }
+
+    private WriteResponse send(
+            WriteRequest request, String operation, DynamoDbRequest wire, Function<DynamoDbClient, Page> bySdk) {
+        Page answer = nodes.callForItems(CallEffect.WRITE, request.table(), operation, wire, bySdk);
+        Item attributes = answer.items().isEmpty() ? Item.EMPTY : answer.items().get(0);
+        return new WriteResponse(attributes.attributes().isEmpty() ? null : attributes, answer.consumed());
+    }
+
+    private static Page page(Map<String, AttributeValue> attributes, @Nullable ConsumedCapacity capacity) {
+        return CompactAnswer.pageOf(EngineValues.item(attributes), Units.written(capacity));
     }
 
     static boolean isUnconditional(WriteOptions options) {

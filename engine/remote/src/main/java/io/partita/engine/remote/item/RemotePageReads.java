@@ -1,6 +1,6 @@
 package io.partita.engine.remote.item;
 
-import io.partita.engine.api.encoding.EncodedPage;
+import io.partita.engine.api.answer.EncodedPage;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Projection;
@@ -21,6 +21,7 @@ import io.partita.engine.remote.probe.EndpointProbe;
 import io.partita.engine.remote.table.KnownKeys;
 import io.partita.engine.remote.table.KnownKeys.Shape;
 import io.partita.engine.remote.value.EngineValues;
+import io.partita.engine.remote.value.RequestJson;
 import io.partita.engine.remote.value.WireValues;
 import java.util.List;
 import java.util.Map;
@@ -60,14 +61,17 @@ public final class RemotePageReads {
         }
         ReadOptions options = request.options();
         software.amazon.awssdk.services.dynamodb.model.QueryRequest wire = wire(request, shape);
-        QueryResponse response =
-                nodes.call(CallEffect.READ, resource(request.table(), request.index()), client -> client.query(wire));
-        return page(
-                items(options, response.items()),
-                response.count(),
-                response.scannedCount(),
-                response.lastEvaluatedKey(),
-                response.consumedCapacity());
+        Page answer = nodes.callForItems(
+                CallEffect.READ, resource(request.table(), request.index()), "Query", wire, client -> {
+                    QueryResponse response = client.query(wire);
+                    return page(
+                            response.items(),
+                            response.count(),
+                            response.scannedCount(),
+                            response.lastEvaluatedKey(),
+                            response.consumedCapacity());
+                });
+        return LongProjections.apply(options.projection(), answer);
     }
 
     private software.amazon.awssdk.services.dynamodb.model.QueryRequest wire(QueryRequest request, Shape shape) {
@@ -99,14 +103,17 @@ public final class RemotePageReads {
     private Page scanOnce(ScanRequest request) {
         ReadOptions options = request.options();
         software.amazon.awssdk.services.dynamodb.model.ScanRequest wire = wire(request);
-        ScanResponse response =
-                nodes.call(CallEffect.READ, resource(request.table(), request.index()), client -> client.scan(wire));
-        return page(
-                items(options, response.items()),
-                response.count(),
-                response.scannedCount(),
-                response.lastEvaluatedKey(),
-                response.consumedCapacity());
+        Page answer = nodes.callForItems(
+                CallEffect.READ, resource(request.table(), request.index()), "Scan", wire, client -> {
+                    ScanResponse response = client.scan(wire);
+                    return page(
+                            response.items(),
+                            response.count(),
+                            response.scannedCount(),
+                            response.lastEvaluatedKey(),
+                            response.consumedCapacity());
+                });
+        return LongProjections.apply(options.projection(), answer);
     }
 
     private software.amazon.awssdk.services.dynamodb.model.ScanRequest wire(ScanRequest request) {
@@ -177,10 +184,6 @@ public final class RemotePageReads {
         return OtherTarget.built(OtherTarget.own(operation).andThen(plain));
     }
 
-    private static List<Item> items(ReadOptions options, List<Map<String, AttributeValue>> answer) {
-        return LongProjections.apply(options.projection(), EncodedPage.unwrap(EngineValues.items(answer)));
-    }
-
     /** Who only counts may not project. */
     private static Projection projection(ReadOptions options) {
         return options.countOnly() ? Projection.ALL : options.projection();
@@ -209,13 +212,13 @@ public final class RemotePageReads {
 
     /** @param lastKey empty behind the last page, whether an endpoint sends it or not */
     private static Page page(
-            List<Item> items,
+            List<Map<String, AttributeValue>> items,
             int count,
             int scannedCount,
             Map<String, AttributeValue> lastKey,
             @Nullable ConsumedCapacity capacity) {
         return new Page(
-                items,
+                EncodedPage.unwrap(EngineValues.items(items)),
                 count,
                 scannedCount,
                 lastKey.isEmpty() ? null : EngineValues.item(lastKey),

@@ -4,6 +4,7 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.remote.table.KnownKeys;
 import io.partita.engine.remote.table.KnownKeys.Shape;
+import io.partita.engine.remote.value.RequestJson;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

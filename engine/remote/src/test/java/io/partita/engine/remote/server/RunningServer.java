@@ -37,13 +37,14 @@ final class RunningServer implements AutoCloseable {
     }
 
     ItemStore store(Patience patience) {
+        return store(EndpointOptions.DEFAULT.withPatience(patience));
+    }
+
+    ItemStore store(EndpointOptions options) {
         URI address = URI.create("http://127.0.0.1:" + server.address().getPort());
         return new RemoteItemStoreProvider()
                 .open(new StoreLocation.Endpoint(
-                        List.of(address),
-                        EndpointOptions.DEFAULT
-                                .withCredentials(new Credentials.Anonymous())
-                                .withPatience(patience)));
+                        List.of(address), options.withCredentials(new Credentials.Anonymous())));
     }
 
     @Override

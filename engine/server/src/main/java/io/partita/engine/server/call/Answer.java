@@ -2,8 +2,10 @@ package io.partita.engine.server.call;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.Page;
 import io.partita.engine.server.wire.ItemJsonWriter;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the JSON of an answer, once. */
 @FunctionalInterface
@@ -18,6 +20,11 @@ public interface Answer {
     Answer NOTHING = json -> {};
 
     void write(JsonGenerator json) throws IOException;
+
+    /** The same answer for a caller that takes the compact form, or null if it has only JSON. */
+    default @Nullable Page compact() {
+        return null;
+    }
 
     /** An answer with one member, an object whose members another answer writes. */
     static Answer of(String member, Answer members) {

@@ -43,6 +43,15 @@ public final class CapacityWriter {
         return !detail.equals("NONE");
     }
 
+    /** As much of the units as the request asks for. */
+    Consumed wanted(Consumed consumed) {
+        return switch (detail) {
+            case "INDEXES" -> consumed;
+            case "TOTAL" -> consumed.total();
+            default -> Consumed.NOTHING;
+        };
+    }
+
     /** As the member of an answer, if it is wanted. */
     public void writeMember(JsonGenerator json, TableDefinition table, Consumed consumed) throws IOException {
         if (isWanted()) {

@@ -12,6 +12,7 @@ import io.partita.engine.server.expression.KeyTerms;
 import io.partita.engine.server.wire.Attributes;
 import io.partita.engine.server.wire.Member;
 import io.partita.engine.server.wire.Parameters;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -42,12 +43,10 @@ final class ExpressionParameters {
      * @throws ServiceException VALIDATION if they do not go together
      */
     static ExpressionParameters of(Parameters request, List<Member<String>> ofExpressions, List<Member<?>> older) {
-        List<Member<String>> given = ofExpressions.stream().filter(request::has).toList();
+        List<Member<?>> given = given(request, ofExpressions);
         if (!given.isEmpty()) {
-            List<Member<?>> mixed = older.stream()
-                    .filter(request::has)
-                    .filter(member -> member != ItemMembers.KEY_CONDITIONS || request.has(ItemMembers.KEY_CONDITION))
-                    .toList();
+            List<Member<?>> mixed = given(request, older);
+            mixed.removeIf(member -> member == ItemMembers.KEY_CONDITIONS && !request.has(ItemMembers.KEY_CONDITION));
             if (!mixed.isEmpty()) {
                 throw ServiceException.validation(
                         "Can not use both expression and non-expression parameters in the same request: Non-expression"
@@ -59,6 +58,16 @@ final class ExpressionParameters {
         }
         checkValuesAreOfUse(request, ofExpressions);
         return new ExpressionParameters(request, !given.isEmpty());
+    }
+
+    private static List<Member<?>> given(Parameters request, List<? extends Member<?>> members) {
+        List<Member<?>> given = new ArrayList<>();
+        for (Member<?> member : members) {
+            if (request.has(member)) {
+                given.add(member);
+            }
+        }
+        return given;
     }
 
     /** The parameters of a write in a transaction, which ignores names and values if it has no expression. */
@@ -84,12 +93,11 @@ final class ExpressionParameters {
     }
 
     private static void checkValuesAreOfUse(Parameters request, List<Member<String>> ofExpressions) {
-        List<Member<String>> withValues = ofExpressions.stream()
-                .filter(member -> member != ItemMembers.PROJECTION)
-                .toList();
+        List<Member<String>> withValues = new ArrayList<>(ofExpressions);
+        withValues.remove(ItemMembers.PROJECTION);
         if (!withValues.isEmpty()
                 && request.has(ItemMembers.VALUES)
-                && withValues.stream().noneMatch(request::has)) {
+                && given(request, withValues).isEmpty()) {
             throw ServiceException.validation("ExpressionAttributeValues can only be specified when using expressions: "
                     + withValues.stream().map(Member::name).collect(Collectors.joining(" and "))
                     + (withValues.size() > 1 ? " are null" : " is null"));

@@ -19,7 +19,6 @@ import io.partita.engine.api.validation.KeyPaths;
 import io.partita.engine.server.call.Answer;
 import io.partita.engine.server.call.Call;
 import io.partita.engine.server.call.Operation;
-import io.partita.engine.server.wire.ItemJsonWriter;
 import io.partita.engine.server.wire.Parameters;
 import io.partita.engine.server.wire.Structure;
 import java.io.IOException;
@@ -78,12 +77,7 @@ final class GetItem implements Operation {
     /** A request that has been checked, and what it asks of the store. */
     private record Checked(Parameters request, TableDefinition table, GetRequest get) {
         Answer answer(GetResponse response) {
-            return json -> {
-                json.writeStartObject();
-                ItemJsonWriter.writeMember(json, "Item", response.item());
-                CapacityWriter.of(request).writeMember(json, table, response.consumed());
-                json.writeEndObject();
-            };
+            return new GetAnswer(request, table, response);
         }
     }
 

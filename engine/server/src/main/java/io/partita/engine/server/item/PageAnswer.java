@@ -1,7 +1,7 @@
 package io.partita.engine.server.item;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.partita.engine.api.encoding.EncodedPage;
+import io.partita.engine.api.answer.EncodedPage;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.server.call.Answer;
@@ -9,6 +9,7 @@ import io.partita.engine.server.call.Call;
 import io.partita.engine.server.wire.ItemJsonWriter;
 import io.partita.engine.server.wire.Parameters;
 import java.io.IOException;
+import java.util.List;
 
 /** A page of Query or Scan. */
 record PageAnswer(Parameters request, TableDefinition table, Page page, Items items) implements Answer {
@@ -24,6 +25,16 @@ record PageAnswer(Parameters request, TableDefinition table, Page page, Items it
             }
             return call.readsEncodedPages() ? ENCODED : JSON;
         }
+    }
+
+    @Override
+    public Page compact() {
+        return new Page(
+                items == Items.COUNTED ? List.of() : page.items(),
+                page.count(),
+                page.scannedCount(),
+                page.lastKey(),
+                CapacityWriter.of(request).wanted(page.consumed()));
     }
 
     @Override

@@ -1,7 +1,9 @@
 package io.partita.engine.server.item;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.partita.engine.api.answer.CompactAnswer;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.server.call.Answer;
@@ -9,6 +11,7 @@ import io.partita.engine.server.wire.ItemJsonWriter;
 import io.partita.engine.server.wire.Parameters;
 import java.io.IOException;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The answer to a write of one item.
@@ -17,6 +20,14 @@ import java.util.Map;
  */
 record WriteAnswer(Parameters request, TableDefinition table, Map<String, AttributeValue> item, WriteResponse response)
         implements Answer {
+
+    @Override
+    public @Nullable Page compact() {
+        return CollectionMetricsWriter.isWanted(request)
+                ? null
+                : CompactAnswer.pageOf(
+                        response.attributes(), CapacityWriter.of(request).wanted(response.consumed()));
+    }
 
     @Override
     public void write(JsonGenerator json) throws IOException {

@@ -2,10 +2,12 @@ package io.partita.engine.server.protocol;
 
 import com.fasterxml.jackson.core.JsonParser;
 import io.partita.engine.api.Pending;
-import io.partita.engine.api.encoding.EncodedPage;
+import io.partita.engine.api.answer.CompactAnswer;
+import io.partita.engine.api.answer.EncodedPage;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.reduction.Reduction;
+import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.server.call.Answer;
 import io.partita.engine.server.call.Call;
@@ -231,7 +233,8 @@ public final class Endpoint implements HttpService {
             try {
                 Answer answer = answering.answer();
                 observe(null);
-                return Replies.of(id, contentType(), answer);
+                Page compact = CompactAnswer.MEDIA_TYPE.equals(call.header("Accept")) ? answer.compact() : null;
+                return compact == null ? Replies.of(id, contentType(), answer) : Replies.compact(id, compact);
             } catch (ServiceException failure) {
                 return failed(failure);
             } catch (StoreException failure) {

@@ -1,7 +1,9 @@
 package io.partita.engine.server.protocol;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.partita.engine.api.answer.CompactAnswer;
 import io.partita.engine.api.error.Throttling;
+import io.partita.engine.api.request.Page;
 import io.partita.engine.server.call.Answer;
 import io.partita.engine.server.call.Resources;
 import io.partita.engine.server.error.CancellationReason;
@@ -27,6 +29,14 @@ final class Replies {
     /** An answer that comes from no operation. It has a request id like any other. */
     static HttpReply text(int status, String contentType, String text) {
         return HttpReply.text(status, contentType, text).withHeaders(List.of(Map.entry(ID_HEADER, RequestId.next())));
+    }
+
+    static HttpReply compact(String requestId, Page answer) {
+        return new HttpReply(
+                200,
+                CompactAnswer.MEDIA_TYPE,
+                List.of(Map.entry(ID_HEADER, requestId)),
+                stream -> stream.write(CompactAnswer.encode(answer)));
     }
 
     static HttpReply of(String requestId, String contentType, Answer answer) {

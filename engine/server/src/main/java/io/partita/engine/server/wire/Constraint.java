@@ -18,7 +18,8 @@ public record Constraint<T>(Predicate<? super T> holds, Predicate<? super T> hol
             name -> name.length() >= 3, name -> !name.isEmpty(), minLength(3).text());
 
     /** The characters of the name of a table or index. */
-    public static final Constraint<String> NAME_CHARACTERS = pattern("[a-zA-Z0-9_.-]+");
+    public static final Constraint<String> NAME_CHARACTERS =
+            new Constraint<>(Constraint::isName, pattern("[a-zA-Z0-9_.-]+").text());
 
     /** One that is the same for every client. */
     public Constraint(Predicate<? super T> holds, String text) {
@@ -78,6 +79,17 @@ public record Constraint<T>(Predicate<? super T> holds, Predicate<? super T> hol
 
     boolean holds(T value, boolean isOfDriver) {
         return isOfDriver ? holdsForDriver.test(value) : holds.test(value);
+    }
+
+    /** Every request has a name, and a matcher takes several times as long as this. */
+    private static boolean isName(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c > 'z' || !(Character.isLetterOrDigit(c) || c == '_' || c == '.' || c == '-')) {
+                return false;
+            }
+        }
+        return !text.isEmpty();
     }
 
     private static <V> List<String> texts(List<Constraint<V>> constraints) {

@@ -1,8 +1,12 @@
-package io.partita.engine.api.encoding;
+package io.partita.engine.api.answer;
 
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ByteWriter;
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.BinaryValue;
 import io.partita.engine.api.item.Item;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -23,7 +27,7 @@ public final class EncodedPage {
     /** What a server sends for these items. */
     public static List<Item> wrap(List<Item> items) {
         ByteWriter writer = new ByteWriter(0);
-        writer.writeList(items.stream().map(ItemEncoding::encodeWithoutTime).toList());
+        writeItems(writer, items);
         return List.of(Item.of(Map.of(NO_NAME, AttributeValue.of(writer.toByteArray()))));
     }
 
@@ -35,8 +39,20 @@ public final class EncodedPage {
             return answer;
         }
         ByteReader reader = new ByteReader(page.bytes(), 0, page.bytes().length, "A page of the server");
-        List<Item> items = reader.readList(each -> ItemEncoding.decode(each.readBytes()));
+        List<Item> items = readItems(reader);
         reader.checkEnd();
         return items;
+    }
+
+    static void writeItems(ByteWriter writer, List<Item> items) {
+        List<byte[]> encoded = new ArrayList<>(items.size());
+        for (Item item : items) {
+            encoded.add(ItemEncoding.encodeWithoutTime(item));
+        }
+        writer.writeList(encoded);
+    }
+
+    static List<Item> readItems(ByteReader reader) {
+        return reader.readList(each -> ItemEncoding.decode(each.readBytes()));
     }
 }

@@ -1,4 +1,4 @@
-package io.partita.engine.remote.item;
+package io.partita.engine.remote.value;
 
 import java.util.List;
 import java.util.Map;
@@ -8,13 +8,14 @@ import software.amazon.awssdk.core.SdkPojo;
 import software.amazon.awssdk.core.util.SdkAutoConstructList;
 import software.amazon.awssdk.core.util.SdkAutoConstructMap;
 import software.amazon.awssdk.protocols.jsoncore.JsonWriter;
+import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
-/** Requests of the SDK as JSON, where they are a part of one that it does not know. */
-final class RequestJson {
+/** Requests of the SDK as JSON, where the SDK does not send them itself. */
+public final class RequestJson {
     private RequestJson() {}
 
     /** An object whose only member is the request. */
-    static byte[] of(String name, SdkPojo request) {
+    public static byte[] of(String name, SdkPojo request) {
         JsonWriter json = JsonWriter.create();
         json.writeStartObject().writeFieldName(name);
         writeStructure(json, request);
@@ -22,7 +23,7 @@ final class RequestJson {
     }
 
     /** The structure alone. */
-    static byte[] of(SdkPojo structure) {
+    public static byte[] of(SdkPojo structure) {
         JsonWriter json = JsonWriter.create();
         writeStructure(json, structure);
         return json.getBytes();
@@ -46,7 +47,16 @@ final class RequestJson {
     }
 
     private static void write(JsonWriter json, Object value) {
-        if (value instanceof SdkPojo structure) {
+        if (value instanceof String text) {
+            json.writeValue(text);
+        } else if (value instanceof AttributeValue scalar && (scalar.s() != null || scalar.n() != null)) {
+            // These are most values, and need no walk over the ten members of their structure.
+            boolean isText = scalar.s() != null;
+            json.writeStartObject()
+                    .writeFieldName(isText ? "S" : "N")
+                    .writeValue(isText ? scalar.s() : scalar.n())
+                    .writeEndObject();
+        } else if (value instanceof SdkPojo structure) {
             writeStructure(json, structure);
         } else if (value instanceof Map<?, ?> entries) {
             json.writeStartObject();
@@ -63,10 +73,8 @@ final class RequestJson {
             json.writeValue(bytes.asByteBuffer());
         } else if (value instanceof Integer number) {
             json.writeValue(number.intValue());
-        } else if (value instanceof Boolean flag) {
-            json.writeValue(flag.booleanValue());
         } else {
-            json.writeValue((String) value);
+            json.writeValue((Boolean) value);
         }
     }
 }

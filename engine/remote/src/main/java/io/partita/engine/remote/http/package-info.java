@@ -1,0 +1,9 @@
+/**
+ * HTTP/1.1 on the calling thread, with one write and mostly one read for a request. It knows nothing of the protocol.
+ *
+ * <p>Start at {@link io.partita.engine.remote.http.ConnectionPool}.
+ */
+@NullMarked
+package io.partita.engine.remote.http;
+
+import org.jspecify.annotations.NullMarked;
