@@ -100,6 +100,15 @@ final class DamagedDataTest {
                 .orElseThrow();
     }
 
+    /** The length of a log without the zeros that pad it. */
+    private static int written(byte[] log) {
+        int length = log.length;
+        while (log[length - 1] == 0) {
+            length--;
+        }
+        return length;
+    }
+
     private static void flip(Path file, int position) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         bytes[position] ^= 0x10;
@@ -116,7 +125,7 @@ final class DamagedDataTest {
         Path copy = crashed();
         Path log = log(copy);
         byte[] bytes = Files.readAllBytes(log);
-        Files.write(log, Arrays.copyOf(bytes, bytes.length - 7));
+        Files.write(log, Arrays.copyOf(bytes, written(bytes) - 7));
         assertThat(readAll(copy)).containsExactlyInAnyOrderElementsOf(items.subList(0, ITEMS - 1));
     }
 
@@ -124,7 +133,7 @@ final class DamagedDataTest {
     void aLogThatIsDamagedInTheMiddleIsAnError() throws IOException {
         Path copy = crashed();
         Path log = log(copy);
-        flip(log, (int) Files.size(log) / 2);
+        flip(log, written(Files.readAllBytes(log)) / 2);
         StoreException e = catchThrowableOfType(StoreException.class, () -> open(copy));
         assertThat(e).isNotNull();
         assertThat(e.code()).isEqualTo(ErrorCode.CORRUPTION);
