@@ -49,8 +49,9 @@ class LinearWorkTest {
                 "DELETE FROM items WHERE n IN (@) | #"
             })
     void workGrowsWithTheLiterals(String statement, String element) throws Exception {
-        // Loading classes would add to the smaller run, and hide growth.
+        // Loading classes would hide or feign growth. A list that is too long for a filter loads others.
         work(statement, element, 120);
+        work(statement, element, LITERALS);
 
         Work small = work(statement, element, LITERALS / 4);
         Work large = work(statement, element, LITERALS);
