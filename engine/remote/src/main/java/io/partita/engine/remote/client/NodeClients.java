@@ -43,6 +43,7 @@ public final class NodeClients {
     private final SdkHttpClient http;
     private final ConnectionPool pool;
     private final AwsCredentialsProvider credentials;
+    private final RequestSigner signer;
 
     private final LongSupplier nanoTime;
     private volatile @Nullable NodeDiscovery discovery;
@@ -53,6 +54,7 @@ public final class NodeClients {
         this.http = http;
         this.pool = HttpClients.pool(options, nanoTime);
         this.credentials = CredentialSources.of(options.credentials(), region, WatchedClient.forCredentials(http));
+        this.signer = new RequestSigner(credentials, region.id(), InstantSource.system());
 
         this.nanoTime = nanoTime;
     }
@@ -158,8 +160,8 @@ public final class NodeClients {
                 && address.getHost() != null
                 && options.cluster() != null
                 && !HttpClients.hasProxy(options, address);
-        RequestSigner signer = new RequestSigner(credentials, region.id(), InstantSource.system());
-        SdkHttpClient way = isDirect ? new PooledClient(pool, address, signer) : http;
+
+        SdkHttpClient way = isDirect ? new PooledClient(pool, address) : http;
         return new NodeClient(
                 name,
                 address,

@@ -1,6 +1,5 @@
 package io.partita.engine.remote.client;
 
-import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.remote.http.ConnectionPool;
 import io.partita.engine.remote.http.HttpAnswer;
 import io.partita.engine.remote.http.RequestHead;
@@ -20,10 +19,8 @@ import software.amazon.awssdk.http.SdkHttpResponse;
 
 /**
  * Sends the requests of the SDK to one node. If the {@link Attempt} has received an answer already, the SDK gets that, and nothing is sent.
- *
- * @param signer of the direct requests to the node; it corrects its clock by the same refusals as the SDK
  */
-record PooledClient(ConnectionPool pool, URI address, RequestSigner signer) implements SdkHttpClient {
+record PooledClient(ConnectionPool pool, URI address) implements SdkHttpClient {
     /** An answer that is there needs no credentials. A failure to renew them could be taken for the outcome of a write. */
     static AwsCredentialsProvider unlessAnswered(AwsCredentialsProvider credentials) {
         return () -> (received() == null ? credentials : AnonymousCredentialsProvider.create()).resolveCredentials();
@@ -41,11 +38,7 @@ record PooledClient(ConnectionPool pool, URI address, RequestSigner signer) impl
         return new ExecutableHttpRequest() {
             @Override
             public HttpExecuteResponse call() throws IOException {
-                HttpAnswer answer = received == null ? exchange.make(() -> bytes(request)) : received;
-                if (answer.header("x-partita-error").equals(ErrorCode.ACCESS_DENIED.name())) {
-                    signer.adjustTo(answer.header("date"));
-                }
-                return response(answer);
+                return response(received == null ? exchange.make(() -> bytes(request)) : received);
             }
 
             @Override

@@ -7,7 +7,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeParseException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -33,7 +32,6 @@ final class RequestSigner {
     private final String region;
     private final InstantSource clock;
     private volatile @Nullable Key latest;
-    private volatile long skewSeconds;
 
     /** What signs the requests of one second. */
     private record Key(AwsCredentials credentials, long second, String time, String scope, SecretKeySpec secret) {}
@@ -42,18 +40,6 @@ final class RequestSigner {
         this.credentials = credentials;
         this.region = region;
         this.clock = clock;
-    }
-
-    /** Signs by the server's clock from now on, if the value of its Date header can be read. */
-    void adjustTo(String date) {
-        try {
-            skewSeconds = DateTimeFormatter.RFC_1123_DATE_TIME
-                            .parse(date, Instant::from)
-                            .getEpochSecond()
-                    - clock.instant().getEpochSecond();
-        } catch (DateTimeParseException noDate) {
-            // A gateway has answered.
-        }
     }
 
     /**
@@ -99,7 +85,7 @@ final class RequestSigner {
     }
 
     private Key key(AwsCredentials caller) throws GeneralSecurityException {
-        long second = clock.millis() / 1_000 + skewSeconds;
+        long second = clock.millis() / 1_000;
         Key key = latest;
         if (key == null || key.second != second || !key.credentials.equals(caller)) {
             String time = TIME.format(Instant.ofEpochSecond(second));

@@ -3,26 +3,25 @@ package io.partita.engine.remote.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 
 class RequestSignerTest {
     @Test
-    void signsByTheClockOfTheServerOnceItIsKnown() {
-        RequestSigner signer = new RequestSigner(
-                () -> AwsBasicCredentials.create("id", "secret"),
-                "eu",
-                InstantSource.fixed(Instant.parse("2026-01-01T23:30:00Z")));
-        assertThat(signed(signer)).containsEntry("x-amz-date", "20260101T233000Z");
+    void followsTheClockAndRenewedCredentials() {
+        AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2026-01-01T23:59:59Z"));
+        AtomicReference<String> id = new AtomicReference<>("old");
+        RequestSigner signer = new RequestSigner(() -> AwsBasicCredentials.create(id.get(), "secret"), "eu", now::get);
+        assertThat(signed(signer)).containsEntry("x-amz-date", "20260101T235959Z");
 
-        signer.adjustTo("Fri, 02 Jan 2026 00:30:00 GMT");
-        signer.adjustTo("");
+        now.set(now.get().plusSeconds(1));
+        assertThat(signed(signer).get("authorization")).contains("Credential=old/20260102/eu/dynamodb/aws4_request");
 
-        assertThat(signed(signer)).containsEntry("x-amz-date", "20260102T003000Z");
-        assertThat(signed(signer).get("authorization")).contains("Credential=id/20260102/eu/dynamodb/aws4_request");
+        id.set("new");
+        assertThat(signed(signer).get("authorization")).contains("Credential=new/");
     }
 
     private static SortedMap<String, String> signed(RequestSigner signer) {
