@@ -2,8 +2,8 @@ package io.partita.engine.remote.client;
 
 import io.partita.engine.api.answer.CompactAnswer;
 import io.partita.engine.api.request.Page;
-import io.partita.engine.remote.http.ConnectionPool;
 import io.partita.engine.remote.http.HttpAnswer;
+import io.partita.engine.remote.http.HttpPool;
 import io.partita.engine.remote.http.RequestHead;
 import io.partita.engine.remote.value.RequestJson;
 import java.io.IOException;
@@ -22,12 +22,12 @@ import software.amazon.awssdk.services.dynamodb.model.DynamoDbRequest;
  * is read here. The SDK reads any other: an error, the JSON of an older server, the page of a gateway. Safe for any
  * number of threads.
  */
-record DirectClient(ConnectionPool pool, URI address, RequestSigner signer) {
+record DirectClient(HttpPool pool, URI address, RequestSigner signer) {
     /** The answer, or null if the attempt has {@linkplain Attempt#received received} one for the SDK. */
     @Nullable
     Page call(String operation, DynamoDbRequest request, Attempt attempt) {
         byte[] bytes = signed(operation, request);
-        ConnectionPool.Exchange exchange = pool.exchange(address);
+        HttpPool.Exchange exchange = pool.exchange(address);
         attempt.waitsFor(exchange::abort);
         try {
             HttpAnswer answer = exchange.make(() -> {

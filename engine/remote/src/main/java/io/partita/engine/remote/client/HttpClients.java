@@ -2,8 +2,8 @@ package io.partita.engine.remote.client;
 
 import io.partita.engine.api.endpoint.EndpointOptions;
 import io.partita.engine.api.endpoint.Transport;
-import io.partita.engine.remote.http.ConnectionPool;
 import io.partita.engine.remote.http.Dialling;
+import io.partita.engine.remote.http.HttpPool;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Locale;
@@ -34,9 +34,9 @@ final class HttpClients {
     }
 
     /** The connections to Partita's own servers. */
-    static ConnectionPool pool(EndpointOptions options, LongSupplier nanoTime) {
+    static HttpPool pool(EndpointOptions options, LongSupplier nanoTime) {
         Transport.Tls tls = options.transport().tls();
-        return new ConnectionPool(
+        return new HttpPool(
                 options.transport().maxConnections(),
                 new Dialling(options.patience().connect(), Trust.context(tls), tls.verifyHostname()),
                 nanoTime);

@@ -6,7 +6,7 @@ import io.partita.engine.api.endpoint.Credentials;
 import io.partita.engine.api.endpoint.EndpointOptions;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.remote.http.ConnectionPool;
+import io.partita.engine.remote.http.HttpPool;
 import java.net.URI;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ public final class NodeClients {
     private final EndpointOptions options;
     private final Region region;
     private final SdkHttpClient http;
-    private final ConnectionPool pool;
+    private final HttpPool pool;
     private final AwsCredentialsProvider credentials;
     private final RequestSigner signer;
 

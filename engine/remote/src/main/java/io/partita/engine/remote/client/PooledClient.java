@@ -1,7 +1,7 @@
 package io.partita.engine.remote.client;
 
-import io.partita.engine.remote.http.ConnectionPool;
 import io.partita.engine.remote.http.HttpAnswer;
+import io.partita.engine.remote.http.HttpPool;
 import io.partita.engine.remote.http.RequestHead;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -20,7 +20,7 @@ import software.amazon.awssdk.http.SdkHttpResponse;
 /**
  * Sends the requests of the SDK to one node. If the {@link Attempt} has received an answer already, the SDK gets that, and nothing is sent.
  */
-record PooledClient(ConnectionPool pool, URI address) implements SdkHttpClient {
+record PooledClient(HttpPool pool, URI address) implements SdkHttpClient {
     /** An answer that is there needs no credentials. A failure to renew them could be taken for the outcome of a write. */
     static AwsCredentialsProvider unlessAnswered(AwsCredentialsProvider credentials) {
         return () -> (received() == null ? credentials : AnonymousCredentialsProvider.create()).resolveCredentials();
@@ -34,7 +34,7 @@ record PooledClient(ConnectionPool pool, URI address) implements SdkHttpClient {
     @Override
     public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
         HttpAnswer received = received();
-        ConnectionPool.Exchange exchange = pool.exchange(address);
+        HttpPool.Exchange exchange = pool.exchange(address);
         return new ExecutableHttpRequest() {
             @Override
             public HttpExecuteResponse call() throws IOException {

@@ -21,7 +21,7 @@ record ShortRanges(RangeCache cache) {
         CachedRun run = to.length == 0 ? null : cache.find(from, state);
         return run == null || Arrays.compareUnsigned(to, run.to) > 0
                 ? null
-                : new Replay(run, run.lowerBound(from), run.lowerBound(to));
+                : new RunEntries(run, run.lowerBound(from), run.lowerBound(to));
     }
 
     /** The same walk, which leaves its entries here if it ends soon. */
@@ -29,12 +29,12 @@ record ShortRanges(RangeCache cache) {
         return to.length == 0 ? walk : new Recording(walk, from, to, state);
     }
 
-    private static final class Replay implements OrderedStore.Entries {
+    private static final class RunEntries implements OrderedStore.Entries {
         private final CachedRun run;
         private final int end;
         private int index;
 
-        Replay(CachedRun run, int first, int end) {
+        RunEntries(CachedRun run, int first, int end) {
             this.run = run;
             this.index = first - 1;
             this.end = end;

@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A bounded number of connections to the servers of an endpoint. Requests get them in their order. Safe for any number of threads. */
-public final class ConnectionPool implements AutoCloseable {
+public final class HttpPool implements AutoCloseable {
     /** A server that stops closes its idle connections after this time. A write on one would have an unknown outcome. */
     private static final long TRUSTED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -35,7 +35,7 @@ public final class ConnectionPool implements AutoCloseable {
     private final Queue<Exchange> waiting = new ArrayDeque<>();
     private boolean closed;
 
-    public ConnectionPool(int most, Dialling dialling, LongSupplier nanoTime) {
+    public HttpPool(int most, Dialling dialling, LongSupplier nanoTime) {
         this.most = most;
         this.dialling = dialling;
         this.nanoTime = nanoTime;
@@ -90,7 +90,7 @@ public final class ConnectionPool implements AutoCloseable {
 
         /** Lets {@link #make} fail, unless it has ended. Safe for any thread. */
         public void abort() {
-            synchronized (ConnectionPool.this) {
+            synchronized (HttpPool.this) {
                 aborted = true;
                 waiting.remove(this);
                 turn.countDown();

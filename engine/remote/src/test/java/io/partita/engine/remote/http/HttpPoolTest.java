@@ -26,14 +26,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A pool of one connection. The test plays the server, and a request is one byte. */
 @Timeout(60)
-class ConnectionPoolTest {
+class HttpPoolTest {
     private final AtomicLong clock = new AtomicLong();
     private final ExecutorService callers = Executors.newCachedThreadPool();
-    private final ConnectionPool pool =
-            new ConnectionPool(1, new Dialling(Duration.ofSeconds(30), SSLContexts::createDefault, true), clock::get);
+    private final HttpPool pool =
+            new HttpPool(1, new Dialling(Duration.ofSeconds(30), SSLContexts::createDefault, true), clock::get);
     private final ServerSocket server;
 
-    ConnectionPoolTest() throws IOException {
+    HttpPoolTest() throws IOException {
         server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     }
 
@@ -44,11 +44,11 @@ class ConnectionPoolTest {
         callers.shutdownNow();
     }
 
-    private ConnectionPool.Exchange exchange(String host) {
+    private HttpPool.Exchange exchange(String host) {
         return pool.exchange(URI.create("http://" + host + ":" + server.getLocalPort()));
     }
 
-    private Future<HttpAnswer> ask(ConnectionPool.Exchange exchange) {
+    private Future<HttpAnswer> ask(HttpPool.Exchange exchange) {
         return callers.submit(() -> exchange.make(() -> new byte[] {1}));
     }
 
@@ -103,8 +103,8 @@ class ConnectionPoolTest {
 
     @Test
     void abortingEndsTheWaitForAConnectionAndForAnAnswer() throws Exception {
-        ConnectionPool.Exchange sent = exchange("127.0.0.1");
-        ConnectionPool.Exchange queued = exchange("127.0.0.1");
+        HttpPool.Exchange sent = exchange("127.0.0.1");
+        HttpPool.Exchange queued = exchange("127.0.0.1");
         Future<HttpAnswer> first = ask(sent);
         try (Socket socket = server.accept()) {
             assertThat(socket.getInputStream().read()).isOne();
