@@ -3,6 +3,7 @@ package io.partita.planner.execute.reduction;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.ItemShape;
 import io.partita.engine.api.item.ShapedItem;
+import io.partita.planner.execute.memory.HeapSize;
 import io.partita.planner.execute.operator.grouping.PartialGroups;
 import io.partita.planner.execute.operator.tuples.Columns;
 import io.partita.planner.execute.operator.tuples.RowOrder;
@@ -38,8 +39,9 @@ final class PageRun {
     /** Of rows that are returned as they come. */
     private static final long MOST_ROW_BYTES = 1 << 20;
 
-    /** Of the heap, for groups, distinct rows and first rows. */
-    private static final long MOST_HELD_BYTES = 8 << 20;
+    /** Of the heap, for rows and groups. A scan has several pages at a time, so a small heap takes less. */
+    private static final long MOST_HELD_BYTES =
+            Math.min(8 << 20, Runtime.getRuntime().maxMemory() / 32);
 
     private static final int ITEMS_BETWEEN_CHECKS = 64;
 
@@ -98,7 +100,10 @@ final class PageRun {
                 }
             };
         }
-        return this::emit;
+        return row -> {
+            bound.add(row instanceof Tuple ? HeapSize.of(row) : 0);
+            emit(row);
+        };
     }
 
     private void emit(Row row) {

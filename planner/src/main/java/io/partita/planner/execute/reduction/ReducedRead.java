@@ -2,6 +2,7 @@ package io.partita.planner.execute.reduction;
 
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.ItemShape;
 import io.partita.engine.api.item.ShapedItem;
@@ -27,13 +28,23 @@ import io.partita.planner.model.plan.TableAccess;
 import io.partita.planner.model.session.SessionOptions;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.ListIterator;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A table access with the nodes above it that a {@link PagePlan} can compute. To be opened once. */
 public final class ReducedRead implements PageWork {
+    /**
+     * Stands before and after the rest of a page whose first items have made a large result already. The cursor finishes
+     * that rest when it gets there, because expressions can make rows a thousand times as large as their items.
+     */
+    private static final Item PUT_OFF = Item.of(Map.of("", AttributeValue.nullValue()));
+
     private final TableAccess access;
     private final PagePlan plan;
     /** The nodes whose rows are counted by the last counts of a result. */
@@ -100,15 +111,28 @@ public final class ReducedRead implements PageWork {
         Cursor<Item> items = TableReader.open(access, context, demand, this);
         boolean areTuples = plan.width() >= 0;
         return new Cursor<>() {
+            private Iterator<Item> finished = Collections.emptyIterator();
+
+            private @Nullable Item nextItem() {
+                return finished.hasNext() ? finished.next() : items.next();
+            }
+
             @Override
+            @SuppressWarnings("ReferenceEquality")
             public @Nullable Row next() {
-                Item item = items.next();
+                Item item = nextItem();
+                for (; item == PUT_OFF; item = nextItem()) {
+                    finished = finish(Stream.generate(this::nextItem)
+                                    .takeWhile(each -> each != PUT_OFF)
+                                    .toList())
+                            .iterator();
+                }
                 return item == null ? null : areTuples ? new Tuple(((ShapedItem) item).values()) : new ItemRow(item);
             }
 
             @Override
             public boolean isReady() {
-                return items.isReady();
+                return finished.hasNext() || items.isReady();
             }
 
             @Override
@@ -161,21 +185,24 @@ public final class ReducedRead implements PageWork {
                     at++;
                 }
                 reducer = null;
-                reduceHere(page.subList(from, at).iterator(), rows);
+                ListIterator<Item> stored = page.subList(0, at).listIterator(from);
+                take(reduceHere(stored), rows);
+                if (stored.hasNext()) {
+                    rows.add(PUT_OFF);
+                    rows.addAll(page.subList(stored.nextIndex(), page.size()));
+                    rows.add(PUT_OFF);
+                    break;
+                }
             }
         }
         return rows;
     }
 
-    private void reduceHere(Iterator<Item> items, List<Item> rows) {
-        while (items.hasNext()) {
-            take(
-                    new PageRun(plan, context.arguments()).run(items, () -> {
-                        context.execution().checkRunning();
-                        return true;
-                    }),
-                    rows);
-        }
+    private PageResult reduceHere(Iterator<Item> items) {
+        return new PageRun(plan, context.arguments()).run(items, () -> {
+            context.execution().checkRunning();
+            return true;
+        });
     }
 
     /** Also decodes what has come through a network, while the statement works on other pages. */

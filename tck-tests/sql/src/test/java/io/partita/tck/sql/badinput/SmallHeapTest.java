@@ -102,8 +102,26 @@ class SmallHeapTest {
                 }
                 assertThat(count(statement, "SELECT * FROM data WHERE k < " + rows / 8 + " ORDER BY k"))
                         .isEqualTo(rows / 8);
+                enlargedPages(arguments[0]);
+                enlargedPages(arguments[0] + "&pushDown=false");
                 assertThat(statement.executeUpdate("DELETE FROM data WHERE k > (SELECT MIN(k) FROM data)"))
                         .isEqualTo(rows - 1);
+            }
+        }
+
+        /** The rows that are computed of one page have more bytes than the heap. */
+        private static void enlargedPages(String url) throws SQLException {
+            try (Connection connection = DriverManager.getConnection(url);
+                    Statement statement = connection.createStatement()) {
+                for (String text : List.of(
+                        "SELECT REPEAT(v, 1000) FROM data WHERE k < 6000",
+                        "SELECT RPAD(v, 100000, 'x') FROM data WHERE k + 0 < 6000",
+                        "SELECT [" + (LIST + ", ").repeat(20) + "k] FROM data WHERE k < 6000",
+                        "SELECT DISTINCT REPEAT(v, 50) FROM data WHERE k < 6000",
+                        "SELECT k, MAX(REPEAT(v, 50)) FROM data WHERE k < 6000 GROUP BY k")) {
+                    System.out.println(text);
+                    assertThat(count(statement, text)).isEqualTo(6_000);
+                }
             }
         }
 
