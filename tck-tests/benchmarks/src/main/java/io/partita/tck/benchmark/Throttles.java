@@ -1,13 +1,22 @@
 package io.partita.tck.benchmark;
 
+import io.partita.engine.api.capacity.Direction;
+import io.partita.engine.api.capacity.ServiceQuotas;
 import java.io.IOException;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 
 /** What throttling costs while it refuses nothing, and how well it shields a table from a neighbour that asks for too much. */
@@ -23,6 +32,7 @@ final class Throttles {
     private static final int OVERLOAD = 10;
     private static final Duration ROUND = Duration.ofSeconds(1);
     private static final Duration WARM_UP = Duration.ofSeconds(8);
+    private static final Duration SPLITTING = Duration.ofMinutes(1);
 
     private final Report report;
 
@@ -57,6 +67,9 @@ final class Throttles {
             for (ServedPeer peer : List.of(plain, throttling)) {
                 try (ItemRequests client = new ItemRequests(peer.uri().getPort(), 0)) {
                     client.createTable(WIDE, WIDE_UNITS);
+                    if (peer.equals(throttling)) {
+                        awaitPartitions(peer);
+                    }
                     client.fill(WIDE, KEYS, Settings.PAYLOAD_BYTES);
                 }
             }
@@ -66,6 +79,31 @@ final class Throttles {
             neighbour(throttling, 100);
             neighbour(throttling, 1_000);
         }
+    }
+
+    /** A new table splits until its partitions can serve its units, and is throttled by their limits meanwhile. */
+    private static void awaitPartitions(ServedPeer peer) throws SQLException, TimeoutException {
+        long deadline = System.nanoTime() + SPLITTING.toNanos();
+        try (Connection connection = DriverManager.getConnection(
+                        "jdbc:partita://" + peer.uri().getAuthority());
+                Statement statement = connection.createStatement()) {
+            while (partitions(statement) * ServiceQuotas.PARTITION.get(Direction.WRITE) < WIDE_UNITS) {
+                if (System.nanoTime() - deadline > 0) {
+                    throw new TimeoutException("the table " + WIDE + " has too few partitions after " + SPLITTING);
+                }
+                LockSupport.parkNanos(ROUND.toNanos());
+            }
+        }
+    }
+
+    private static long partitions(Statement statement) throws SQLException {
+        Set<Long> ids = new HashSet<>();
+        try (ResultSet rows = statement.executeQuery("SHOW PARTITIONS " + WIDE)) {
+            while (rows.next()) {
+                ids.add(rows.getLong("partition_id"));
+            }
+        }
+        return ids.size();
     }
 
     private static Round.Outcome round(ServedPeer peer, int clients, Duration time, Request request) throws Exception {
