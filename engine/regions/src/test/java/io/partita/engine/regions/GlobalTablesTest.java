@@ -315,7 +315,7 @@ final class GlobalTablesTest {
                 new TableUpdate.AddReplica(TABLE, "a"), "the local region",
                 new TableUpdate.AddReplica(TABLE, "b"), "already",
                 new TableUpdate.AddReplica(TABLE, "c"), "already existed as tables",
-                new TableUpdate.AddReplica(TABLE, "d"), "--peer-region d=URL",
+                new TableUpdate.AddReplica(TABLE, "d"), "--peer-region d=URL. It knows b, c",
                 new TableUpdate.DropReplica(TABLE, "c"), "not part of the global table",
                 new TableUpdate.SwitchStream(TABLE, null), "drop the replicas first",
                 new TableUpdate.Truncate(TABLE), "drop the replicas first",

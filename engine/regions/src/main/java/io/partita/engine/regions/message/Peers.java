@@ -24,7 +24,7 @@ public record Peers(String here, Map<String, Peer> others) {
 
     public String unknown(String region) {
         return "Region " + here + " does not know the region " + region + "; start its servers with --peer-region "
-                + region + "=URL";
+                + region + "=URL" + (others.isEmpty() ? "" : ". It knows " + String.join(", ", others.keySet()));
     }
 
     public RegionRequest.Reply ask(String region, String table, String id, RegionRequest.Question question) {
