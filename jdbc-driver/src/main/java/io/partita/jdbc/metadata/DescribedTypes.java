@@ -104,7 +104,7 @@ public final class DescribedTypes {
 
     private static Stream<SqlTable> tables(Plan plan) {
         if (plan instanceof Plan.Reading reading) {
-            return RowTree.accesses(reading.root()).stream().flatMap(access -> tables(access.path()));
+            return reading.accesses().all().stream().flatMap(access -> tables(access.path()));
         } else if (plan instanceof Plan.Locking locking) {
             return tables(locking.query());
         } else if (plan instanceof Plan.Writing writing) {

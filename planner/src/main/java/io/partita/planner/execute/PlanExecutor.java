@@ -29,8 +29,8 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.Plan;
-import io.partita.planner.model.plan.RowTree;
-import io.partita.planner.model.plan.TableAccess;
+import io.partita.planner.model.plan.PlanAccesses;
+import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.plan.WritePlan.Returned;
 import io.partita.planner.model.session.Execution;
@@ -270,7 +270,7 @@ public final class PlanExecutor {
     private RowCursor query(
             Plan.Reading query, Arguments arguments, Execution execution, Function<ReadContext, RowCursor> opening) {
         boolean isCached = cached != null
-                && RowTree.accesses(query.root()).stream()
+                && query.accesses().all().stream()
                         .noneMatch(access -> Objects.requireNonNullElse(
                                 access.consistent(), execution.options().consistentReads()));
         return isCached
@@ -280,7 +280,7 @@ public final class PlanExecutor {
 
     /** Opens the rows of a query in the state that it has to see. */
     private RowCursor rows(Plan.Reading query, ReadContext context, Function<ReadContext, RowCursor> opening) {
-        ReadState state = state(RowTree.accesses(query.root()), RowTree.isReadOnce(query.root()), context);
+        ReadState state = state(query.accesses(), context);
         return RowsInState.open(state, () -> opening.apply(context.in(state)));
     }
 
@@ -288,23 +288,20 @@ public final class PlanExecutor {
         return rows(query, context, in -> RowOpener.openAll(query, catalog, in));
     }
 
-    private ReadState state(List<TableAccess> accesses, boolean isReadOnce, ReadContext context) {
+    private ReadState state(PlanAccesses accesses, ReadContext context) {
         SessionOptions options = context.execution().options();
         Capabilities capabilities = store.capabilities();
         if (!options.transactions().hasSnapshots(capabilities)) {
             return ReadState.CURRENT;
         }
-        boolean isNeeded = ReadState.isNeeded(capabilities, accesses, options, context.isOfWrite());
+        boolean isNeeded = ReadState.isNeeded(capabilities, accesses.all(), options, context.isOfWrite());
         ReadState shared = transaction == null ? null : transaction.sharedState(isNeeded);
         if (shared != null) {
             return shared;
         }
         return isNeeded
                 ? ReadState.ofStatement(
-                        transactions.store(),
-                        accesses,
-                        isReadOnce,
-                        options.transactions().snapshotAge())
+                        transactions.store(), accesses, options.transactions().snapshotAge())
                 : ReadState.CURRENT;
     }
 
@@ -379,8 +376,9 @@ public final class PlanExecutor {
             WritePlan.Search search = write instanceof WritePlan.UpdateEach update
                     ? update.search()
                     : write instanceof WritePlan.DeleteEach delete ? delete.search() : null;
-            try (ReadState state =
-                    search == null ? ReadState.CURRENT : state(List.of(search.access()), true, context)) {
+            try (ReadState state = search == null
+                    ? ReadState.CURRENT
+                    : state(PlanAccesses.of(new RowNode.Access(search.access())), context)) {
                 return WriteExecutor.execute(write, context.in(state), catalog.sequences());
             }
         }

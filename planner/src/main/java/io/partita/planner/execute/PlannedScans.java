@@ -40,10 +40,10 @@ final class PlannedScans {
      *
      * @throws io.partita.planner.model.error.QueryException SCAN_REFUSED
      */
-    static void check(RowNode root, Demand demand, ReadContext context) {
-        if (RowTree.hasScan(root)) {
+    static void check(Plan.Reading query, Demand demand, ReadContext context) {
+        if (query.accesses().hasScan()) {
             PlannedScans scans = new PlannedScans(false, context);
-            scans.add(root, demand.bounded());
+            scans.add(query.root(), demand.bounded());
             scans.gates.forEach(gate -> gate.pass(context));
         }
     }

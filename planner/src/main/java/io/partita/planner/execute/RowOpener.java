@@ -48,7 +48,7 @@ final class RowOpener {
     static RowCursor open(Plan.Reading plan, SqlCatalog catalog, ReadContext context, @Nullable StepRows steps) {
         long maxRows = context.execution().maxRows();
         Demand demand = maxRows > 0 ? Demand.ALL.atMost(maxRows) : Demand.ALL;
-        PlannedScans.check(plan.root(), demand, context);
+        PlannedScans.check(plan, demand, context);
         RowCursor rows = rows(plan, catalog, context, steps, demand);
         return maxRows > 0 ? new LimitedRows(rows, 0, maxRows) : rows;
     }
@@ -60,7 +60,7 @@ final class RowOpener {
 
     /** At least the demanded rows of a plan, however many the statement may return. */
     static RowCursor open(Plan.Reading plan, Demand demand, SqlCatalog catalog, ReadContext context) {
-        PlannedScans.check(plan.root(), demand, context);
+        PlannedScans.check(plan, demand, context);
         return rows(plan, catalog, context, null, demand);
     }
 

@@ -352,9 +352,7 @@ final class ShownRows {
     }
 
     private TableDescription existing(String name) {
-        return withSizes(name)
-                .orElseThrow(
-                        () -> new QueryException(QueryErrorCode.UNKNOWN_TABLE, "there is no table \"" + name + "\""));
+        return withSizes(name).orElseThrow(() -> QueryException.unknownTable(name));
     }
 
     /** A listing leaves out the tables that the user may not describe. */

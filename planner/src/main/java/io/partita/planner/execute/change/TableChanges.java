@@ -21,7 +21,6 @@ import io.partita.planner.model.constraint.PendingChange;
 import io.partita.planner.model.constraint.PendingChange.Steps;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableRules;
-import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.plan.CapacityPlan;
@@ -81,7 +80,7 @@ public final class TableChanges {
     private SqlTable existing(String name) {
         SqlTable table = settling.idle(name, true);
         if (table == null) {
-            throw new QueryException(QueryErrorCode.UNKNOWN_TABLE, "there is no table \"" + name + "\"");
+            throw QueryException.unknownTable(name);
         }
         return table;
     }

@@ -6,6 +6,7 @@ import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.SnapshotRequest;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.path.AccessPath;
+import io.partita.planner.model.plan.PlanAccesses;
 import io.partita.planner.model.plan.TableAccess;
 import io.partita.planner.model.session.SessionOptions;
 import java.time.Duration;
@@ -47,20 +48,15 @@ public final class ReadState implements AutoCloseable {
         return new ReadState(snapshot.retained(), isRead ? Use.ALWAYS : Use.NEVER);
     }
 
-    /**
-     * A state of the statement's own.
-     *
-     * @param isReadOnce whether no access runs again for each row of another one
-     */
-    public static ReadState ofStatement(
-            ItemStore store, List<TableAccess> accesses, boolean isReadOnce, Duration maxAge) {
-        boolean isSingle = isReadOnce && accesses.size() == 1;
-        if (accesses.isEmpty() || (isSingle && accesses.get(0).path() instanceof AccessPath.KeyLookup)) {
+    /** A state of the statement's own. */
+    public static ReadState ofStatement(ItemStore store, PlanAccesses accesses, Duration maxAge) {
+        List<TableAccess> all = accesses.all();
+        if (all.isEmpty() || (accesses.isSingle() && all.get(0).path() instanceof AccessPath.KeyLookup)) {
             return CURRENT;
         }
         return new ReadState(
-                new SharedSnapshot(store, () -> new SnapshotRequest(indexes(accesses), maxAge)),
-                isSingle ? Use.AFTER_ONE_REQUEST : Use.ALWAYS);
+                new SharedSnapshot(store, () -> new SnapshotRequest(indexes(all), maxAge)),
+                accesses.isSingle() ? Use.AFTER_ONE_REQUEST : Use.ALWAYS);
     }
 
     /** Whether accesses have to see one state. In a cluster, eventually consistent reads of document tables keep their speed instead. */

@@ -275,7 +275,7 @@ public final class SqlCatalog {
     public SqlTable table(String name) {
         SqlTable table = find(name);
         if (table == null) {
-            throw new QueryException(QueryErrorCode.UNKNOWN_TABLE, "there is no table \"" + name + "\"");
+            throw QueryException.unknownTable(name);
         }
         return table;
     }

@@ -48,6 +48,11 @@ public final class QueryException extends RuntimeException {
         return new QueryException(code, message, position, cause);
     }
 
+    /** For a table that is missing when a statement runs, so that no position applies. */
+    public static QueryException unknownTable(String name) {
+        return new QueryException(QueryErrorCode.UNKNOWN_TABLE, "there is no table \"" + name + "\"");
+    }
+
     /** Whether a statement reports this failure rather than an earlier one: an unknown outcome must not stay hidden. */
     public boolean outweighs(@Nullable QueryException earlier) {
         return earlier == null || (isOutcomeUnknown() && !earlier.isOutcomeUnknown());

@@ -28,7 +28,12 @@ public sealed interface Plan {
      *
      * @param hasOtherAttributes whether a hidden column follows, with a map of the attributes that {@code *} leaves out
      */
-    record Reading(RowNode root, List<ColumnDescription> columns, boolean hasOtherAttributes) implements Plan {
+    record Reading(RowNode root, List<ColumnDescription> columns, boolean hasOtherAttributes, PlanAccesses accesses)
+            implements Plan {
+        public Reading(RowNode root, List<ColumnDescription> columns, boolean hasOtherAttributes) {
+            this(root, columns, hasOtherAttributes, PlanAccesses.of(root));
+        }
+
         public Reading(RowNode root, List<ColumnDescription> columns) {
             this(root, columns, false);
         }
@@ -41,7 +46,9 @@ public sealed interface Plan {
                             Stream.concat(
                                             columns.stream(),
                                             Stream.of(new ColumnDescription("", SqlType.MAP, null, null)))
-                                    .toList())
+                                    .toList(),
+                            false,
+                            accesses)
                     : this;
         }
 

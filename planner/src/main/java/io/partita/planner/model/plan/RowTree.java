@@ -1,6 +1,5 @@
 package io.partita.planner.model.plan;
 
-import io.partita.planner.model.path.AccessPath;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -63,26 +62,6 @@ public final class RowTree {
         List<TableAccess> accesses = new ArrayList<>();
         collect(node, accesses);
         return accesses;
-    }
-
-    /** Whether an access at or below a node is a scan. Every execution asks, so the usual plans need no allocation. */
-    public static boolean hasScan(RowNode node) {
-        if (node instanceof RowNode.Access access) {
-            return access.access().path() instanceof AccessPath.SegmentedScan;
-        }
-        RowNode input = input(node);
-        return input != null
-                ? hasScan(input)
-                : accesses(node).stream().anyMatch(access -> access.path() instanceof AccessPath.SegmentedScan);
-    }
-
-    /** Whether no access at or below a node runs again for each row of another input. */
-    public static boolean isReadOnce(RowNode node) {
-        if (node instanceof RowNode.LookupJoin || node instanceof RowNode.WithSubqueries) {
-            return false;
-        }
-        RowNode input = input(node);
-        return input != null ? isReadOnce(input) : inputs(node).stream().allMatch(RowTree::isReadOnce);
     }
 
     private static void collect(RowNode node, List<TableAccess> accesses) {
