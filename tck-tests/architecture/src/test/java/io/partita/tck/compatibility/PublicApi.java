@@ -37,6 +37,7 @@ final class PublicApi {
             "io.partita.jdbc.PartitaConnection",
             "io.partita.jdbc.PartitaStatement",
             "io.partita.jdbc.PartitaResultSet",
+            "io.partita.jdbc.UnknownOutcomeException",
             "io.partita.engine.api.ItemStoreProvider");
 
     private static final Pattern OURS = Pattern.compile("io/partita/[\\w/$]+");
