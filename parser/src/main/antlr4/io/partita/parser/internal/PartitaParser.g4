@@ -453,8 +453,8 @@ extract
     ;
 
 trim
-    : TRIM LPAREN (LEADING | TRAILING | BOTH)? FROM expression RPAREN
-    | TRIM LPAREN (LEADING | TRAILING | BOTH)? expression (FROM expression)? RPAREN
+    : TRIM LPAREN (LEADING | TRAILING | BOTH)? FROM expression (COMMA expression)? RPAREN
+    | TRIM LPAREN (LEADING | TRAILING | BOTH)? expression ((FROM | COMMA) expression)? RPAREN
     | TRIM QUERY_OPEN query RPAREN
     ;
 

@@ -150,6 +150,9 @@ final class CallBuilder {
             side = TrimSide.TRAILING;
         }
         List<Expression> operands = builders.expressions().separated(context, 2);
+        if (context.COMMA() != null) {
+            return new Trim(side, Optional.of(operands.get(1)), operands.get(0), source.position(context));
+        }
         Optional<Expression> characters = operands.size() == 2 ? Optional.of(operands.get(0)) : Optional.empty();
         return new Trim(side, characters, operands.get(operands.size() - 1), source.position(context));
     }

@@ -74,7 +74,7 @@ final class StringFunctions {
                     Slices::part),
             strict(
                     "TRIM(text STRING [, characters STRING]) STRING",
-                    "the text without outer spaces; for other characters write BTRIM or TRIM(BOTH characters FROM text)",
+                    "the text without outer spaces, or without those characters; also TRIM(BOTH characters FROM text)",
                     in -> Trims.trim(in, true, true),
                     "BTRIM"),
             strict(
