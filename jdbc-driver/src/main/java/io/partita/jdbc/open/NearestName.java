@@ -10,8 +10,8 @@ final class NearestName {
 
     private NearestName() {}
 
-    /** The name with the fewest letters to change, if they are few. */
+    /** The name with the fewest letters to change, if they are few, and about half of it at most. */
     static Optional<String> to(String name, List<String> names) {
-        return EditDistance.nearest(name, names, FARTHEST);
+        return EditDistance.nearest(name, names, Math.min(FARTHEST, (name.length() + 1) / 2));
     }
 }

@@ -185,6 +185,8 @@ class ConnectionUrlTest {
             jdbc:partita:dynamodb://eu-west-1?endpoint=ftp://x:1 ; 08001 ; https://host:port
             jdbc:partita://node-1:8000?maxConnections=0 ; 22023 ; from 1
             jdbc:partita:mem:x?scanpolicy=allow        ; 22023 ; did you mean 'scanPolicy'?
+            jdbc:partita:mem:x?ssl=true                ; 22023 ; did you mean 'tls'?
+            jdbc:partita:mem:x?foo=1                   ; 22023 ; there are [
             jdbc:partita:mem:x?colour=red              ; 22023 ; there are [dialect, unknownNames
             jdbc:partita:mem:x?scanPolicy=maybe        ; 22023 ; use reject or warn or allow
             jdbc:partita:mem:x?fetchSize=-1            ; 22023 ; a whole number from 0

@@ -12,7 +12,8 @@ final class ForeignWords {
     private static final String DATABASE =
             "There are no databases and no schemas: the URL of a connection names the database.";
     private static final String PROCEDURE = "There are no stored procedures.";
-    private static final String USERS = "There are no users and no rights.";
+    private static final String USERS =
+            "The commands 'partita user' and 'partita policy' manage the users and rights of a server.";
     private static final String PROPERTY = "Properties are set in the URL of the connection.";
     private static final String INDEXES = "An index is made by CREATE INDEX, or by INDEX in CREATE TABLE.";
 

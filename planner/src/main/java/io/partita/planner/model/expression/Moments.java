@@ -44,7 +44,10 @@ public final class Moments {
 
     /** The same; what names a moment comes as a ZonedDateTime in the zone of the session. */
     public static Temporal of(AttributeValue value, Arguments arguments) {
-        Temporal temporal = of(value);
+        return inSessionZone(of(value), arguments);
+    }
+
+    static Temporal inSessionZone(Temporal temporal, Arguments arguments) {
         return temporal instanceof OffsetDateTime moment ? moment.atZoneSameInstant(arguments.timeZone()) : temporal;
     }
 

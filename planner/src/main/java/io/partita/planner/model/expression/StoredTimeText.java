@@ -35,7 +35,8 @@ public final class StoredTimeText {
         return parse(text, SqlType.TIMESTAMP);
     }
 
-    private static Temporal parse(String text, SqlType type) {
+    /** The same, with the type that a failure names. */
+    static Temporal parse(String text, SqlType type) {
         try {
             return TemporalParser.parse(text);
         } catch (DateTimeException noDate) {

@@ -50,7 +50,9 @@ public final class TimeValues {
      * @throws QueryException INVALID_VALUE if it is no such date or time
      */
     public static AttributeValue stored(AttributeValue value, SqlType type, Arguments arguments) {
-        Temporal temporal = type == SqlType.TIMESTAMP ? Moments.of(value) : Moments.of(value, arguments);
+        Temporal read =
+                value instanceof StringValue text ? StoredTimeText.parse(text.value(), type) : Moments.of(value);
+        Temporal temporal = type == SqlType.TIMESTAMP ? read : Moments.inSessionZone(read, arguments);
         try {
             return AttributeValue.of(StoredTimeText.of(temporal, type));
         } catch (DateTimeException unfit) {
