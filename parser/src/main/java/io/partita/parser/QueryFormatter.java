@@ -36,7 +36,8 @@ final class QueryFormatter {
     private static final Pattern VALUE_CALL = Pattern.compile("(?i)value\\(");
 
     /** After SELECT VALUE, what would make VALUE a column. */
-    private static final Pattern NO_VALUE = Pattern.compile("(?i)[-+\\[]|(ilike|offset|fetch|window|returning)\\b");
+    private static final Pattern NO_VALUE =
+            Pattern.compile("(?i)[-+\\[]|((NOT )?ilike|offset|fetch|window|returning)\\b");
 
     private static final Pattern PLAIN_ARGUMENT = Pattern.compile("[A-Za-z0-9_$.:-]+");
 

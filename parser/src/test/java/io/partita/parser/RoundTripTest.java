@@ -41,6 +41,7 @@ class RoundTripTest {
                 "SELECT a AS distinct FROM t UNPIVOT (v FOR update IN (a, b))",
                 "SELECT DISTINCT ON ((SELECT 1)) a FROM t",
                 "SELECT DISTINCT ON (a) [] FROM t",
+                "SELECT VALUE (NOT ilike.a) FROM t",
                 "SELECT a FROM t WHERE b IS NUMBER SET QUALIFY RANK() OVER () = 1",
                 "SELECT * FROM (WITH a AS (SELECT 1), unnest (x) AS (SELECT 2) SELECT * FROM a) d"
             })

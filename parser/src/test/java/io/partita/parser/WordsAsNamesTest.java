@@ -88,6 +88,9 @@ class WordsAsNamesTest {
     void aReservedWordIsANameInQuotesAfterADotAndAfterAs(String word) {
         assertNames(word, "SELECT t.X, t.X.X, a AS X FROM t WHERE t.X = 1", 5);
         assertNames(word, "UPDATE t SET a.X = 1 REMOVE b.X.c", 2);
+        assertNames(word, "INSERT INTO t SELECT 1 AS X ON CONFLICT DO NOTHING", 1);
+        assertNames(word, "SELECT 1 AS X, GENERATE_SERIES(1, 2)", 1);
+        assertNames(word, "EXPLAIN WITH a AS (SELECT 1 AS X UNION SELECT DISTINCT ON (1) delete) DELETE FROM t", 1);
         assertThat(identifiers("SELECT \"" + word + "\" FROM \"" + word + "\"")).containsExactly(word, word);
         assertThatThrownBy(() -> StatementParser.parse("SELECT a FROM " + word + " WHERE b = 1"))
                 .isInstanceOf(SyntaxException.class);

@@ -123,7 +123,9 @@ final class ContextualWords {
     /** Whether a write follows the common tables that begin a statement. */
     private static boolean beginsWrite(TokenList tokens, int with) {
         boolean isExplained = tokens.type(0) == PartitaLexer.EXPLAIN
-                && IntStream.range(0, with).noneMatch(before -> tokens.type(before) == PartitaLexer.WITH);
+                && IntStream.range(0, with)
+                        .map(tokens::type)
+                        .noneMatch(type -> beginsQuery(type) || type == PartitaLexer.WRITE_WITH);
         if (with > 0 && !isExplained) {
             return false;
         }

@@ -18,6 +18,12 @@ final class ReportWords {
 
     private final Deque<Opening> around = new ArrayDeque<>();
 
+    /** The words that begin no clause whatever they spell: those after a dot, and reserved ones after AS. */
+    private final BitSet names = new BitSet();
+
+    /** The tokens that can be the last of a table or a value. */
+    private final BitSet operandEnds = new BitSet();
+
     private Clause clause = Clause.OTHER;
 
     private enum Clause {
@@ -38,10 +44,18 @@ final class ReportWords {
     static void resolve(TokenList tokens, BitSet dropped) {
         ReportWords words = new ReportWords(tokens, dropped);
         for (int at = 0; at < tokens.size(); at++) {
-            if (tokens.type(at - 1) != PartitaLexer.DOT && !dropped.get(at)) {
-                words.resolve(at);
-            }
+            words.read(at);
         }
+    }
+
+    private void read(int at) {
+        if (tokens.type(at - 1) == PartitaLexer.DOT
+                || (isKeyword(at - 1, PartitaLexer.AS) && Words.isReserved(tokens.type(at)))) {
+            names.set(at);
+        } else if (!dropped.get(at)) {
+            resolve(at);
+        }
+        operandEnds.set(at, names.get(at) || endsOperand(at));
     }
 
     private void resolve(int at) {
@@ -51,11 +65,14 @@ final class ReportWords {
                 clause = beginsRelation(at) ? Clause.FROM : Clause.OTHER;
             }
             case PartitaLexer.RPAREN -> close(at);
-            case PartitaLexer.FROM -> clause = isOfComparison(at) ? clause : Clause.FROM;
-            case PartitaLexer.USING -> clause = Clause.FROM;
-            case PartitaLexer.WHERE, PartitaLexer.GROUP, PartitaLexer.HAVING -> clause = Clause.AFTER_FROM;
+            case PartitaLexer.FROM -> clause = isKeyword(at - 1, PartitaLexer.DISTINCT) ? clause : Clause.FROM;
+            case PartitaLexer.USING -> clause = isOfConversion() ? clause : Clause.FROM;
+            case PartitaLexer.RETURNING -> clause = followsOperand(at) ? Clause.OTHER : clause;
+            case PartitaLexer.WHERE, PartitaLexer.HAVING -> clause = Clause.AFTER_FROM;
+            // WITHIN GROUP belongs to a call, which may stand in the condition of a join.
+            case PartitaLexer.GROUP -> clause = tokens.type(at + 1) == PartitaLexer.BY ? Clause.AFTER_FROM : clause;
             case PartitaLexer.SELECT, PartitaLexer.VALUES, PartitaLexer.ORDER -> clause = Clause.OTHER;
-            case PartitaLexer.SET -> clause = isAliasOrType(at) ? clause : Clause.OTHER;
+            case PartitaLexer.SET -> clause = isOfType(at) ? clause : Clause.OTHER;
             case PartitaLexer.AT -> join(at, PartitaLexer.AT_ZONE, PartitaLexer.TIME, PartitaLexer.ZONE);
             case PartitaLexer.DISTINCT -> join(at, PartitaLexer.DISTINCT_ON, PartitaLexer.ON);
             case PartitaLexer.WITH -> with(at);
@@ -76,20 +93,20 @@ final class ReportWords {
         }
     }
 
-    /** {@code AS set}, {@code IS [NOT] NUMBER SET} and {@code ::NUMBER SET} begin no clause. */
-    private boolean isAliasOrType(int set) {
-        int earlier = tokens.type(set - 2);
-        return tokens.type(set - 1) == PartitaLexer.AS
-                || earlier == PartitaLexer.IS
-                || earlier == PartitaLexer.NOT
-                || earlier == PartitaLexer.DOUBLE_COLON;
+    /** {@code IS [NOT] NUMBER SET} and {@code ::NUMBER SET} begin no clause. */
+    private boolean isOfType(int set) {
+        return isKeyword(set - 2, PartitaLexer.IS)
+                || isKeyword(set - 2, PartitaLexer.NOT)
+                || tokens.type(set - 2) == PartitaLexer.DOUBLE_COLON;
     }
 
-    /** {@code IS [NOT] DISTINCT FROM}; in {@code AS distinct FROM} the first word is a name. */
-    private boolean isOfComparison(int from) {
-        return tokens.type(from - 1) == PartitaLexer.DISTINCT
-                && tokens.type(from - 2) != PartitaLexer.AS
-                && tokens.type(from - 2) != PartitaLexer.DOT;
+    /** In {@code ALTER TABLE t ALTER a TYPE INT USING b}, a value follows USING. */
+    private boolean isOfConversion() {
+        return tokens.type(0) == PartitaLexer.ALTER;
+    }
+
+    private boolean isKeyword(int at, int type) {
+        return tokens.type(at) == type && !names.get(at);
     }
 
     /** Makes one token of a word and those after it, if they are the given ones. */
@@ -175,8 +192,17 @@ final class ReportWords {
 
     /** A clause follows a table or a value. After anything else, its word is the name of one. */
     private void setIf(int at, int type, boolean fits) {
-        int before = tokens.type(at - 1);
-        boolean followsOperand = switch (before) {
+        if (fits && followsOperand(at)) {
+            tokens.setType(at, type);
+        }
+    }
+
+    private boolean followsOperand(int at) {
+        return at > 0 && operandEnds.get(at - 1);
+    }
+
+    private boolean endsOperand(int at) {
+        return switch (tokens.type(at)) {
             case PartitaLexer.BY,
                     PartitaLexer.ILIKE,
                     PartitaLexer.ESCAPE,
@@ -185,21 +211,24 @@ final class ReportWords {
                     PartitaLexer.WINDOW,
                     PartitaLexer.RETURNING,
                     PartitaLexer.FOR,
-                    PartitaLexer.OF -> false;
-            case PartitaLexer.ORDINALITY,
-                    PartitaLexer.ALL,
-                    PartitaLexer.LOCALTIME,
-                    PartitaLexer.LOCALTIMESTAMP,
-                    PartitaLexer.ARRAY_BRACKETS -> true;
-            default -> Nesting.endsOperand(before);
+                    PartitaLexer.OF -> isOperandDue(at);
+            case PartitaLexer.SYMMETRIC, PartitaLexer.ASYMMETRIC -> !isKeyword(at - 1, PartitaLexer.BETWEEN);
+            case PartitaLexer.CONSTRAINT ->
+                !isKeyword(at - 2, PartitaLexer.CONFLICT) || !isKeyword(at - 3, PartitaLexer.ON);
+            case PartitaLexer.ZONE -> tokens.type(at - 2) != PartitaLexer.AT_ZONE;
+            case PartitaLexer.ALL, PartitaLexer.LOCALTIME, PartitaLexer.LOCALTIMESTAMP -> true;
+            default -> Nesting.endsOperand(tokens.type(at));
         };
-        int earlier = tokens.type(at - 2);
-        boolean followsName = earlier == PartitaLexer.DOT
-                || earlier == PartitaLexer.AS
-                || (beginsRelation(at - 1) && before != PartitaLexer.LPAREN && !beginsRelation(at));
-        if (fits && (followsOperand || (followsName && type != PartitaLexer.QUALIFY))) {
-            tokens.setType(at, type);
-        }
+    }
+
+    /** Where an operand is due, a word is a name: the second of {@code GROUP BY by}, and of {@code a NOT ILIKE ilike}. */
+    private boolean isOperandDue(int at) {
+        return !followsOperand(at)
+                && switch (tokens.type(at - 1)) {
+                    case PartitaLexer.GROUP, PartitaLexer.ORDER, PartitaLexer.LBRACE -> false;
+                    case PartitaLexer.NOT -> !followsOperand(at - 1);
+                    default -> true;
+                };
     }
 
     /** {@code (a, b)} and {@code (a)} are the columns of an alias. */
