@@ -50,9 +50,9 @@ final class BackupContext {
     }
 
     long bytes(Table table) {
-        // The table may have been renamed or dropped.
+        // The table may have been moved or dropped.
         Table current = catalog().table(table.id());
-        return current == null ? 0 : store.describeTable(current.name()).size().bytes();
+        return current == null ? 0 : store.describeTable(current).size().bytes();
     }
 
     static SourceTable source(Table table, long items) {

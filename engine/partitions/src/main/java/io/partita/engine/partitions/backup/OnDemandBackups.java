@@ -43,7 +43,10 @@ final class OnDemandBackups implements JobWork {
     private final Labels labels;
 
     /** By label, the snapshots that were opened before the callers got their answers. A further attempt opens a later one. */
-    private final Map<String, Cut> cuts = new ConcurrentHashMap<>();
+    private final Map<String, Frozen> prepared = new ConcurrentHashMap<>();
+
+    /** A snapshot, and its tables with the names and definitions that they had when it was opened. */
+    private record Frozen(Cut cut, List<Table> tables) {}
 
     OnDemandBackups(BackupContext context, BackupRecords records, JobRunner jobs, Archiver archiver) {
         this.context = context;
@@ -94,12 +97,18 @@ final class OnDemandBackups implements JobWork {
         return tables;
     }
 
+    private Frozen freeze(Job job) {
+        Cut cut = context.cut(tables(job));
+        // The definitions are read again, so that none is older than an item of the snapshot.
+        return new Frozen(cut, tables(job));
+    }
+
     @Override
     public void prepare(Job job) {
-        List<Table> tables = tables(job);
-        Cut cut = context.cut(tables);
-        cuts.put(job.id(), cut);
-        tables.forEach(table -> records.put(stored(job, table, cut.time(), null)));
+        Frozen frozen = freeze(job);
+        prepared.put(job.id(), frozen);
+        frozen.tables()
+                .forEach(table -> records.put(stored(job, table, frozen.cut().time(), null)));
     }
 
     /** @param base null while the backup is being made */
@@ -118,7 +127,7 @@ final class OnDemandBackups implements JobWork {
     @Override
     public void run(Run run) {
         Job job = run.job();
-        Cut first = cuts.remove(job.id());
+        Frozen first = prepared.remove(job.id());
         List<StoredBackup> earlier = records.backups(job.id());
         if (first == null && earlier.stream().anyMatch(stored -> stored.backup().state() != Backup.State.CREATING)) {
             // An earlier attempt has copied all tables, and a caller may rely on that copy.
@@ -128,14 +137,14 @@ final class OnDemandBackups implements JobWork {
                 return;
             }
         }
-        List<Table> tables = tables(job);
-        Cut cut = first == null ? context.cut(tables) : first;
+        Frozen frozen = first == null ? freeze(job) : first;
+        Cut cut = frozen.cut();
         try {
             ArchiveFiles archive = records.checkedFiles();
             jobs.checkOwned(job);
             earlier.forEach(stored -> archive.delete(stored.folder()));
             List<StoredBackup> copies = new ArrayList<>();
-            for (Table table : tables) {
+            for (Table table : frozen.tables()) {
                 SegmentWriter base = SegmentWriter.ofBase(
                         archive, stored(job, table, cut.time(), null).folder(), cut.time(), context.host.random());
                 copies.add(stored(

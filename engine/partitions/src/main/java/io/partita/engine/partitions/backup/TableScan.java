@@ -5,8 +5,6 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.Page;
-import io.partita.engine.api.request.ReadOptions;
-import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.partitions.archive.ArchiveFiles;
 import io.partita.engine.partitions.archive.Segment;
 import io.partita.engine.partitions.archive.SegmentWriter;
@@ -78,8 +76,7 @@ final class TableScan implements VersionCursor {
         }
         // Replica sets that are not read for a long time would end their views.
         context.store.renew(cut.snapshot());
-        Page next = context.store.scan(new ScanRequest(
-                now.name(), null, 0, 1, ReadOptions.DEFAULT.in(cut.snapshot()).startingAfter(lastKey)));
+        Page next = context.store.scan(now, cut, lastKey);
         page = next.items().iterator();
         lastKey = next.lastKey();
         hasMore = lastKey != null;

@@ -9,6 +9,7 @@ import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.partitions.catalog.Partition;
+import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.keyspace.CollectionRange;
 import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.keyspace.KeyRange;
@@ -23,6 +24,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Query and Scan: one page each, from one partition or from several one after the other. */
@@ -85,17 +87,26 @@ final class PageReads {
 
     Page scan(ScanRequest request) {
         Function<@Nullable Snapshot, Page> reading = snapshot -> snapshots.read(
-                snapshot, sets -> scanOnce(request.withOptions(request.options().in(snapshot)), sets));
+                snapshot,
+                sets -> scanOnce(
+                        () -> tables.table(request.table()),
+                        request.withOptions(request.options().in(snapshot)),
+                        sets));
         Snapshot snapshot = request.options().snapshot();
         return Snapshot.OF_REQUEST.equals(snapshot)
                 ? briefly(request.table(), request.index(), reading)
                 : reading.apply(snapshot);
     }
 
-    private Page scanOnce(ScanRequest request, IntFunction<SetReads> sets) {
+    Page scan(Table table, Cut cut, @Nullable Item startKey) {
+        ScanRequest request = new ScanRequest(
+                table.name(), null, 0, 1, ReadOptions.DEFAULT.in(cut.snapshot()).startingAfter(startKey));
+        return snapshots.read(cut.snapshot(), sets -> scanOnce(() -> table, request, sets));
+    }
 
+    private Page scanOnce(Supplier<Table> table, ScanRequest request, IntFunction<SetReads> sets) {
         checkSegments(request);
-        ReadTarget target = ReadTarget.of(tables.table(request.table()), request.index());
+        ReadTarget target = ReadTarget.of(table.get(), request.index());
         ReadOptions options = request.options();
         target.check(options);
         HashRange segment = HashRange.part(request.segment(), request.totalSegments());

@@ -3,6 +3,7 @@ package io.partita.engine.partitions.routing;
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.Pending;
+import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
 import io.partita.engine.api.request.BatchWriteRequest;
@@ -28,6 +29,7 @@ import io.partita.engine.api.table.Replication;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TimeToLive;
+import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import io.partita.engine.partitions.transaction.Coordinator;
 import java.time.Duration;
@@ -109,6 +111,15 @@ public final class RoutedStore implements ItemStore {
     @Override
     public Page scan(ScanRequest request) {
         return pageReads.scan(request);
+    }
+
+    /**
+     * Reads a page of a table in a cut, whichever table has its name by now.
+     *
+     * @param table from a catalog that is not older than the cut
+     */
+    public Page scan(Table table, Cut cut, @Nullable Item startKey) {
+        return pageReads.scan(table, cut, startKey);
     }
 
     @Override
@@ -210,6 +221,11 @@ public final class RoutedStore implements ItemStore {
 
     @Override
     public TableDescription describeTable(String table) {
+        return tables.describe(table);
+    }
+
+    /** Describes a table, whichever table has its name by now. */
+    public TableDescription describeTable(Table table) {
         return tables.describe(table);
     }
 

@@ -398,7 +398,11 @@ public final class TableControl {
     }
 
     public TableDescription describe(String name) {
-        Table table = table(name);
+        return describe(table(name));
+    }
+
+    TableDescription describe(Table table) {
+        checkOpen();
         Map<Integer, Size> sizes = sizes(table);
         Map<String, IndexDescription> indexes = new HashMap<>();
         for (Index index : table.indexes()) {

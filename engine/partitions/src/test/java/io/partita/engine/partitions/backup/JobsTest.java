@@ -22,6 +22,7 @@ import io.partita.engine.api.table.TableDescription;
 import io.partita.tck.fixtures.MemoryObjects;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -89,11 +90,34 @@ final class JobsTest {
     void aTableMayBeRenamedDuringItsBackup() {
         CountDownLatch gate = hold(MemoryObjects.Step.PUT);
         BackupId id = bench.service().create(TABLE, "one").get(0).id();
-        bench.store.updateTable(new TableUpdate.Redefine(TABLE, "renamed", List.of(), Map.of()));
+        rename(TABLE, "renamed");
         gate.countDown();
 
         assertThat(bench.service().await(Job.Kind.BACKUP, TABLE, id.label(), items -> {}))
                 .isEqualTo(ITEMS);
+    }
+
+    @Test
+    void aBackupStaysWithItsTableWhileNamesAreSwapped() {
+        bench.store.createTable(TableDefinition.of("other", Samples.PK));
+        for (int round = 0; round < 10; round++) {
+            BackupId id = bench.service().create(TABLE, "one").get(0).id();
+            CompletableFuture<Long> copied = CompletableFuture.supplyAsync(
+                    () -> bench.service().await(Job.Kind.BACKUP, TABLE, id.label(), items -> {}));
+            while (!copied.isDone()) {
+                rename(TABLE, "renamed");
+                rename("other", TABLE);
+                rename(TABLE, "other");
+                rename("renamed", TABLE);
+            }
+
+            assertThat(copied.join()).isEqualTo(ITEMS);
+            bench.service().delete(id);
+        }
+    }
+
+    private void rename(String table, String name) {
+        bench.store.updateTable(new TableUpdate.Redefine(table, name, List.of(), Map.of()));
     }
 
     @Test
