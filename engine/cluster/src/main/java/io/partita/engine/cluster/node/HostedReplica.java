@@ -7,6 +7,7 @@ import io.partita.engine.cluster.environment.NodeScheduler;
 import io.partita.engine.cluster.move.MoveSource;
 import io.partita.engine.cluster.move.OutgoingMoves;
 import io.partita.engine.cluster.node.NodeOptions.IndexWaits;
+import io.partita.engine.cluster.pause.PausingGroup;
 import io.partita.engine.consensus.ConsensusGroup;
 import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.command.Result;
@@ -34,6 +35,7 @@ final class HostedReplica implements AutoCloseable {
     private static final long IDLE_MICROS = TimeUnit.SECONDS.toMicros(2);
 
     private final ConsensusGroup group;
+    private final PausingGroup writes;
     private final LongSupplier stamps;
     private final HeldViews views;
     private final ScheduledExecutorService background;
@@ -64,13 +66,16 @@ final class HostedReplica implements AutoCloseable {
                 new IndexMaintenance.Waits(nanoTime, scheduler::newLock));
         this.stamps = parts.stamps();
         this.views = new HeldViews(nanoTime, () -> {});
+        this.writes = new PausingGroup(
+                new StampingGroup(group, stamps), scheduler.newExecutor("pauses-" + id), scheduler, nanoTime);
         this.set = new LocalReplicaSet(
-                new StampingGroup(group, stamps),
+                writes,
                 group::readable,
                 indexes,
                 new DemandMeter(nanoTime, parts.environment().random().samples()),
                 new Participants(parts.sets(), other -> parts.metadata().state().isRetired(other)),
-                views);
+                views,
+                writes);
         this.moves = new OutgoingMoves(
                 new MoveSource(id, group::replica, group::readBarrier, parts.sets()),
                 parts.changes()::accept,
@@ -165,6 +170,6 @@ final class HostedReplica implements AutoCloseable {
         indexes.close();
         background.shutdownNow();
         views.close();
-        group.close();
+        writes.close();
     }
 }

@@ -5,6 +5,7 @@ import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.replicaset.ViewStep;
 import java.time.Duration;
+import java.util.List;
 
 /** Steps of views as bytes: the id, the kind, and the other parts in the order of their declaration. Durations are milliseconds. */
 final class ViewStepEncoding {
@@ -14,6 +15,10 @@ final class ViewStepEncoding {
     private static final int SEAL = 2;
     private static final int RENEW = 3;
     private static final int RELEASE = 4;
+    private static final int RESUME = 5;
+
+    private static final List<ViewStep.Basis> BASES =
+            List.of(ViewStep.Basis.COMMIT_TIME, ViewStep.Basis.OWN_MOMENT, ViewStep.Basis.COMMON_MOMENT);
 
     private ViewStepEncoding() {}
 
@@ -22,6 +27,8 @@ final class ViewStepEncoding {
         if (step instanceof ViewStep.Open open) {
             writer.writeByte(OPEN);
             open.ranges().write(writer);
+            writer.writeByte(BASES.indexOf(open.basis()));
+            writer.writeVariable(open.overtaken());
             writer.writeVariable(open.maxAge().toMillis());
             writer.writeVariable(open.lease().toMillis());
         } else if (step instanceof ViewStep.Settle settle) {
@@ -36,6 +43,8 @@ final class ViewStepEncoding {
             writer.writeByte(RENEW);
         } else if (step instanceof ViewStep.Release) {
             writer.writeByte(RELEASE);
+        } else if (step instanceof ViewStep.Resume) {
+            writer.writeByte(RESUME);
         }
     }
 
@@ -47,6 +56,8 @@ final class ViewStepEncoding {
                 new ViewStep.Open(
                         id,
                         KeyRanges.read(reader),
+                        readBasis(reader),
+                        reader.readVariableInt(),
                         Duration.ofMillis(reader.readVariableInt()),
                         Duration.ofMillis(reader.readVariableInt()));
             case SETTLE ->
@@ -55,7 +66,16 @@ final class ViewStepEncoding {
             case SEAL -> new ViewStep.Seal(id);
             case RENEW -> new ViewStep.Renew(id);
             case RELEASE -> new ViewStep.Release(id);
+            case RESUME -> new ViewStep.Resume(id);
             default -> throw reader.corrupt("no step of a view is of the kind " + kind);
         };
+    }
+
+    private static ViewStep.Basis readBasis(ByteReader reader) {
+        int code = reader.readByte();
+        if (code < 0 || code >= BASES.size()) {
+            throw reader.corrupt("no basis of a snapshot has the code " + code);
+        }
+        return BASES.get(code);
     }
 }

@@ -19,6 +19,7 @@ import io.partita.engine.partitions.replicaset.IndexBacklog;
 import io.partita.engine.partitions.replicaset.LocalReplicaSet;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
+import io.partita.engine.partitions.replicaset.WritePauses;
 import io.partita.engine.partitions.replication.GroupLimits;
 import io.partita.engine.partitions.replication.SingleReplicaGroup;
 import io.partita.engine.partitions.routing.CatalogSource;
@@ -74,7 +75,8 @@ final class ThreadedCluster implements ReplicaSets, AutoCloseable {
                     maintenance,
                     meter,
                     new Participants(all, other -> false),
-                    new HeldViews(System::nanoTime, () -> {}));
+                    new HeldViews(System::nanoTime, () -> {}),
+                    (ranges, view, overtaken) -> WritePauses.Pause.NONE);
         }
     }
 

@@ -62,9 +62,15 @@ class ReplicaSetRequestEncodingTest {
             new ReplicaSetRequest.StepView(
                     5,
                     new ViewStep.Open(
-                            -7, KeyRanges.of(List.of(PAGE.range())), Duration.ofHours(24), Duration.ofMinutes(1))),
+                            -7,
+                            KeyRanges.of(List.of(PAGE.range())),
+                            ViewStep.Basis.COMMON_MOMENT,
+                            3,
+                            Duration.ofHours(24),
+                            Duration.ofMinutes(1))),
             new ReplicaSetRequest.StepView(5, new ViewStep.Settle(-7, 1L << 50, List.of(70, 71), true)),
             new ReplicaSetRequest.StepView(5, new ViewStep.Seal(-7)),
+            new ReplicaSetRequest.StepView(5, new ViewStep.Resume(-7)),
             new ReplicaSetRequest.EndTransactions(5, 70),
             new ReplicaSetRequest.StepView(5, new ViewStep.Renew(-7)),
             new ReplicaSetRequest.StepView(5, new ViewStep.Release(-7)),

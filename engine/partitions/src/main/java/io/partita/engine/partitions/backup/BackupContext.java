@@ -73,6 +73,11 @@ final class BackupContext {
         return store.cut(tables.stream().map(Table::id).toList(), micros(), LEASE);
     }
 
+    /** The same as the state of one moment, for which writes pause. */
+    Cut cutAtOneMoment(Collection<Table> tables) {
+        return store.cutAtOneMoment(tables.stream().map(Table::id).toList(), micros(), LEASE);
+    }
+
     /** Runs a task on a thread of its own, unless the database is being closed. */
     void inBackground(String name, Runnable task) {
         ExecutorService executor = threads.executor(name);

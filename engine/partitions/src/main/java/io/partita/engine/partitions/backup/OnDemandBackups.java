@@ -98,7 +98,7 @@ final class OnDemandBackups implements JobWork {
     }
 
     private Frozen freeze(Job job) {
-        Cut cut = context.cut(tables(job));
+        Cut cut = context.cutAtOneMoment(tables(job));
         // The definitions are read again, so that none is older than an item of the snapshot.
         return new Frozen(cut, tables(job));
     }

@@ -116,7 +116,7 @@ public final class EmbeddedStore implements CatalogChanges {
         this.upkeep = readOnly ? List.of() : upkeep(id -> unhindered, clock);
         IntUnaryOperator chance = bound -> ThreadLocalRandom.current().nextInt(bound);
         DemandMeter meter = options.capacity().throttles() ? new DemandMeter(nanoTime, chance) : null;
-        this.set = new LocalReplicaSet(callers, () -> replica, maintenance, meter, participants, views);
+        this.set = new LocalReplicaSet(callers, () -> replica, maintenance, meter, participants, views, null);
         CatalogSource published = new PublishedTables(new OwnCatalog(replica));
         TableControl tables = new TableControl(published, this, id -> set, clock, options.partitionsPerTable());
         this.metering = new BackgroundLoop(background, () -> meter(!readOnly), failure -> TENDING);

@@ -1,10 +1,14 @@
 package io.partita.engine.partitions.replicaset;
 
+import io.partita.engine.api.Pending;
 import io.partita.engine.partitions.command.TransactionCommand.FinishItems;
 import io.partita.engine.partitions.command.TransactionId;
 import io.partita.engine.partitions.partition.items.Share;
 
-/** Finds out what became of the transactions that have locked items. Every method fails with UNAVAILABLE if a replica set cannot be asked. */
+/**
+ * Finds out what became of the transactions that have locked items. Every method fails with UNAVAILABLE if a replica set cannot be asked. A method
+ * with an asynchronous result only sends its requests; the caller then waits in {@link Pending#get}.
+ */
 public interface Decisions {
 
     /** Of a store whose transactions never lock items. */
@@ -20,12 +24,12 @@ public interface Decisions {
         }
 
         @Override
-        public long commitTime(int replicaSetId, Share share, long closed) {
-            return 0;
+        public Pending<Long> commitTime(int replicaSetId, Share share, long closed) {
+            return Pending.of(0L);
         }
 
         @Override
-        public void finish(int replicaSetId, Share share, long commitTime) {
+        public Pending<?> finish(int replicaSetId, Share share, long commitTime) {
             throw new IllegalStateException("no transaction has locked items");
         }
 
@@ -45,12 +49,12 @@ public interface Decisions {
      * The commit time of a transaction that was committed before this was called. Otherwise 0, and also if all participants have finished it.
      *
      * @param share as the replica set has it
-     * @param closed a time that this set has closed; if the answer is 0, the transaction can only commit after it
+     * @param closed if the answer is 0, the transaction can only commit after this time, or with another piece in this set
      */
-    long commitTime(int replicaSetId, Share share, long closed);
+    Pending<Long> commitTime(int replicaSetId, Share share, long closed);
 
-    /** Writes the items of a committed share, and waits for it. */
-    void finish(int replicaSetId, Share share, long commitTime);
+    /** Writes the items of a committed share. */
+    Pending<?> finish(int replicaSetId, Share share, long commitTime);
 
     /** Finishes a share if its transaction is committed, and otherwise cancels the transaction. */
     void end(int replicaSetId, Share share);

@@ -28,16 +28,25 @@ public final class HeldViews implements AutoCloseable {
 
         final ReplicaView view;
         final Catalog catalog;
+        final ViewStep.Basis basis;
+        final WritePauses.Pause pause;
         private final long end;
         private final long lease;
         private volatile long usedAt;
 
-        private Held(ReplicaView view, Catalog catalog, ViewStep.Open open, long now) {
+        private Held(ReplicaView view, Catalog catalog, ViewStep.Open open, WritePauses.Pause pause, long now) {
             this.view = view;
             this.catalog = catalog;
+            this.basis = open.basis();
+            this.pause = pause;
             this.end = now + open.maxAge().toNanos();
             this.lease = open.lease().toNanos();
             this.usedAt = now;
+        }
+
+        private void close() {
+            pause.close();
+            view.close();
         }
 
         private boolean hasExpired(long now) {
@@ -62,15 +71,19 @@ public final class HeldViews implements AutoCloseable {
                         + " newer ones are open");
     }
 
-    void add(ViewStep.Open open, ReplicaView view, Catalog catalog) {
+    /** Returns the view of that id. A repeated request keeps the first one, because the other sets may already rely on when it was frozen. */
+    ReplicaView add(ViewStep.Open open, ReplicaView view, Catalog catalog, WritePauses.Pause pause) {
         if (views.size() >= MOST) {
             evict();
         }
-        Held replaced = views.put(open.id(), new Held(view, catalog, open, nanoTime.getAsLong()));
-        if (replaced != null) {
-            replaced.view.close();
+        Held held = new Held(view, catalog, open, pause, nanoTime.getAsLong());
+        Held first = views.putIfAbsent(open.id(), held);
+        if (first != null) {
+            held.close();
+            return first.view;
         }
         onHeld.run();
+        return view;
     }
 
     private void evict() {
@@ -98,7 +111,7 @@ public final class HeldViews implements AutoCloseable {
     void release(long id) {
         Held held = views.remove(id);
         if (held != null) {
-            held.view.close();
+            held.close();
         }
     }
 

@@ -57,7 +57,7 @@ public final class LocalReplicaSet implements ReplicaSet {
      * @param replica the replica in this process as it is now; after a snapshot has been installed it is another one
      */
     public LocalReplicaSet(ReplicationGroup group, Supplier<Replica> replica, IndexBacklog backlog) {
-        this(group, replica, backlog, null, Decisions.NONE, new HeldViews(() -> 0, () -> {}));
+        this(group, replica, backlog, null, Decisions.NONE, new HeldViews(() -> 0, () -> {}), null);
     }
 
     /**
@@ -66,6 +66,7 @@ public final class LocalReplicaSet implements ReplicaSet {
      * @param replica the replica in this process as it is now; after a snapshot has been installed it is another one
      * @param meter measures what is asked for, or null
      * @param decisions tell strong reads what became of an item that a transaction has locked
+     * @param pauses null in a store of one replica set, whose commit times have the order of real time
      */
     public LocalReplicaSet(
             ReplicationGroup group,
@@ -73,13 +74,14 @@ public final class LocalReplicaSet implements ReplicaSet {
             IndexBacklog backlog,
             @Nullable DemandMeter meter,
             Decisions decisions,
-            HeldViews views) {
+            HeldViews views,
+            @Nullable WritePauses pauses) {
         this.group = group;
         this.replica = replica;
         this.backlog = backlog;
         this.meter = meter;
-        this.locked = new LockedReads(group, replica, decisions);
-        this.views = new LocalViews(group, replica, backlog, locked, views);
+        this.locked = new LockedReads(group, replica, decisions, pauses);
+        this.views = new LocalViews(group, replica, backlog, locked, views, pauses);
     }
 
     @Override

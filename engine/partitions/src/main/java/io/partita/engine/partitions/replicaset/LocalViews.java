@@ -13,6 +13,7 @@ import io.partita.engine.partitions.partition.pages.PartitionReader;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
 import io.partita.engine.partitions.partition.staging.ServedRanges;
 import io.partita.engine.partitions.partition.views.ReplicaView;
+import io.partita.engine.partitions.replicaset.ViewStep.Basis;
 import io.partita.engine.partitions.replication.ReplicationGroup;
 import java.util.Arrays;
 import java.util.List;
@@ -31,27 +32,39 @@ final class LocalViews {
     private final IndexBacklog backlog;
     private final LockedReads locked;
     private final HeldViews views;
+    private final @Nullable WritePauses pauses;
 
     LocalViews(
             ReplicationGroup group,
             Supplier<Replica> replica,
             IndexBacklog backlog,
             LockedReads locked,
-            HeldViews views) {
+            HeldViews views,
+            @Nullable WritePauses pauses) {
         this.group = group;
         this.replica = replica;
         this.backlog = backlog;
         this.locked = locked;
         this.views = views;
+        this.pauses = pauses;
     }
 
     /** The steps that block run when the caller waits, so that it can send its requests to other nodes first. */
     Pending<Long> step(ViewStep step) {
         if (step instanceof ViewStep.Open open) {
-            return Pending.deferred(() -> open(open));
+            WritePauses.Pause pause = pauses != null && open.basis() == Basis.COMMON_MOMENT
+                    ? pauses.pause(open.ranges(), open.id(), open.overtaken())
+                    : WritePauses.Pause.NONE;
+            return Pending.deferred(() -> open(open, pause)).recover(failure -> {
+                pause.close();
+                throw failure;
+            });
         } else if (step instanceof ViewStep.Settle settle) {
             return Pending.deferred(() -> settle(settle));
+        } else if (step instanceof ViewStep.Resume) {
+            resume(step.id());
         } else if (step instanceof ViewStep.Seal) {
+            resume(step.id());
             return Pending.deferred(() -> {
                 // Another leader may have acknowledged changes to index maintenance.
                 group.readBarrier();
@@ -73,15 +86,26 @@ final class LocalViews {
         return held;
     }
 
-    private long open(ViewStep.Open open) {
+    private void resume(long id) {
+        HeldViews.Held held = views.use(id);
+        if (held != null) {
+            held.pause.close();
+        }
+    }
+
+    private long open(ViewStep.Open open, WritePauses.Pause pause) {
         group.readBarrier();
-        locked.finishCommitted(open.ranges());
-        Replica now = replica.get();
-        Catalog catalog = now.catalog();
+        pause.await();
+        Catalog catalog = replica.get().catalog();
         open.ranges().list().forEach(range -> served(catalog, range));
-        ReplicaView view = now.openView(open.ranges());
-        views.add(open, view, catalog);
-        return view.openedAt();
+        ReplicaView view;
+        if (open.basis() == Basis.OWN_MOMENT) {
+            view = locked.viewOfOneMoment(open.ranges());
+        } else {
+            locked.finishCommitted(open.ranges());
+            view = replica.get().openView(open.ranges());
+        }
+        return views.add(open, view, catalog, pause).openedAt();
     }
 
     private List<Partition> served(Catalog catalog, KeyRange range) {
@@ -94,11 +118,16 @@ final class LocalViews {
 
     private long settle(ViewStep.Settle settle) {
         HeldViews.Held held = held(settle.id());
-        held.view.setTime(settle.time());
-        if (replica.get().time() < settle.time()) {
-            group.apply(new CloseTime(settle.time()));
+        long time = Math.max(settle.time(), held.view.openedAt());
+        if (held.basis == Basis.COMMON_MOMENT && pauses != null) {
+            confirm(held.view, time);
+        } else if (held.basis != Basis.OWN_MOMENT) {
+            held.view.setTime(time);
+            if (replica.get().time() < time) {
+                group.apply(new CloseTime(time));
+            }
+            locked.finishUpTo(held.view.ranges(), time);
         }
-        locked.finishUpTo(held.view.ranges(), settle.time());
         for (int table : settle.indexedTables()) {
             if (!backlog.catchUp(table)) {
                 throw new StoreException(
@@ -106,6 +135,22 @@ final class LocalViews {
             }
         }
         return settle.seals() ? seal(held) : 0;
+    }
+
+    /** Checks that the frozen items are still the committed ones. All views are frozen by now, so if each passes, they were current together. */
+    private void confirm(ReplicaView view, long time) {
+        if (replica.get().time() < time) {
+            group.apply(new CloseTime(time));
+        } else {
+            group.readBarrier();
+        }
+        locked.finishCommitted(view.ranges(), time);
+        if (view.isOvertaken()) {
+            throw new StoreException(
+                    ErrorCode.TRANSACTION_CONFLICT,
+                    "Writes overtake it, because a replica set answers too slowly; try again, or look for an overloaded node");
+        }
+        view.setTime(time);
     }
 
     /**

@@ -1,5 +1,8 @@
 package io.partita.engine.partitions.replicaset;
 
+import io.partita.engine.api.Pending;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.partitions.command.TransactionCommand.FinishItems;
 import io.partita.engine.partitions.command.TransactionId;
 import io.partita.engine.partitions.keyspace.KeyRanges;
@@ -9,6 +12,7 @@ import io.partita.engine.partitions.partition.items.Share;
 import io.partita.engine.partitions.partition.pages.PartitionReader;
 import io.partita.engine.partitions.partition.views.ReplicaView;
 import io.partita.engine.partitions.replication.ReplicationGroup;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,14 +28,19 @@ import org.jspecify.annotations.Nullable;
  * the answer "not committed".
  */
 final class LockedReads {
+    /** How many transactions a read asks about at the same time. */
+    private static final int ROUND = 32;
+
     private final ReplicationGroup group;
     private final Supplier<Replica> replica;
     private final Decisions decisions;
+    private final @Nullable WritePauses pauses;
 
-    LockedReads(ReplicationGroup group, Supplier<Replica> replica, Decisions decisions) {
+    LockedReads(ReplicationGroup group, Supplier<Replica> replica, Decisions decisions, @Nullable WritePauses pauses) {
         this.group = group;
         this.replica = replica;
         this.decisions = decisions;
+        this.pauses = pauses;
     }
 
     /** What a committed transaction has made of an item, or null if the item is to be read from the replica. */
@@ -44,7 +53,7 @@ final class LockedReads {
         Share share = replica.get().shares().get(prepared.transaction());
         if (share == null
                 ? decisions.isCommitted(prepared.transaction())
-                : decisions.commitTime(replica.get().replicaSetId(), share, 0) > 0) {
+                : decisions.commitTime(replica.get().replicaSetId(), share, 0).get() > 0) {
             return prepared;
         }
         group.readBarrier();
@@ -66,19 +75,67 @@ final class LockedReads {
                 return read;
             }
         }
-        KeyRanges all = ranges.get();
-        finishCommitted(all);
-        try (ReplicaView view = now.openView(all)) {
-            view.setTime(view.openedAt());
-            finishUpTo(all, view.openedAt());
+        try (ReplicaView view = viewOfOneMoment(ranges.get())) {
             view.seal();
             return reading.apply(view.reader());
         }
     }
 
+    /**
+     * Opens a view of the items as they are at one moment of this call. It has its time, and is not sealed. If a transaction overtakes the first
+     * attempt, writes pause for the others.
+     */
+    ReplicaView viewOfOneMoment(KeyRanges ranges) {
+        ReplicaView view = attemptView(ranges);
+        if (view == null && pauses != null) {
+            try (WritePauses.Pause pause = pauses.pause(ranges, 0, WritePauses.MOST_OVERTAKEN)) {
+                pause.await();
+                for (int overtaken = 1; view == null && overtaken < WritePauses.MOST_OVERTAKEN; overtaken++) {
+                    view = attemptView(ranges);
+                }
+            }
+        }
+        if (view == null) {
+            throw new StoreException(
+                    ErrorCode.UNAVAILABLE, "Transactions kept changing the items of a strong read; try again");
+        }
+        return view;
+    }
+
+    /**
+     * Returns null if a transaction that is unfinished in the frozen state is committed now. It commits with its last preparation, perhaps in another
+     * set, so its commit time does not say whether that was before the state was frozen.
+     */
+    private @Nullable ReplicaView attemptView(KeyRanges ranges) {
+        finishCommitted(ranges);
+        ReplicaView view = replica.get().openView(ranges);
+        try {
+            if (pauses == null) {
+                view.setTime(view.openedAt());
+                finishUpTo(ranges, view.openedAt());
+                return view;
+            }
+            finishCommitted(ranges, view.openedAt());
+            if (view.isOvertakenAtLocks()) {
+                view.close();
+                return null;
+            }
+            view.setTime(view.openedAt());
+            return view;
+        } catch (RuntimeException failure) {
+            view.close();
+            throw failure;
+        }
+    }
+
     /** Finishes the committed transactions that have locked items in some ranges. */
     void finishCommitted(KeyRanges ranges) {
-        finish(ranges, 0, Long.MAX_VALUE);
+        finishCommitted(ranges, 0);
+    }
+
+    /** The same; those that are prepared here but not committed can then only commit after a time. */
+    void finishCommitted(KeyRanges ranges, long time) {
+        finish(ranges, time, Long.MAX_VALUE);
     }
 
     /** Finishes those that commit at or before a time which this set has closed. The others commit after it, or never. */
@@ -101,6 +158,7 @@ final class LockedReads {
             return;
         }
         boolean hasAsked = false;
+        List<Share> shares = new ArrayList<>();
         for (Map.Entry<TransactionId, List<byte[]>> locks :
                 now.prepared().matching(ranges::contains).entrySet()) {
             Share share = now.shares().get(locks.getKey());
@@ -110,15 +168,29 @@ final class LockedReads {
                 }
                 hasAsked = true;
             } else if (share.mayCommitBy(latest)) {
-                long commitTime = decisions.commitTime(now.replicaSetId(), share, closed);
-                if (commitTime > 0 && commitTime <= latest) {
-                    decisions.finish(now.replicaSetId(), share, commitTime);
-                }
-                hasAsked = true;
+                shares.add(share);
             }
         }
-        if (hasAsked) {
+        for (int from = 0; from < shares.size(); from += ROUND) {
+            finishShares(shares.subList(from, Math.min(shares.size(), from + ROUND)), closed, latest);
+        }
+        if (hasAsked || !shares.isEmpty()) {
             group.readBarrier();
         }
+    }
+
+    private void finishShares(List<Share> shares, long closed, long latest) {
+        int replicaSetId = replica.get().replicaSetId();
+        List<Pending<Long>> commitTimes = shares.stream()
+                .map(share -> decisions.commitTime(replicaSetId, share, closed))
+                .toList();
+        List<Pending<?>> finished = new ArrayList<>();
+        for (int i = 0; i < shares.size(); i++) {
+            long commitTime = commitTimes.get(i).get();
+            if (commitTime > 0 && commitTime <= latest) {
+                finished.add(decisions.finish(replicaSetId, shares.get(i), commitTime));
+            }
+        }
+        finished.forEach(Pending::get);
     }
 }

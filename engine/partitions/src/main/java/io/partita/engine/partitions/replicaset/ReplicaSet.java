@@ -70,7 +70,7 @@ public interface ReplicaSet extends SetReads {
     void endTransactions(int table);
 
     /**
-     * Does a step of a view. {@link Pending#get} may be called at once, and has to be, except for a renewal or release.
+     * Does a step of a view. {@link Pending#get} may be called at once, and has to be, except to resume, renew or release.
      *
      * @return the time of the set after {@link ViewStep.Open}. It fails with MOVED if the ranges are not here all the time until the view is
      *     sealed, and with SNAPSHOT_GONE if no replica has the view

@@ -10,22 +10,39 @@ public sealed interface ViewStep {
     /** The same in all replica sets of a snapshot; never 0. */
     long id();
 
+    /** What decides which writes a snapshot has. */
+    enum Basis {
+        /** Their commit times. Across replica sets, these follow real time only as closely as the clocks agree. */
+        COMMIT_TIME,
+        /** A moment of real time during {@link Open}, for a snapshot of one replica set. */
+        OWN_MOMENT,
+        /** A moment of real time between {@link Open} and {@link Settle}, at which the writes of all sets pause. */
+        COMMON_MOMENT
+    }
+
     /**
      * Freezes the state of the leader, with all that was acknowledged before.
      *
+     * @param overtaken how many earlier attempts at this snapshot a write has overtaken
      * @param lease after which the view ends if it is neither read nor renewed
      */
-    record Open(long id, KeyRanges ranges, Duration maxAge, Duration lease) implements ViewStep {}
+    record Open(long id, KeyRanges ranges, Basis basis, int overtaken, Duration maxAge, Duration lease)
+            implements ViewStep {}
 
     /**
-     * Closes the time of the snapshot, and finishes the transactions that commit at or before it.
+     * Closes the time of the snapshot, and finishes the transactions that commit at or before it. For a common moment, it fails with
+     * TRANSACTION_CONFLICT if a write has overtaken the view.
      *
+     * @param time 0 if each set keeps the time at which it froze its view, which saves a write to its log
      * @param indexedTables whose changes up to then have to be in their global indexes afterwards
      * @param seals whether {@link Seal} follows at once, because the snapshot has no global index
      */
     record Settle(long id, long time, List<Integer> indexedTables, boolean seals) implements ViewStep {}
 
-    /** Completes the view, after all replica sets have settled. */
+    /** Ends the pause of writes, after all replica sets have settled. */
+    record Resume(long id) implements ViewStep {}
+
+    /** Ends the pause of writes and completes the view, after all replica sets have settled. */
     record Seal(long id) implements ViewStep {}
 
     record Renew(long id) implements ViewStep {}

@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,7 +77,9 @@ final class RangeValidation {
         };
         reads.queries().forEach(query -> use.accept(query.table(), query.index()));
         reads.scans().forEach(scan -> use.accept(scan.table(), scan.index()));
-        boolean unused = snapshots.briefly(snapshots.of(indexes), now -> {
+        // The guards keep the ranges as they are, so no other write has to pause.
+        Supplier<Snapshots.Scope> scope = () -> snapshots.of(indexes).get().byCommitTime();
+        boolean unused = snapshots.briefly(scope, now -> {
             Comparison comparison = new Comparison(reads.snapshot(), now);
             reads.queries()
                     .forEach(query -> comparison.compare(

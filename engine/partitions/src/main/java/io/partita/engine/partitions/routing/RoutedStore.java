@@ -139,7 +139,12 @@ public final class RoutedStore implements ItemStore {
 
     /** Opens a snapshot of the items of some tables at a time or after it. The caller releases it. */
     public Cut cut(Collection<Integer> tableIds, long earliest, Duration lease) {
-        return snapshots.cut(tableIds, earliest, lease);
+        return snapshots.cut(tableIds, earliest, true, lease);
+    }
+
+    /** The same, but writes pause for it, so that it is also the state of one moment if clocks differ. */
+    public Cut cutAtOneMoment(Collection<Integer> tableIds, long earliest, Duration lease) {
+        return snapshots.cut(tableIds, earliest, false, lease);
     }
 
     @Override

@@ -1,9 +1,13 @@
 package io.partita.engine.partitions.routing;
 
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.Snapshot;
+import io.partita.engine.partitions.replicaset.ReplicaSets;
+import io.partita.engine.partitions.replicaset.ViewStep;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongFunction;
 
 /**
  * What the id of a {@link Snapshot} says, so that every node can read it.
@@ -37,6 +41,17 @@ record SnapshotId(long view, List<Integer> replicaSetIds) {
                             .toList());
         } catch (NumberFormatException malformed) {
             throw StoreException.validation("The id of the snapshot is not one that OpenSnapshot has returned");
+        }
+    }
+
+    /** Sends a step to its views, and does not wait. A view that does not hear of it ends with its lease, and a pause with its limit. */
+    void tell(ReplicaSets sets, LongFunction<ViewStep> step) {
+        for (int replicaSetId : replicaSetIds) {
+            try {
+                Pending<Long> unused = sets.set(replicaSetId).step(step.apply(view));
+            } catch (StoreException unknownSet) {
+                return;
+            }
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.partita.engine.partitions.routing;
 
 import io.partita.engine.api.CallLimit;
-import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.Snapshot;
@@ -10,7 +9,6 @@ import io.partita.engine.api.table.TableDescription.Status;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Table;
-import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import io.partita.engine.partitions.replicaset.SetReads;
 import io.partita.engine.partitions.replicaset.ViewStep;
@@ -29,9 +27,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens snapshots. Each replica set freezes a view and says its time. The latest of these times is that of the snapshot: it is at least
- * that of every acknowledged write, whatever the clocks of the nodes say. Each set then completes its view up to that time. Safe for any number
- * of threads.
+ * Opens, reads and releases snapshots, and follows the partitions that move meanwhile. Safe for any number of threads.
  */
 final class Snapshots {
 
@@ -54,8 +50,18 @@ final class Snapshots {
      * What a snapshot has.
      *
      * @param indexed the tables of which it has global indexes
+     * @param isByCommitTime whether it need not be the state of one moment of real time
      */
-    record Scope(SetRanges ranges, List<Table> indexed) {}
+    record Scope(SetRanges ranges, List<Table> indexed, boolean isByCommitTime) {
+
+        Scope(SetRanges ranges, List<Table> indexed) {
+            this(ranges, indexed, false);
+        }
+
+        Scope byCommitTime() {
+            return new Scope(ranges, indexed, true);
+        }
+    }
 
     Snapshot open(SnapshotRequest request) {
         return open(() -> scope(request.indexes()), request.maxAge(), request.lease());
@@ -105,10 +111,10 @@ final class Snapshots {
     }
 
     /** Opens a snapshot of the items of some tables, as far as they still exist, whose time is at least the given one. */
-    Cut cut(Collection<Integer> tableIds, long earliest, Duration lease) {
+    Cut cut(Collection<Integer> tableIds, long earliest, boolean isByCommitTime, Duration lease) {
         Supplier<Scope> items = () -> {
             Catalog catalog = tables.refreshed();
-            Scope scope = new Scope(new SetRanges(), List.of());
+            Scope scope = new Scope(new SetRanges(), List.of(), isByCommitTime);
             tableIds.stream()
                     .map(catalog::table)
                     .filter(Objects::nonNull)
@@ -125,22 +131,11 @@ final class Snapshots {
                     "This cluster has no snapshots until all its nodes run release 0.3.0 or a later one");
         }
         for (int attempt = 1; ; attempt++) {
-            Scope now = scope.get();
-            Map<Integer, KeyRanges> ranges = now.ranges().bySet();
-            SnapshotId id = new SnapshotId(ids.getAsLong() | 1, List.copyOf(ranges.keySet()));
-            boolean isOpen = false;
+            SnapshotOpening opening = new SnapshotOpening(sets, ids, scope.get(), earliest, maxAge, lease);
             try {
-                long time = Math.max(
-                        earliest, everywhere(id, set -> new ViewStep.Open(id.view(), ranges.get(set), maxAge, lease)));
-                isOpen = true;
-                complete(id, time, now.indexed());
-                return new Cut(id.encode(), time);
+                return opening.open();
             } catch (StoreException failure) {
-                tell(id, new ViewStep.Release(id.view()));
-                // A set that could not be opened has been searched for long enough.
-                boolean mayPass =
-                        failure.code() == ErrorCode.MOVED || (isOpen && failure.code() != ErrorCode.CORRUPTION);
-                if (!mayPass || attempt == MOST_ATTEMPTS) {
+                if (!opening.mayPass(failure) || attempt == MOST_ATTEMPTS) {
                     throw new StoreException(
                             failure.code() == ErrorCode.CORRUPTION ? failure.code() : ErrorCode.UNAVAILABLE,
                             "No snapshot could be opened: " + failure.getMessage(),
@@ -152,52 +147,12 @@ final class Snapshots {
         }
     }
 
-    private void complete(SnapshotId id, long time, List<Table> indexed) {
-        everywhere(
-                id,
-                set -> new ViewStep.Settle(
-                        id.view(),
-                        time,
-                        indexed.stream()
-                                .filter(table -> table.sets().contains(set))
-                                .map(Table::id)
-                                .toList(),
-                        indexed.isEmpty()));
-        if (!indexed.isEmpty()) {
-            everywhere(id, set -> new ViewStep.Seal(id.view()));
-        }
-    }
-
-    /** Does a step in all sets at once, and returns the highest answer. */
-    private long everywhere(SnapshotId id, IntFunction<ViewStep> step) {
-        List<Pending<Long>> answers = new ArrayList<>(id.replicaSetIds().size());
-        id.replicaSetIds().forEach(set -> answers.add(sets.set(set).step(step.apply(set))));
-        long highest = 0;
-        for (Pending<Long> answer : answers) {
-            highest = Math.max(highest, answer.get());
-        }
-        return highest;
-    }
-
     void renew(Snapshot snapshot) {
-        SnapshotId id = SnapshotId.decode(snapshot);
-        tell(id, new ViewStep.Renew(id.view()));
+        SnapshotId.decode(snapshot).tell(sets, ViewStep.Renew::new);
     }
 
     void release(Snapshot snapshot) {
-        SnapshotId id = SnapshotId.decode(snapshot);
-        tell(id, new ViewStep.Release(id.view()));
-    }
-
-    /** A view that does not hear of it ends with its lease. */
-    private void tell(SnapshotId id, ViewStep step) {
-        for (int replicaSetId : id.replicaSetIds()) {
-            try {
-                Pending<Long> unused = sets.set(replicaSetId).step(step);
-            } catch (StoreException unknownSet) {
-                return;
-            }
-        }
+        SnapshotId.decode(snapshot).tell(sets, ViewStep.Release::new);
     }
 
     /**

@@ -58,14 +58,15 @@ public final class Participants implements Decisions {
     }
 
     @Override
-    public long commitTime(int replicaSetId, Share share, long closed) {
+    public Pending<Long> commitTime(int replicaSetId, Share share, long closed) {
         if (share.state() != ShareState.PREPARED) {
-            return share.state() == ShareState.COMMITTED ? share.time() : 0;
+            return Pending.of(share.state() == ShareState.COMMITTED ? share.time() : 0);
         }
         List<Integer> others = share.plan().participants().stream()
                 .filter(id -> id != replicaSetId)
                 .toList();
-        return commitTime(others, new AskShare(share.id(), closed, false), share.time());
+        List<Pending<Result>> votes = ask(others, new AskShare(share.id(), closed, false));
+        return Pending.deferred(() -> count(votes, share.time()));
     }
 
     /**
@@ -75,8 +76,14 @@ public final class Participants implements Decisions {
      * @throws StoreException UNAVAILABLE if it depends on a set that does not answer
      */
     long commitTime(List<Integer> asked, AskShare ask, long preparedAt) {
-        List<Pending<Result>> votes =
-                asked.stream().map(id -> propose(id, List.of(ask)).get(0)).toList();
+        return count(ask(asked, ask), preparedAt);
+    }
+
+    private List<Pending<Result>> ask(List<Integer> asked, AskShare ask) {
+        return asked.stream().map(id -> propose(id, List.of(ask)).get(0)).toList();
+    }
+
+    private static long count(List<Pending<Result>> votes, long preparedAt) {
         long latest = preparedAt;
         StoreException failure = null;
         for (Pending<Result> pending : votes) {
@@ -100,14 +107,15 @@ public final class Participants implements Decisions {
     }
 
     @Override
-    public void finish(int replicaSetId, Share share, long commitTime) {
+    public Pending<?> finish(int replicaSetId, Share share, long commitTime) {
         FinishShare finish = new FinishShare(
                 share.id(),
                 commitTime,
                 Math.max(PIECE_ITEMS, share.storageKeys().size()),
                 List.of(),
                 List.of());
-        finishRest(replicaSetId, finish, propose(replicaSetId, List.of(finish)).get(0));
+        Pending<Result> first = propose(replicaSetId, List.of(finish)).get(0);
+        return Pending.deferred(() -> finishRest(replicaSetId, finish, first));
     }
 
     @Override
@@ -124,9 +132,11 @@ public final class Participants implements Decisions {
                         new AskShare(share.id(), 0, true),
                         0);
         };
-        finish(replicaSetId, share, commitTime);
+        finish(replicaSetId, share, commitTime).get();
         if (commitTime > 0 && all.size() > 1) {
-            all.stream().filter(other -> other != replicaSetId).forEach(other -> finish(other, share, commitTime));
+            all.stream()
+                    .filter(other -> other != replicaSetId)
+                    .forEach(other -> finish(other, share, commitTime).get());
             FinishShare forgetting = new FinishShare(share.id(), commitTime, 1, List.of(), List.of(share.id()));
             propose(replicaSetId, List.of(forgetting)).get(0).get();
         }

@@ -76,7 +76,8 @@ final class CapacityBench implements AutoCloseable {
                 IndexBacklog.IGNORED,
                 new DemandMeter(() -> nanos, chance),
                 Decisions.NONE,
-                new HeldViews(() -> 0, () -> {}));
+                new HeldViews(() -> 0, () -> {}),
+                null);
         CatalogChanges changes = new CatalogChanges() {
             @Override
             public void make(CatalogCommand change) {

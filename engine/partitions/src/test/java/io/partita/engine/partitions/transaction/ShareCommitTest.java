@@ -192,7 +192,7 @@ final class ShareCommitTest {
                     .items()
                     .range(cluster.partition(keys.get(id - 1)).range())));
             ViewStep own = next < 2
-                    ? new ViewStep.Open(1, ranges, PATIENCE, PATIENCE)
+                    ? new ViewStep.Open(1, ranges, ViewStep.Basis.COMMIT_TIME, 0, PATIENCE, PATIENCE)
                     : new ViewStep.Settle(1, time, List.of(), true);
             time = Math.max(time, cluster.sets.get(id).step(own).get());
         }

@@ -24,6 +24,7 @@ import io.partita.engine.partitions.replicaset.IndexBacklog;
 import io.partita.engine.partitions.replicaset.LocalReplicaSet;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
+import io.partita.engine.partitions.replicaset.WritePauses;
 import io.partita.engine.partitions.replication.GroupLimits;
 import io.partita.engine.partitions.replication.ReplicationGroup;
 import io.partita.engine.partitions.replication.SingleReplicaGroup;
@@ -33,9 +34,11 @@ import io.partita.engine.storage.open.OrderedStores;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -54,6 +57,9 @@ final class ThreeSets {
     /** The reading of each leader's clock; 0 for no stamps. */
     final long[] clocks = new long[3];
 
+    /** The pauses that have not been closed. */
+    final Set<Object> pauses = new HashSet<>();
+
     private final List<HeldViews> views = new ArrayList<>();
     private final AtomicLong numbers = new AtomicLong();
     private final Recovery recovery;
@@ -68,8 +74,14 @@ final class ThreeSets {
             views.add(new HeldViews(nanos::get, () -> {}));
             ReplicationGroup group =
                     new StampingGroup(new SingleReplicaGroup(replica, GroupLimits.DEFAULT), () -> clocks[own]);
-            sets.add(
-                    new LocalReplicaSet(group, () -> replica, IndexBacklog.IGNORED, null, participants, views.get(id)));
+            sets.add(new LocalReplicaSet(
+                    group,
+                    () -> replica,
+                    IndexBacklog.IGNORED,
+                    null,
+                    participants,
+                    views.get(id),
+                    (ranges, view, overtaken) -> pause()));
         }
         List<IndexDefinition> indexes = List.of(
                 Samples.local("local", "n", AttributeType.N, IndexProjection.ALL),
@@ -81,6 +93,21 @@ final class ThreeSets {
         apply(2, new CatalogCommand.AdoptTable(table));
         recovery = new Recovery(sets::get, replicas.get(0)::catalog, nanos::get);
         shareRecovery = new ShareRecovery(participants, nanos::get);
+    }
+
+    /** Holds no write back, as after a change of leaders. Views have to be right all the same. */
+    private WritePauses.Pause pause() {
+        Object pause = new Object();
+        pauses.add(pause);
+        return new WritePauses.Pause() {
+            @Override
+            public void await() {}
+
+            @Override
+            public void close() {
+                pauses.remove(pause);
+            }
+        };
     }
 
     void apply(int replicaSetId, Command command) {

@@ -7,6 +7,7 @@ import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.keyspace.Space;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
+import io.partita.engine.storage.OrderedReads;
 import io.partita.engine.storage.OrderedStore;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -88,6 +89,11 @@ public final class PreparedItems {
         }
         byte[] row = store.get(row(storageKey));
         return row == null ? null : PreparedItem.decode(row);
+    }
+
+    /** Whether an item is locked in a state of the store. */
+    public static boolean isLockedIn(OrderedReads state, byte[] storageKey) {
+        return state.get(row(storageKey)) != null;
     }
 
     /** Whether any locked item fulfils a condition, by its storage key. */

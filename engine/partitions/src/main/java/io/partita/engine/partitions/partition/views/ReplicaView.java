@@ -5,7 +5,9 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.keyspace.Keyspace;
+import io.partita.engine.partitions.keyspace.Space;
 import io.partita.engine.partitions.keyspace.SystemKeys;
+import io.partita.engine.partitions.partition.items.PreparedItems;
 import io.partita.engine.partitions.partition.pages.PartitionReader;
 import io.partita.engine.partitions.partition.sizes.PartitionSize;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
@@ -19,6 +21,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,6 +93,30 @@ public final class ReplicaView implements AutoCloseable {
     /** The time of the replica set when the view was opened. Its own time cannot be earlier. */
     public long openedAt() {
         return openedAt;
+    }
+
+    /** Whether an item may have been written since the state was frozen. Ask before {@link #setTime}. */
+    public boolean isOvertaken() {
+        return isOvertaken(storageKey -> true);
+    }
+
+    /** The same for the items that are locked in the frozen state, whose transactions may have been committed by then. */
+    public boolean isOvertakenAtLocks() {
+        return isOvertaken(storageKey -> PreparedItems.isLockedIn(state, storageKey));
+    }
+
+    private boolean isOvertaken(Predicate<byte[]> counts) {
+        List<Recorded> changes;
+        synchronized (recorder) {
+            if (recorder.bytes > MOST_UNSORTED_BYTES) {
+                return true;
+            }
+            changes = List.copyOf(recorder.changes);
+        }
+        return changes.stream()
+                .filter(each -> each.index() > frozenIndex)
+                .map(each -> each.change().key())
+                .anyMatch(key -> key[0] == Space.ITEMS.code() && counts.test(key));
     }
 
     /**

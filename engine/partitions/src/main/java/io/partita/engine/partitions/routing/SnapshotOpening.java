@@ -1,0 +1,118 @@
+package io.partita.engine.partitions.routing;
+
+import io.partita.engine.api.Pending;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.keyspace.KeyRanges;
+import io.partita.engine.partitions.replicaset.ReplicaSets;
+import io.partita.engine.partitions.replicaset.ViewStep;
+import io.partita.engine.partitions.replicaset.ViewStep.Basis;
+import io.partita.engine.partitions.replicaset.WritePauses;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
+
+/**
+ * Takes the replica sets of one snapshot through its steps. Each pauses its writes and freezes a view. When all have, each confirms that no write has
+ * overtaken its view. So the snapshot is the state of one moment, whatever the clocks of the nodes say. For one thread.
+ *
+ * <p>A snapshot by commit time pauses nothing. Its time is the latest of those of the sets, and each completes its view up to it.
+ */
+final class SnapshotOpening {
+
+    private final ReplicaSets sets;
+    private final LongSupplier ids;
+    private final Map<Integer, KeyRanges> ranges;
+    private final List<Table> indexed;
+    private final Basis basis;
+    private final long earliest;
+    private final Duration maxAge;
+    private final Duration lease;
+    private boolean isFrozen;
+
+    /** @param earliest the least time of a cut, which all sets close; 0 if the caller needs no time */
+    SnapshotOpening(
+            ReplicaSets sets, LongSupplier ids, Snapshots.Scope scope, long earliest, Duration maxAge, Duration lease) {
+        this.sets = sets;
+        this.ids = ids;
+        this.ranges = scope.ranges().bySet();
+        this.indexed = scope.indexed();
+        Basis moment = ranges.size() > 1 || earliest > 0 ? Basis.COMMON_MOMENT : Basis.OWN_MOMENT;
+        this.basis = scope.isByCommitTime() ? Basis.COMMIT_TIME : moment;
+        this.earliest = earliest;
+        this.maxAge = maxAge;
+        this.lease = lease;
+    }
+
+    /** An attempt that was overtaken keeps its pauses until the end. So only the writes that were under way before can overtake the next one. */
+    Cut open() {
+        List<SnapshotId> failed = new ArrayList<>();
+        try {
+            while (true) {
+                SnapshotId id = new SnapshotId(ids.getAsLong() | 1, List.copyOf(ranges.keySet()));
+                try {
+                    long time = Math.max(earliest, freeze(id, failed.size()));
+                    complete(id, time);
+                    return new Cut(id.encode(), time);
+                } catch (StoreException failure) {
+                    failed.add(id);
+                    if (!isOvertaken(failure) || failed.size() == WritePauses.MOST_OVERTAKEN) {
+                        throw failure;
+                    }
+                }
+            }
+        } finally {
+            failed.forEach(id -> id.tell(sets, ViewStep.Release::new));
+        }
+    }
+
+    /** Whether another opening may succeed. A set that could not freeze a view has been searched for long enough. */
+    boolean mayPass(StoreException failure) {
+        return failure.code() == ErrorCode.MOVED
+                || (isFrozen && failure.code() != ErrorCode.CORRUPTION && !isOvertaken(failure));
+    }
+
+    private static boolean isOvertaken(StoreException failure) {
+        return failure.code() == ErrorCode.TRANSACTION_CONFLICT;
+    }
+
+    private long freeze(SnapshotId id, int overtaken) {
+        isFrozen = false;
+        long time = everywhere(set -> new ViewStep.Open(id.view(), ranges.get(set), basis, overtaken, maxAge, lease));
+        isFrozen = true;
+        return time;
+    }
+
+    private void complete(SnapshotId id, long time) {
+        // Global indexes tell the changes of the snapshot from later ones by their times.
+        boolean needsTime = basis == Basis.COMMIT_TIME || earliest > 0 || !indexed.isEmpty();
+        everywhere(set -> new ViewStep.Settle(
+                id.view(),
+                needsTime ? time : 0,
+                indexed.stream()
+                        .filter(table -> table.sets().contains(set))
+                        .map(Table::id)
+                        .toList(),
+                indexed.isEmpty()));
+        if (!indexed.isEmpty()) {
+            everywhere(set -> new ViewStep.Seal(id.view()));
+        } else if (basis == Basis.COMMON_MOMENT) {
+            id.tell(sets, ViewStep.Resume::new);
+        }
+    }
+
+    /** Does a step in all sets at once, and returns the highest answer. */
+    private long everywhere(IntFunction<ViewStep> step) {
+        List<Pending<Long>> answers = new ArrayList<>(ranges.size());
+        ranges.keySet().forEach(set -> answers.add(sets.set(set).step(step.apply(set))));
+        long highest = 0;
+        for (Pending<Long> answer : answers) {
+            highest = Math.max(highest, answer.get());
+        }
+        return highest;
+    }
+}
