@@ -16,6 +16,7 @@ import io.partita.engine.partitions.command.UpkeepCommand;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.replicaset.WritePauses.Pause;
+import io.partita.engine.partitions.replicaset.WritePauses.Turn;
 import io.partita.engine.partitions.replication.ReplicationGroup;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -36,7 +37,7 @@ final class PausingGroupTest {
 
     private static final Duration LOG_WRITE = Duration.ofMillis(1);
     private static final Duration MOMENT = Duration.ofMillis(10);
-    private static final Duration FIRST_LIMIT = Duration.ofMillis(125);
+    private static final Duration FIRST_LIMIT = Duration.ofMillis(250);
     private static final byte[] KEY = {1};
     private static final KeyRanges RANGES = KeyRanges.of(List.of(KeyRange.ofKey(KEY)));
     private static final ItemCommand WRITE = new ItemCommand.DeleteItem(KEY, null, false);
@@ -111,7 +112,7 @@ final class PausingGroupTest {
                 new TransactionCommand.AskShare(ID, 0, false),
                 new TransactionCommand.FinishShare(ID, 1, 1, List.of(), List.of()));
         with(log -> {
-            Pause pause = log.writes.pause(RANGES, 1, 0);
+            Pause pause = log.writes.pause(RANGES, new Turn(0, 1, 1));
             held.forEach(log.writes::begin);
             log.writes.propose(passing);
             assertThat(log.appliedSoon()).isEqualTo(passing);
@@ -122,10 +123,10 @@ final class PausingGroupTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 125", "1, 250", "3, 1000", "2147483647, 1000"})
+    @CsvSource({"0, 250", "1, 500", "2, 1000", "2147483647, 1000"})
     void thePauseOfADeadRouterEndsAtItsLimit(int overtaken, int millis) {
         with(log -> {
-            log.writes.pause(RANGES, 1, overtaken).await();
+            log.writes.pause(RANGES, new Turn(overtaken, 1, 1)).await();
             assertThat(log.timeOfAWrite()).isBetween(LOG_WRITE.plusMillis(millis), LOG_WRITE.plusMillis(2L * millis));
         });
     }
@@ -133,10 +134,10 @@ final class PausingGroupTest {
     @Test
     void anOverdueWriteGoesBeforeEveryNewPause() {
         with(log -> {
-            log.writes.pause(RANGES, 0, 3).await();
+            log.writes.pause(RANGES, new Turn(3, 0, 1)).await();
             IntStream.range(1, 50)
                     .forEach(i -> log.scheduler.after(
-                            Duration.ofMillis(99L * i), "a pause", () -> log.writes.pause(RANGES, -i, 3)));
+                            Duration.ofMillis(99L * i), "a pause", () -> log.writes.pause(RANGES, new Turn(3, -i, 1))));
             assertThat(log.timeOfAWrite()).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(3));
         });
     }
@@ -144,7 +145,7 @@ final class PausingGroupTest {
     @Test
     void aHeldWriteIsRefusedIfTheLeaderHasSteppedDown() {
         with(log -> {
-            log.writes.pause(RANGES, 1, 0).await();
+            log.writes.pause(RANGES, new Turn(0, 1, 1)).await();
             Pending<Result> write = log.writes.begin(WRITE);
             log.leads = false;
             assertThatThrownBy(write::get).isInstanceOf(StoreException.class).hasMessage("not leading");
@@ -154,12 +155,12 @@ final class PausingGroupTest {
     @Test
     void closingLetsHeldWritesAndWaitingViewsGo() {
         with(log -> {
-            log.writes.pause(RANGES, 1, 0).await();
+            log.writes.pause(RANGES, new Turn(0, 1, 1)).await();
             log.writes.begin(WRITE);
-            Pause queued = log.writes.pause(RANGES, 2, 0);
+            Pause queued = log.writes.pause(RANGES, new Turn(0, 2, 1));
             log.writes.close();
             queued.await();
-            log.writes.pause(RANGES, 3, 0).await();
+            log.writes.pause(RANGES, new Turn(0, 3, 1)).await();
             assertThat(log.appliedSoon()).containsExactly(WRITE);
         });
     }
@@ -174,7 +175,7 @@ final class PausingGroupTest {
             for (int i = 0; i < 6; i++) {
                 SlowLog log = logs.get(i % logs.size());
                 clients.add(
-                        repeat(scheduler, () -> assertThat(log.timeOfAWrite()).isLessThan(FIRST_LIMIT.dividedBy(2))));
+                        repeat(scheduler, () -> assertThat(log.timeOfAWrite()).isLessThan(FIRST_LIMIT.dividedBy(4))));
                 clients.add(repeat(scheduler, () -> snapshot(scheduler, logs)));
             }
             clients.forEach(scheduler::until);
@@ -191,13 +192,13 @@ final class PausingGroupTest {
     }
 
     private static void snapshot(Scheduler scheduler, List<SlowLog> logs) {
-        long id = scheduler.random().nextLong();
+        long date = scheduler.random().nextLong();
         List<SlowLog> reached = new ArrayList<>(logs);
         Collections.shuffle(reached, scheduler.random());
         List<Pause> pauses = new ArrayList<>();
         for (SlowLog log : reached) {
             scheduler.pause(scheduler.about(LOG_WRITE.dividedBy(4)));
-            pauses.add(log.writes.pause(RANGES, id, 0));
+            pauses.add(log.writes.pause(RANGES, new Turn(0, date, 1)));
         }
         pauses.forEach(Pause::await);
         List<Integer> frozen = logs.stream().map(log -> log.applied.size()).toList();

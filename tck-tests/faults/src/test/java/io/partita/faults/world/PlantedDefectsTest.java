@@ -46,16 +46,16 @@ final class PlantedDefectsTest {
     List<DynamicTest> eachDefectIsFound() {
         return List.of(
                 planted(new EarlyAcknowledgement(), 3, Focus.NONE, WRONG_HISTORY),
-                planted(new StaleStrongRead(), 33, Focus.TRANSACTIONS, WRONG_HISTORY),
+                planted(new StaleStrongRead(), 70, Focus.TRANSACTIONS, WRONG_HISTORY),
                 planted(new DroppedChange(), 22, Focus.NONE, WRONG_INDEX),
                 planted(new DroppedAtSplit(), 77, Focus.PARTITIONS, WRONG_INDEX),
                 planted(new ForgottenInMove(), 3, Focus.PARTITIONS, WRONG_HISTORY + "|" + WRONG_INDEX),
                 planted(new ForgottenRequests(), 2, Focus.NONE, "Replicas of set|" + WRONG_INDEX),
                 planted(new Reordering(), 4, Focus.NONE, WRONG_INDEX),
-                planted(new BlindRecovery(), 562, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
-                planted(new EarlyClosing(), 91, Focus.TIMES, NOT_SERIALIZABLE),
+                planted(new BlindRecovery(), 586, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
+                planted(new EarlyClosing(), 94, Focus.TIMES, NOT_SERIALIZABLE),
                 planted(new TimelessMove(), 422, Focus.TIMES, "commit time goes back"),
-                planted(new UnawaitedIndex(), 275, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
+                planted(new UnawaitedIndex(), 300, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new HalfLargeCommit(), 4, Focus.TRANSACTIONS, "Half of a transaction|acknowledged is lost"),
                 planted(new LostGuards(), 158, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new UncheckedLocks(), 9, Focus.LOCKS, NOT_SERIALIZABLE),
@@ -65,11 +65,11 @@ final class PlantedDefectsTest {
                 planted(SpoiledLog.DOUBLED, 1, Focus.BACKUPS, "/log/.* is a copy of"),
                 planted(SpoiledLog.CUT_SHORT, 1, Focus.BACKUPS, "/log/.* cut short"),
                 planted(new ForgottenJournal(), 1, Focus.BACKUPS, WRONG_RESTORE),
-                planted(new UnclosedCut(), 2, Focus.BACKUPS, WRONG_RESTORE),
-                planted(new TimelessMove(), 35, Focus.BACKUPS, WRONG_RESTORE),
+                planted(new UnclosedCut(), 18, Focus.BACKUPS, WRONG_RESTORE),
+                planted(new TimelessMove(), 56, Focus.BACKUPS, WRONG_RESTORE),
                 planted(new BlindAlter(), 1, Focus.SCHEMAS, "lacks an acknowledged column"),
-                planted(new ForgottenTokens(), 58, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
-                planted(new EarlyConditions(), 124, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
+                planted(new ForgottenTokens(), 97, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
+                planted(new EarlyConditions(), 126, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new HalfRead(), 26, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new DoubleCommit(), 3, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(
@@ -77,7 +77,7 @@ final class PlantedDefectsTest {
                         3,
                         Focus.REMOVAL,
                         "does not come to rest.*ReplaceMember|" + WRONG_HISTORY),
-                planted(new EarlyDeparture(), 3, Focus.REMOVAL, "deletes a replica whose vote still counts"));
+                planted(new EarlyDeparture(), 5, Focus.REMOVAL, "deletes a replica whose vote still counts"));
     }
 
     /**

@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
 public final class PausingGroup implements ReplicationGroup, WritePauses {
 
     /** The limit of a first attempt. It doubles with each attempt that was overtaken. */
-    private static final long FIRST_NANOS = TimeUnit.MILLISECONDS.toNanos(125);
+    private static final long FIRST_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    private static final int MOST_DOUBLINGS = 3;
+    private static final int MOST_DOUBLINGS = 2;
 
     /** A write that has waited for so long goes before all new pauses. */
     private static final long OVERDUE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -68,18 +68,12 @@ public final class PausingGroup implements ReplicationGroup, WritePauses {
     private final class RangePause implements Pause {
 
         private final KeyRanges ranges;
-        private final long id;
-        private final int overtaken;
+        private final Turn turn;
         private final CompletableFuture<Boolean> drained = new CompletableFuture<>();
 
-        RangePause(KeyRanges ranges, long id, int overtaken) {
+        RangePause(KeyRanges ranges, Turn turn) {
             this.ranges = ranges;
-            this.id = id;
-            this.overtaken = overtaken;
-        }
-
-        boolean precedes(RangePause other) {
-            return overtaken == other.overtaken ? id < other.id : overtaken > other.overtaken;
+            this.turn = turn;
         }
 
         @Override
@@ -95,12 +89,12 @@ public final class PausingGroup implements ReplicationGroup, WritePauses {
     }
 
     @Override
-    public Pause pause(KeyRanges ranges, long id, int overtaken) {
-        RangePause pause = new RangePause(ranges, id, overtaken);
+    public Pause pause(KeyRanges ranges, Turn turn) {
+        RangePause pause = new RangePause(ranges, turn);
         change(() -> queued.add(pause));
         try {
             Future<?> unused = timer.schedule(
-                    pause::close, FIRST_NANOS << Math.min(overtaken, MOST_DOUBLINGS), TimeUnit.NANOSECONDS);
+                    pause::close, FIRST_NANOS << Math.min(turn.overtaken(), MOST_DOUBLINGS), TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException closed) {
             pause.close();
         }
@@ -138,7 +132,8 @@ public final class PausingGroup implements ReplicationGroup, WritePauses {
     private boolean goesFirst(HeldWrite write, RangePause pause) {
         return write.touches(pause.ranges)
                 && (nanoTime.getAsLong() - write.since() >= OVERDUE_NANOS
-                        || active.stream().noneMatch(other -> pause.precedes(other) && write.touches(other.ranges)));
+                        || active.stream()
+                                .noneMatch(other -> pause.turn.precedes(other.turn) && write.touches(other.ranges)));
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.partita.engine.api.encoding.ByteReader;
 import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.replicaset.ViewStep;
+import io.partita.engine.partitions.replicaset.WritePauses;
 import java.time.Duration;
 import java.util.List;
 
@@ -26,9 +27,11 @@ final class ViewStepEncoding {
         writer.writeSigned(step.id());
         if (step instanceof ViewStep.Open open) {
             writer.writeByte(OPEN);
+            writer.writeVariable(open.turn().overtaken());
+            writer.writeSigned(open.turn().begunMillis());
             open.ranges().write(writer);
             writer.writeByte(BASES.indexOf(open.basis()));
-            writer.writeVariable(open.overtaken());
+
             writer.writeVariable(open.maxAge().toMillis());
             writer.writeVariable(open.lease().toMillis());
         } else if (step instanceof ViewStep.Settle settle) {
@@ -54,10 +57,9 @@ final class ViewStepEncoding {
         return switch (kind) {
             case OPEN ->
                 new ViewStep.Open(
-                        id,
+                        new WritePauses.Turn(reader.readVariableInt(), reader.readSignedLong(), id),
                         KeyRanges.read(reader),
                         readBasis(reader),
-                        reader.readVariableInt(),
                         Duration.ofMillis(reader.readVariableInt()),
                         Duration.ofMillis(reader.readVariableInt()));
             case SETTLE ->

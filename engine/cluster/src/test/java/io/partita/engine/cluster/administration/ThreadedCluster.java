@@ -76,7 +76,7 @@ final class ThreadedCluster implements ReplicaSets, AutoCloseable {
                     meter,
                     new Participants(all, other -> false),
                     new HeldViews(System::nanoTime, () -> {}),
-                    (ranges, view, overtaken) -> WritePauses.Pause.NONE);
+                    (ranges, turn) -> WritePauses.Pause.NONE);
         }
     }
 

@@ -29,6 +29,7 @@ import io.partita.engine.partitions.partition.shards.ShardRead;
 import io.partita.engine.partitions.replicaset.PartitionLoad;
 import io.partita.engine.partitions.replicaset.PartitionLoad.Demand;
 import io.partita.engine.partitions.replicaset.ViewStep;
+import io.partita.engine.partitions.replicaset.WritePauses;
 import io.partita.tck.fixtures.Seeds;
 import java.time.Duration;
 import java.util.Arrays;
@@ -62,10 +63,9 @@ class ReplicaSetRequestEncodingTest {
             new ReplicaSetRequest.StepView(
                     5,
                     new ViewStep.Open(
-                            -7,
+                            new WritePauses.Turn(3, 1L << 40, -7),
                             KeyRanges.of(List.of(PAGE.range())),
                             ViewStep.Basis.COMMON_MOMENT,
-                            3,
                             Duration.ofHours(24),
                             Duration.ofMinutes(1))),
             new ReplicaSetRequest.StepView(5, new ViewStep.Settle(-7, 1L << 50, List.of(70, 71), true)),

@@ -49,7 +49,7 @@ public interface Decisions {
      * The commit time of a transaction that was committed before this was called. Otherwise 0, and also if all participants have finished it.
      *
      * @param share as the replica set has it
-     * @param closed if the answer is 0, the transaction can only commit after this time, or with another piece in this set
+     * @param closed a time that this set has closed; if the answer is 0, the transaction can only commit after it
      */
     Pending<Long> commitTime(int replicaSetId, Share share, long closed);
 

@@ -17,8 +17,11 @@ import io.partita.engine.partitions.replicaset.ViewStep.Basis;
 import io.partita.engine.partitions.replication.ReplicationGroup;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -33,6 +36,9 @@ final class LocalViews {
     private final LockedReads locked;
     private final HeldViews views;
     private final @Nullable WritePauses pauses;
+
+    /** The pauses of views that are not frozen yet, for a release that comes first. */
+    private final Map<Long, WritePauses.Pause> opening = new ConcurrentHashMap<>();
 
     LocalViews(
             ReplicationGroup group,
@@ -52,13 +58,9 @@ final class LocalViews {
     /** The steps that block run when the caller waits, so that it can send its requests to other nodes first. */
     Pending<Long> step(ViewStep step) {
         if (step instanceof ViewStep.Open open) {
-            WritePauses.Pause pause = pauses != null && open.basis() == Basis.COMMON_MOMENT
-                    ? pauses.pause(open.ranges(), open.id(), open.overtaken())
-                    : WritePauses.Pause.NONE;
-            return Pending.deferred(() -> open(open, pause)).recover(failure -> {
-                pause.close();
-                throw failure;
-            });
+            return pauses != null && open.basis() == Basis.COMMON_MOMENT
+                    ? openInPause(open, pauses.pause(open.ranges(), open.turn()))
+                    : Pending.deferred(() -> open(open, WritePauses.Pause.NONE));
         } else if (step instanceof ViewStep.Settle settle) {
             return Pending.deferred(() -> settle(settle));
         } else if (step instanceof ViewStep.Resume) {
@@ -73,6 +75,8 @@ final class LocalViews {
         } else if (step instanceof ViewStep.Renew) {
             HeldViews.Held unused = views.use(step.id());
         } else if (step instanceof ViewStep.Release) {
+            Objects.requireNonNullElse(opening.remove(step.id()), WritePauses.Pause.NONE)
+                    .close();
             views.release(step.id());
         }
         return Pending.of(0L);
@@ -91,6 +95,20 @@ final class LocalViews {
         if (held != null) {
             held.pause.close();
         }
+    }
+
+    private Pending<Long> openInPause(ViewStep.Open open, WritePauses.Pause pause) {
+        opening.put(open.id(), pause);
+        return Pending.deferred(() -> {
+            try {
+                return open(open, pause);
+            } catch (RuntimeException failure) {
+                pause.close();
+                throw failure;
+            } finally {
+                opening.remove(open.id(), pause);
+            }
+        });
     }
 
     private long open(ViewStep.Open open, WritePauses.Pause pause) {

@@ -82,13 +82,14 @@ final class LockedReads {
     }
 
     /**
-     * Opens a view of the items as they are at one moment of this call. It has its time, and is not sealed. If a transaction overtakes the first
+     * Opens a view of the items as they are at one moment of this call. It has its time, and is not sealed. If a write overtakes the first
      * attempt, writes pause for the others.
      */
     ReplicaView viewOfOneMoment(KeyRanges ranges) {
         ReplicaView view = attemptView(ranges);
         if (view == null && pauses != null) {
-            try (WritePauses.Pause pause = pauses.pause(ranges, 0, WritePauses.MOST_OVERTAKEN)) {
+            try (WritePauses.Pause pause =
+                    pauses.pause(ranges, new WritePauses.Turn(WritePauses.MOST_OVERTAKEN, 0, 0))) {
                 pause.await();
                 for (int overtaken = 1; view == null && overtaken < WritePauses.MOST_OVERTAKEN; overtaken++) {
                     view = attemptView(ranges);
@@ -103,8 +104,8 @@ final class LockedReads {
     }
 
     /**
-     * Returns null if a transaction that is unfinished in the frozen state is committed now. It commits with its last preparation, perhaps in another
-     * set, so its commit time does not say whether that was before the state was frozen.
+     * Returns null if the frozen state may lack a write of its moment. A transaction commits with its last preparation, perhaps in another set, so its
+     * commit time does not say whether that was before the state was frozen.
      */
     private @Nullable ReplicaView attemptView(KeyRanges ranges) {
         finishCommitted(ranges);
@@ -116,7 +117,7 @@ final class LockedReads {
                 return view;
             }
             finishCommitted(ranges, view.openedAt());
-            if (view.isOvertakenAtLocks()) {
+            if (view.isOvertakenAtOpening()) {
                 view.close();
                 return null;
             }

@@ -23,15 +23,20 @@ public sealed interface ViewStep {
     /**
      * Freezes the state of the leader, with all that was acknowledged before.
      *
-     * @param overtaken how many earlier attempts at this snapshot a write has overtaken
      * @param lease after which the view ends if it is neither read nor renewed
      */
-    record Open(long id, KeyRanges ranges, Basis basis, int overtaken, Duration maxAge, Duration lease)
-            implements ViewStep {}
+    record Open(WritePauses.Turn turn, KeyRanges ranges, Basis basis, Duration maxAge, Duration lease)
+            implements ViewStep {
+
+        @Override
+        public long id() {
+            return turn.id();
+        }
+    }
 
     /**
-     * Closes the time of the snapshot, and finishes the transactions that commit at or before it. For a common moment, it fails with
-     * TRANSACTION_CONFLICT if a write has overtaken the view.
+     * Closes a time, and finishes the transactions that commit at or before it. For a common moment, it fails with TRANSACTION_CONFLICT if a
+     * write has overtaken the view.
      *
      * @param time 0 if each set keeps the time at which it froze its view, which saves a write to its log
      * @param indexedTables whose changes up to then have to be in their global indexes afterwards

@@ -70,7 +70,7 @@ public final class RoutedStore implements ItemStore {
             LongSupplier snapshotIds) {
         Tables named = new Tables(catalog);
         WriteProposals proposals = new WriteProposals(sets);
-        this.snapshots = new Snapshots(named, sets, snapshotIds);
+        this.snapshots = new Snapshots(named, sets, snapshotIds, tables::now);
         this.itemReads = new ItemReads(named, sets, snapshots);
         this.pageReads = new PageReads(named, sets, snapshots, freshIndexes);
         this.itemWrites = new ItemWrites(named, proposals);

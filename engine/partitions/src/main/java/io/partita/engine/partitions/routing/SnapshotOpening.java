@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.routing;
 
+import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -49,13 +50,13 @@ final class SnapshotOpening {
     }
 
     /** An attempt that was overtaken keeps its pauses until the end. So only the writes that were under way before can overtake the next one. */
-    Cut open() {
+    Cut open(long nowMillis) {
         List<SnapshotId> failed = new ArrayList<>();
         try {
             while (true) {
                 SnapshotId id = new SnapshotId(ids.getAsLong() | 1, List.copyOf(ranges.keySet()));
                 try {
-                    long time = Math.max(earliest, freeze(id, failed.size()));
+                    long time = Math.max(earliest, freeze(new WritePauses.Turn(failed.size(), nowMillis, id.view())));
                     complete(id, time);
                     return new Cut(id.encode(), time);
                 } catch (StoreException failure) {
@@ -64,6 +65,7 @@ final class SnapshotOpening {
                         throw failure;
                     }
                 }
+                CallLimit.current().check();
             }
         } finally {
             failed.forEach(id -> id.tell(sets, ViewStep.Release::new));
@@ -80,9 +82,9 @@ final class SnapshotOpening {
         return failure.code() == ErrorCode.TRANSACTION_CONFLICT;
     }
 
-    private long freeze(SnapshotId id, int overtaken) {
+    private long freeze(WritePauses.Turn turn) {
         isFrozen = false;
-        long time = everywhere(set -> new ViewStep.Open(id.view(), ranges.get(set), basis, overtaken, maxAge, lease));
+        long time = everywhere(set -> new ViewStep.Open(turn, ranges.get(set), basis, maxAge, lease));
         isFrozen = true;
         return time;
     }

@@ -13,6 +13,7 @@ import io.partita.engine.partitions.replicaset.ReplicaSets;
 import io.partita.engine.partitions.replicaset.SetReads;
 import io.partita.engine.partitions.replicaset.ViewStep;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -39,11 +40,13 @@ final class Snapshots {
     private final Tables tables;
     private final ReplicaSets sets;
     private final LongSupplier ids;
+    private final InstantSource clock;
 
-    Snapshots(Tables tables, ReplicaSets sets, LongSupplier ids) {
+    Snapshots(Tables tables, ReplicaSets sets, LongSupplier ids, InstantSource clock) {
         this.tables = tables;
         this.sets = sets;
         this.ids = ids;
+        this.clock = clock;
     }
 
     /**
@@ -133,7 +136,7 @@ final class Snapshots {
         for (int attempt = 1; ; attempt++) {
             SnapshotOpening opening = new SnapshotOpening(sets, ids, scope.get(), earliest, maxAge, lease);
             try {
-                return opening.open();
+                return opening.open(clock.millis());
             } catch (StoreException failure) {
                 if (!opening.mayPass(failure) || attempt == MOST_ATTEMPTS) {
                     throw new StoreException(

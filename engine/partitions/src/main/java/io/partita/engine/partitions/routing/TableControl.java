@@ -213,7 +213,7 @@ public final class TableControl {
     }
 
     /** The catalog stores milliseconds. */
-    private Instant now() {
+    Instant now() {
         return Instant.ofEpochMilli(clock.millis());
     }
 

@@ -29,6 +29,7 @@ import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.metadata.TokenHomes;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.replicaset.ViewStep;
+import io.partita.engine.partitions.replicaset.WritePauses;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -192,7 +193,8 @@ final class ShareCommitTest {
                     .items()
                     .range(cluster.partition(keys.get(id - 1)).range())));
             ViewStep own = next < 2
-                    ? new ViewStep.Open(1, ranges, ViewStep.Basis.COMMIT_TIME, 0, PATIENCE, PATIENCE)
+                    ? new ViewStep.Open(
+                            new WritePauses.Turn(0, 0, 1), ranges, ViewStep.Basis.COMMIT_TIME, PATIENCE, PATIENCE)
                     : new ViewStep.Settle(1, time, List.of(), true);
             time = Math.max(time, cluster.sets.get(id).step(own).get());
         }

@@ -3,6 +3,7 @@ package io.partita.engine.partitions.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.contract.Samples;
 import io.partita.engine.api.error.ErrorCode;
@@ -30,8 +31,11 @@ import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
 import io.partita.engine.partitions.replicaset.ViewStep;
+import io.partita.engine.partitions.replicaset.WritePauses;
 import io.partita.engine.partitions.routing.Cut;
 import io.partita.engine.partitions.routing.RoutedStore;
+import io.partita.engine.storage.OrderedStore;
+import io.partita.engine.storage.open.OrderedStores;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,6 +44,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Test;
@@ -53,14 +58,15 @@ final class SnapshotOrderTest {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final ClusterState STATE = ClusterState.EMPTY.withFeatureLevel(FeatureLevel.CURRENT);
 
-    /** More than the answers of replica sets that one attempt waits for. */
-    private static final int GAPS = 9;
+    /** At least as many as one attempt has. */
+    private static final int GAPS = 13;
 
-    /** A transaction is prepared beforehand in the set of its item, and commits when the metadata set has prepared too. */
+    /** A transaction commits when the metadata set has prepared too. Unless it is late, it has locked its item before the read. */
     enum Write {
         SINGLE,
         FINISHED_TRANSACTION,
-        UNFINISHED_TRANSACTION
+        UNFINISHED_TRANSACTION,
+        LATE_TRANSACTION
     }
 
     enum Read {
@@ -71,10 +77,11 @@ final class SnapshotOrderTest {
         QUERY
     }
 
-    /** A cluster in which something happens after each answer that a reader gets from a replica set. */
+    /** A cluster in which something happens after each answer that a reader gets from a replica set, and after it has frozen a store. */
     private static final class Scene {
 
-        private final ThreeSets cluster = new ThreeSets();
+        private final ThreeSets cluster =
+                new ThreeSets(() -> interrupted(OrderedStore.class, OrderedStores.inMemory()));
         private final RoutedStore router = (RoutedStore) cluster.router(cluster.sets::get, ThreeSets.NOW, STATE);
         private IntConsumer inGap = gap -> {};
         private int gaps;
@@ -89,15 +96,21 @@ final class SnapshotOrderTest {
 
         void interrupt(IntConsumer events) {
             inGap = events;
-            cluster.sets.replaceAll(set -> (ReplicaSet) Proxy.newProxyInstance(
-                    getClass().getClassLoader(),
-                    new Class<?>[] {ReplicaSet.class},
-                    (proxy, method, arguments) -> withGaps(method.invoke(set, arguments))));
+            cluster.sets.replaceAll(set -> interrupted(ReplicaSet.class, set));
+        }
+
+        private <T> T interrupted(Class<T> type, T part) {
+            return type.cast(Proxy.newProxyInstance(
+                    type.getClassLoader(),
+                    new Class<?>[] {type},
+                    (proxy, method, arguments) -> withGaps(method.invoke(part, arguments))));
         }
 
         private Object withGaps(Object answer) {
             if (answer instanceof List<?> answers) {
                 return answers.stream().map(this::withGaps).toList();
+            } else if (answer instanceof OrderedStore.State) {
+                return afterGap(answer);
             }
             return answer instanceof Pending<?> pending ? pending.map(this::afterGap) : answer;
         }
@@ -126,6 +139,9 @@ final class SnapshotOrderTest {
             ItemCommand put = new ItemCommand.PutItem(cluster.table.items().keyOf(key), item, null, false);
             if (write == Write.SINGLE) {
                 return () -> cluster.apply(replicaSetId, put);
+            } else if (write == Write.LATE_TRANSACTION) {
+                return () ->
+                        begin(Write.UNFINISHED_TRANSACTION, replicaSetId, sort).run();
             }
             TransactionId id = new TransactionId(1, sort);
             SharePlan plan = new SharePlan(List.of(0, replicaSetId), 1, 5);
@@ -196,6 +212,8 @@ final class SnapshotOrderTest {
         Set<Integer> sizes = new TreeSet<>();
         for (Schedule schedule : schedules()) {
             Scene scene = new Scene(schedule.ahead());
+            // Without any lock, a read of one set needs no view.
+            Runnable unusedCommit = scene.begin(Write.UNFINISHED_TRANSACTION, 1, 3);
             Runnable first = scene.begin(schedule.first(), firstSet, 1);
             Runnable second = scene.begin(schedule.second(), secondSet, 2);
             scene.interrupt(gap -> {
@@ -247,6 +265,31 @@ final class SnapshotOrderTest {
     }
 
     @Test
+    void aSetThatFailsLeavesNoPauseInTheOthers() {
+        Scene scene = new Scene(1);
+        scene.interrupt(gap -> {
+            throw new StoreException(ErrorCode.UNAVAILABLE, "away");
+        });
+        assertThat(catchThrowableOfType(StoreException.class, scene::open)).hasMessageContaining("away");
+        assertThat(scene.cluster.pauses).isEmpty();
+    }
+
+    @Test
+    void aCancelledReadMakesNoFurtherAttempt() {
+        Scene scene = new Scene(1);
+        scene.interrupt(gap -> scene.begin(Write.SINGLE, 1, gap).run());
+        CallLimit cancelled = new CallLimit() {
+            @Override
+            public RuntimeException reasonToStop(long waitedNanos) {
+                return new CancellationException("cancelled");
+            }
+        };
+        assertThat(catchThrowableOfType(StoreException.class, () -> cancelled.apply(scene::open)))
+                .hasMessage("cancelled");
+        assertThat(scene.gaps).isLessThan(GAPS);
+    }
+
+    @Test
     void writesOfOtherItemsOvertakeNothing() {
         Scene scene = new Scene(1);
         scene.begin(Write.SINGLE, 1, -1).run();
@@ -263,7 +306,7 @@ final class SnapshotOrderTest {
             scene.begin(Write.SINGLE, 1, gap).run();
         });
         Cut cut = scene.router.cut(List.of(scene.cluster.table.id()), 0, HOUR);
-        assertThat(cut.time()).isEqualTo(scene.cluster.clocks[1]);
+        assertThat(cut.time()).isGreaterThanOrEqualTo(scene.cluster.clocks[1]);
     }
 
     @Test
@@ -272,7 +315,11 @@ final class SnapshotOrderTest {
         ReplicaSet set = scene.cluster.sets.get(1);
         byte[] key = scene.cluster.table.items().keyOf(scene.key(1, 0));
         ViewStep open = new ViewStep.Open(
-                1, KeyRanges.of(List.of(KeyRange.ofKey(key))), ViewStep.Basis.COMMON_MOMENT, 0, HOUR, HOUR);
+                new WritePauses.Turn(0, 0, 1),
+                KeyRanges.of(List.of(KeyRange.ofKey(key))),
+                ViewStep.Basis.COMMON_MOMENT,
+                HOUR,
+                HOUR);
         long time = set.step(open).get();
         scene.begin(Write.SINGLE, 1, 0).run();
         assertThat(set.step(open).get()).isEqualTo(time);

@@ -30,6 +30,7 @@ import io.partita.engine.partitions.replication.ReplicationGroup;
 import io.partita.engine.partitions.replication.SingleReplicaGroup;
 import io.partita.engine.partitions.replication.StampingGroup;
 import io.partita.engine.partitions.routing.FixedTables;
+import io.partita.engine.storage.OrderedStore;
 import io.partita.engine.storage.open.OrderedStores;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,6 +43,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** A table in the replica sets 1 and 2, beside the metadata set. Everything runs in the caller's thread, by clocks that the test sets. */
@@ -66,10 +68,14 @@ final class ThreeSets {
     private final ShareRecovery shareRecovery;
 
     ThreeSets() {
+        this(OrderedStores::inMemory);
+    }
+
+    ThreeSets(Supplier<OrderedStore> stores) {
         Participants participants = new Participants(sets::get, other -> false);
         for (int id = 0; id < 3; id++) {
             int own = id;
-            Replica replica = Replica.open(OrderedStores.inMemory(), id);
+            Replica replica = Replica.open(stores.get(), id);
             replicas.add(replica);
             views.add(new HeldViews(nanos::get, () -> {}));
             ReplicationGroup group =
@@ -81,7 +87,7 @@ final class ThreeSets {
                     null,
                     participants,
                     views.get(id),
-                    (ranges, view, overtaken) -> pause()));
+                    (ranges, turn) -> pause()));
         }
         List<IndexDefinition> indexes = List.of(
                 Samples.local("local", "n", AttributeType.N, IndexProjection.ALL),

@@ -97,15 +97,19 @@ public final class ReplicaView implements AutoCloseable {
 
     /** Whether an item may have been written since the state was frozen. Ask before {@link #setTime}. */
     public boolean isOvertaken() {
-        return isOvertaken(storageKey -> true);
+        return isOvertaken(each -> true);
     }
 
-    /** The same for the items that are locked in the frozen state, whose transactions may have been committed by then. */
-    public boolean isOvertakenAtLocks() {
-        return isOvertaken(storageKey -> PreparedItems.isLockedIn(state, storageKey));
+    /**
+     * The same for two kinds of changes: of items that are locked in the frozen state, whose transactions may have been committed by then, and those
+     * that the view would take in because they are not after {@link #openedAt}.
+     */
+    public boolean isOvertakenAtOpening() {
+        return isOvertaken(each -> each.time() <= openedAt
+                || PreparedItems.isLockedIn(state, each.change().key()));
     }
 
-    private boolean isOvertaken(Predicate<byte[]> counts) {
+    private boolean isOvertaken(Predicate<Recorded> counts) {
         List<Recorded> changes;
         synchronized (recorder) {
             if (recorder.bytes > MOST_UNSORTED_BYTES) {
@@ -114,9 +118,8 @@ public final class ReplicaView implements AutoCloseable {
             changes = List.copyOf(recorder.changes);
         }
         return changes.stream()
-                .filter(each -> each.index() > frozenIndex)
-                .map(each -> each.change().key())
-                .anyMatch(key -> key[0] == Space.ITEMS.code() && counts.test(key));
+                .filter(each -> each.index() > frozenIndex && each.change().key()[0] == Space.ITEMS.code())
+                .anyMatch(counts);
     }
 
     /**
