@@ -28,6 +28,7 @@ enum BenchmarkSection {
     SPLITS,
     REPLACEMENT,
     TRANSACTIONS,
+    SNAPSHOTS,
     CONSTRAINTS,
     LARGE,
     CHANGES,
@@ -81,6 +82,7 @@ enum BenchmarkSection {
             case SPLITS -> new Splits(report, directory.resolve("splits")).run();
             case REPLACEMENT -> new Replacement(report, directory.resolve("replacement")).run();
             case TRANSACTIONS -> new Transactions(settings, report, directory.resolve("transactions")).run();
+            case SNAPSHOTS -> new SnapshotsBesideWrites(settings, report, directory.resolve("snapshots")).run();
             case CONSTRAINTS -> new Constraints(settings, report, directory).run();
             case LARGE -> new LargeTransactions(settings, report, directory).run();
             case CHANGES -> new Changes(settings, report, directory).run();
