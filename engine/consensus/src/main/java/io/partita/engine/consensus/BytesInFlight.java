@@ -17,9 +17,9 @@ final class BytesInFlight {
         this.free = new Semaphore(most, true);
     }
 
-    /** Takes room for some bytes if there is any. */
+    /** Takes room for some bytes if there is any, and no other caller waits for it. */
     boolean tryTake(int bytes) {
-        return free.tryAcquire(bytes);
+        return !free.hasQueuedThreads() && free.tryAcquire(bytes);
     }
 
     /** Takes room for some bytes and waits for it if necessary; false if there was none in time. */
@@ -34,6 +34,16 @@ final class BytesInFlight {
             free.release(most);
         }
         return drained;
+    }
+
+    /** Runs an action while nothing is under way, or anyway if that is not so in time. New proposals wait meanwhile. */
+    void whileDrained(Duration patience, Runnable action) {
+        int taken = takeInTime(most, patience) ? most : 0;
+        try {
+            action.run();
+        } finally {
+            give(taken);
+        }
     }
 
     private boolean takeInTime(int bytes, Duration patience) {

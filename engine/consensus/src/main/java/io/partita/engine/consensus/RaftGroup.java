@@ -15,6 +15,7 @@ import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.replication.GroupLimits;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -24,6 +25,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -108,7 +110,15 @@ public final class RaftGroup implements ConsensusGroup {
 
     @Override
     public void transferLeadership(HostAndPort successor) {
-        membership.transferLeadership(successor);
+        withoutCommands(() -> membership.transferLeadership(successor));
+    }
+
+    /**
+     * JRaft steps down once the successor has the log, even if its last entries are not committed. Their writers would get an unknown outcome. A member
+     * that has halted applies nothing, so it does not wait.
+     */
+    private void withoutCommands(Runnable transfer) {
+        inFlight.whileDrained(state.failure() == null ? options.electionTimeout() : Duration.ZERO, transfer);
     }
 
     @Override
@@ -359,7 +369,10 @@ public final class RaftGroup implements ConsensusGroup {
             return;
         }
         CompletableFuture<?> following = state.nextLeader();
-        if (node.transferLeadershipTo(PeerId.ANY_PEER).isOk()) {
+        AtomicBoolean hasBegun = new AtomicBoolean();
+        withoutCommands(
+                () -> hasBegun.set(node.transferLeadershipTo(PeerId.ANY_PEER).isOk()));
+        if (hasBegun.get()) {
             state.await(following, options.electionTimeout());
         }
     }
