@@ -62,9 +62,17 @@ final class DataViewTest {
             scene.sql("INSERT INTO vast SELECT " + part + " * 10000 + n, REPEAT('x', 200) FROM (" + numbers(4)
                     + ") AS t");
         }
-        Browser page = scene.open("Data").shows("Page 1");
-        String cost = page.texts(".stack .spread").get(0);
-        page.click("vast").shows("vast\nabout", cost);
+        Browser page = scene.open("Data").shows("small\nabout", "Page 1");
+        assertCostOfOnePage(page);
+        assertCostOfOnePage(page.click("vast").shows("vast\nabout", "Page 1"));
+    }
+
+    /** The driver reads the second page ahead. It counts if it has arrived when the first is shown. */
+    private static void assertCostOfOnePage(Browser page) {
+        assertThat(page.texts(".stack .spread").get(0))
+                .isIn(
+                        "Page 1 · 50 items · 1.5 read units · 1 request",
+                        "Page 1 · 50 items · 3 read units · 2 requests");
     }
 
     @Test
