@@ -6,6 +6,8 @@ import io.partita.engine.storage.OrderedStore;
 import io.partita.engine.storage.WriteBatch;
 import io.partita.engine.storage.open.OrderedStores;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** A store on the heap whose commits can be made to fail, before anything is written. */
@@ -13,6 +15,20 @@ public final class FaultyStore implements OrderedStore {
     private final OrderedStore store = OrderedStores.inMemory();
     private volatile @Nullable ErrorCode failure;
     private volatile int commitsBefore;
+    private volatile Runnable afterFreeze = () -> {};
+    private final Set<State> openStates = ConcurrentHashMap.newKeySet();
+
+    /** Runs an action once, when the store is next frozen. */
+    public void afterNextFreeze(Runnable action) {
+        afterFreeze = () -> {
+            afterFreeze = () -> {};
+            action.run();
+        };
+    }
+
+    public int openStates() {
+        return openStates.size();
+    }
 
     /** Makes commits fail so from now on, or work again. */
     public void failWith(@Nullable ErrorCode newFailure) {
@@ -43,7 +59,31 @@ public final class FaultyStore implements OrderedStore {
 
     @Override
     public State freeze() {
-        return store.freeze();
+        State state = store.freeze();
+        openStates.add(state);
+        afterFreeze.run();
+        return new State() {
+            @Override
+            public byte @Nullable [] get(byte[] key) {
+                return state.get(key);
+            }
+
+            @Override
+            public List<byte @Nullable []> multiGet(List<byte[]> keys) {
+                return state.multiGet(keys);
+            }
+
+            @Override
+            public Entries range(byte[] from, byte[] to, boolean descending) {
+                return state.range(from, to, descending);
+            }
+
+            @Override
+            public void close() {
+                openStates.remove(state);
+                state.close();
+            }
+        };
     }
 
     @Override

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -97,16 +98,26 @@ final class OnDemandBackups implements JobWork {
         return tables;
     }
 
-    private Frozen freeze(Job job) {
+    /** Opens the snapshot of a job and reports it. It is released if anything fails. */
+    private Frozen freeze(Job job, Consumer<Frozen> report) {
         Cut cut = context.cutAtOneMoment(tables(job));
-        // The definitions are read again, so that none is older than an item of the snapshot.
-        return new Frozen(cut, tables(job));
+        try {
+            // The definitions are read again, so that none is older than an item of the snapshot.
+            Frozen frozen = new Frozen(cut, tables(job));
+            report.accept(frozen);
+            return frozen;
+        } catch (RuntimeException failure) {
+            context.store.release(cut.snapshot());
+            throw failure;
+        }
     }
 
     @Override
     public void prepare(Job job) {
-        Frozen frozen = freeze(job);
-        prepared.put(job.id(), frozen);
+        prepared.put(job.id(), freeze(job, frozen -> recordBegun(job, frozen)));
+    }
+
+    private void recordBegun(Job job, Frozen frozen) {
         frozen.tables()
                 .forEach(table -> records.put(stored(job, table, frozen.cut().time(), null)));
     }
@@ -137,7 +148,7 @@ final class OnDemandBackups implements JobWork {
                 return;
             }
         }
-        Frozen frozen = first == null ? freeze(job) : first;
+        Frozen frozen = first == null ? freeze(job, later -> {}) : first;
         Cut cut = frozen.cut();
         try {
             ArchiveFiles archive = records.checkedFiles();

@@ -28,6 +28,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Backups and restores that are too large to be done within their calls. */
 final class JobsTest {
@@ -197,6 +199,15 @@ final class JobsTest {
                 .hasMessage("no permission");
         assertThat(bench.service().list(null)).isEmpty();
         assertThat(bench.keys("/backups/", "")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void aBackupThatCannotBeRecordedReleasesItsSnapshot(int commits) {
+        List.of("second", "third").forEach(name -> bench.store.createTable(TableDefinition.of(name, Samples.PK)));
+        bench.disk.afterNextFreeze(() -> bench.disk.failAfter(commits, ErrorCode.ACCESS_DENIED));
+        assertThat(refusal(() -> bench.service().create(null, "one"))).hasMessageContaining("made to fail");
+        assertThat(bench.disk.openStates()).isZero();
     }
 
     @Test
