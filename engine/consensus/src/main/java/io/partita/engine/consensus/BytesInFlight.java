@@ -29,18 +29,15 @@ final class BytesInFlight {
 
     /** Waits until nothing is under way; false if that was not so in time. */
     boolean drain(Duration patience) {
-        boolean drained = takeInTime(most, patience);
-        if (drained) {
-            free.release(most);
-        }
-        return drained;
+        return whileDrained(patience, () -> {});
     }
 
-    /** Runs an action while nothing is under way, or anyway if that is not so in time. New proposals wait meanwhile. */
-    void whileDrained(Duration patience, Runnable action) {
+    /** Drains, and then runs an action whether that succeeded or not. After a success, new proposals wait for the action. */
+    boolean whileDrained(Duration patience, Runnable action) {
         int taken = takeInTime(most, patience) ? most : 0;
         try {
             action.run();
+            return taken > 0;
         } finally {
             give(taken);
         }
