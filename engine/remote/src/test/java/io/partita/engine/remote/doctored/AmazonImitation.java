@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,6 +31,7 @@ public final class AmazonImitation implements AutoCloseable {
     private final Set<String> written = new HashSet<>();
     private final Predicate<String> isAllowed;
     private final boolean readsLag;
+    private volatile Function<Request, Answer> service = this::answer;
     private int slowDescriptions;
 
     /**
@@ -41,11 +43,27 @@ public final class AmazonImitation implements AutoCloseable {
     public AmazonImitation(Predicate<String> isAllowed, boolean readsLag) {
         this.isAllowed = isAllowed;
         this.readsLag = readsLag;
-        endpoint.doctor(request -> answer(request).asAmazon());
+        endpoint.doctor(request -> service.apply(request).asAmazon());
+    }
+
+    /** Adds a behaviour, which sees each request before the behaviours that were added earlier. */
+    public synchronized AmazonImitation with(Behaviour behaviour) {
+        Function<Request, Answer> earlier = service;
+        service = request -> behaviour.answer(request, earlier);
+        return this;
     }
 
     public String url() {
+        return url(address);
+    }
+
+    private static String url(String address) {
         return "jdbc:partita:dynamodb://" + address + "?user=id&password=secret&region=us-east-1";
+    }
+
+    /** A further URL. Its connections share no catalog with the others, like those of another process. */
+    public String urlOfAnotherProcess() {
+        return url(endpoint.listen());
     }
 
     /** The tables, whatever the client may see of them. */
