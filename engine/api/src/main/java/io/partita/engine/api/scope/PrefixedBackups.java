@@ -9,8 +9,10 @@ import io.partita.engine.api.backup.RestoreRequest;
 import io.partita.engine.api.backup.SourceTable;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The backups of the tables with a prefix. */
@@ -62,17 +64,18 @@ record PrefixedBackups(Backups backups, TablePrefix prefix) implements Backups {
 
     @Override
     public TableDescription restore(RestoreRequest request) {
+        UnaryOperator<TableDefinition> overrides = request.overrides();
         return prefix.shown(backups.restore(new RestoreRequest(
                 prefix.stored(request.source()),
                 request.label(),
                 request.time(),
                 prefix.stored(request.target()),
-                table -> prefix.stored(request.overrides().apply(prefix.shown(table))))));
+                overrides == null ? null : table -> prefix.stored(overrides.apply(prefix.shown(table))))));
     }
 
     @Override
-    public void verify(@Nullable String table) {
-        backups.verify(prefix.stored(required(table)));
+    public void verify(String table) {
+        backups.verify(prefix.stored(table));
     }
 
     @Override
@@ -88,7 +91,8 @@ record PrefixedBackups(Backups backups, TablePrefix prefix) implements Backups {
         SourceTable source = backup.source();
         return new Backup(
                 new BackupId(prefix.shown(backup.id().table()), backup.id().label()),
-                backup.name(),
+                // The store names its own backups after their tables.
+                backup.expires() != null && prefix.covers(backup.name()) ? prefix.shown(backup.name()) : backup.name(),
                 backup.state(),
                 backup.created(),
                 backup.expires(),

@@ -34,11 +34,8 @@ import io.partita.engine.api.stream.Streams;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TimeToLive;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,9 +98,7 @@ public final class PrefixedStore implements ItemStore {
 
     @Override
     public Snapshot openSnapshot(SnapshotRequest request) {
-        Map<String, Set<String>> indexes = new HashMap<>();
-        request.indexes().forEach((table, names) -> indexes.put(prefix.stored(table), names));
-        return store.openSnapshot(new SnapshotRequest(indexes, request.maxAge(), request.lease()));
+        return store.openSnapshot(prefix.stored(request));
     }
 
     @Override

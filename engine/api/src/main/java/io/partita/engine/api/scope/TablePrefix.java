@@ -4,6 +4,7 @@ import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.RangeReads;
 import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.SnapshotRequest;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteRequest;
@@ -13,6 +14,7 @@ import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSchema;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 
 /** Translates between the names that a client uses and the names in the store. */
 public record TablePrefix(String text) {
@@ -73,6 +75,16 @@ public record TablePrefix(String text) {
     ScanRequest stored(ScanRequest read) {
         return new ScanRequest(
                 stored(read.table()), read.index(), read.segment(), read.totalSegments(), read.options());
+    }
+
+    /** A snapshot of all tables stays one, although only those with the prefix can be read in it. */
+    SnapshotRequest stored(SnapshotRequest request) {
+        if (request.indexes() == null) {
+            return request;
+        }
+        Map<String, Set<String>> indexes = new HashMap<>();
+        request.indexes().forEach((table, names) -> indexes.put(stored(table), names));
+        return new SnapshotRequest(indexes, request.maxAge(), request.lease());
     }
 
     WriteRequest stored(WriteRequest write) {
