@@ -16,7 +16,7 @@ record OnDemandOperations(ItemStore store, SourceTables sources, BackupWriter wr
     private static final Member<String> NAME = Member.of("BackupName", Shapes.TEXT)
             .notNull()
             .with(Constraint.NAME_CHARACTERS)
-            .with(Constraint.minLength(3))
+            .with(Constraint.NAME_LENGTH)
             .with(Constraint.maxLength(255));
     private static final Structure CREATE = Structure.of("CreateBackupInput", SourceTables.TABLE_NAME, NAME);
     private static final Structure DESCRIBE = Structure.of("DescribeBackupInput", SourceTables.BACKUP_ARN);

@@ -27,7 +27,7 @@ record RestoreTable(ItemStore store, SourceTables sources, DescriptionWriter wri
     private static final String INVALID = "Invalid Request: ";
     private static final Member<String> SOURCE_NAME = Member.of("SourceTableName", Shapes.TEXT)
             .with(Constraint.NAME_CHARACTERS)
-            .with(Constraint.minLength(3))
+            .with(Constraint.NAME_LENGTH)
             .with(Constraint.maxLength(255));
     private static final Member<String> SOURCE_ARN = SourceTables.table("SourceTableArn");
     private static final Member<Boolean> LATEST = Member.of("UseLatestRestorableTime", Shapes.FLAG);

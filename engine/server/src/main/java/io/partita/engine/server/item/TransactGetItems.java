@@ -75,8 +75,7 @@ final class TransactGetItems implements Operation {
     @Override
     public Answer answer(Call call) throws IOException {
         Parameters request = REQUEST.checked(call.readUnchecked(REQUEST));
-        List<Wanted> wanted =
-                gets(request.require(ITEMS)).stream().map(Wanted::of).toList();
+        List<Wanted> wanted = gets(request).stream().map(Wanted::of).toList();
         List<TableDefinition> definitions = new ArrayList<>(wanted.size());
         for (Wanted each : wanted) {
             definitions.add(open(call, request, each));
@@ -94,9 +93,10 @@ final class TransactGetItems implements Operation {
     }
 
     /** The requests for the items, of whose tables the names are checked. */
-    private static List<Parameters> gets(List<Entry> entries) {
+    private static List<Parameters> gets(Parameters request) {
+        List<Entry> entries = request.require(ITEMS);
         List<Parameters> gets = new ArrayList<>(entries.size());
-        Violations violations = new Violations();
+        Violations violations = new Violations(request);
         for (int i = 0; i < entries.size(); i++) {
             Parameters entry = entries.get(i).parameters();
             if (entry == null) {

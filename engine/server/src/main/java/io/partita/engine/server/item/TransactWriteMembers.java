@@ -73,7 +73,7 @@ record TransactWriteMembers(Parameters request, List<Asked> writes) {
         }
         List<Asked> writes = asked.stream().map(each -> each.get(0)).toList();
         writes.forEach(Asked::checkValues);
-        checkReturnedValues(writes);
+        checkReturnedValues(request, writes);
         return new TransactWriteMembers(request, writes);
     }
 
@@ -86,7 +86,7 @@ record TransactWriteMembers(Parameters request, List<Asked> writes) {
     }
 
     private static void checkLengths(Parameters request, List<Entry> entries) {
-        Violations violations = new Violations();
+        Violations violations = new Violations(request);
         violations.addUnquoted(CLIENT_TOKEN, request.get(CLIENT_TOKEN));
         violations.addUnquoted(BOUNDED_ITEMS, entries);
         violations.raise();
@@ -107,7 +107,7 @@ record TransactWriteMembers(Parameters request, List<Asked> writes) {
 
     /** The names of tables are only looked at if every entry has something to do. */
     private static void checkNames(Parameters request, List<List<Asked>> asked) {
-        Violations violations = new Violations();
+        Violations violations = new Violations(request);
         if (asked.stream().anyMatch(List::isEmpty)) {
             violations.add(
                     "",
@@ -126,9 +126,9 @@ record TransactWriteMembers(Parameters request, List<Asked> writes) {
     }
 
     /** Of these only the first is named. */
-    private static void checkReturnedValues(List<Asked> writes) {
+    private static void checkReturnedValues(Parameters request, List<Asked> writes) {
         for (int i = 0; i < writes.size(); i++) {
-            Violations violations = new Violations();
+            Violations violations = new Violations(request);
             check(ItemMembers.RETURN_ON_FAILURE, writes.get(i), i, violations);
             violations.raise();
         }

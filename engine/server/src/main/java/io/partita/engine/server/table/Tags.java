@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  */
 final class Tags {
     private static final int MAX_TAGS = 50;
-    private static final Pattern RESOURCE = Pattern.compile("arn:aws:dynamodb:.+:\\d+:table/[^/]{3,}");
+    private static final Pattern RESOURCE = Pattern.compile("arn:aws:dynamodb:.+:\\d+:table/[^/]+");
 
     private static final Pattern TEXT = Pattern.compile("[\\p{L}\\p{Z}\\p{N}+=._:/@-]*");
 

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * @param text in the words of the service: {@code Member must have length less than or equal to 255}
  */
 public record Constraint<T>(Predicate<? super T> holds, Predicate<? super T> holdsForDriver, String text) {
-    /** The names of tables and indexes have three characters. Partita's driver may use shorter ones, as it does embedded. */
+    /** The names of tables, indexes and backups have three characters. Partita's driver may use shorter ones, as it does embedded. */
     public static final Constraint<String> NAME_LENGTH = new Constraint<>(
             name -> name.length() >= 3, name -> !name.isEmpty(), minLength(3).text());
 

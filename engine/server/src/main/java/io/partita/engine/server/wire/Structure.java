@@ -98,12 +98,12 @@ public final class Structure implements Shape<Parameters> {
      * @throws ServiceException VALIDATION
      */
     public Parameters checked(Parameters parameters) {
-        return checked(parameters, new Violations());
+        return checked(parameters, new Violations(parameters));
     }
 
     /** The same in the words of the service of streams. */
     public Parameters checkedWithoutValues(Parameters parameters) {
-        return checked(parameters, new Violations(false));
+        return checked(parameters, new Violations(parameters, false));
     }
 
     private Parameters checked(Parameters parameters, Violations violations) {
@@ -145,7 +145,6 @@ public final class Structure implements Shape<Parameters> {
     }
 
     private void checkMembers(Parameters parameters, @Nullable Location within, Violations violations) {
-        violations.of(parameters);
         for (Member<?> member : members) {
             check(member, parameters, within, violations);
         }

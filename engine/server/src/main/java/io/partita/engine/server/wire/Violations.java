@@ -13,20 +13,17 @@ public final class Violations {
 
     private final boolean showsValues;
     private @Nullable List<String> texts;
-    private boolean isOfDriver;
+    private final boolean isOfDriver;
 
-    public Violations() {
-        this(true);
+    /** @param request says who has sent it, because some constraints are laxer for the driver */
+    public Violations(Parameters request) {
+        this(request, true);
     }
 
     /** @param showsValues false for the service of streams, which never repeats a value */
-    Violations(boolean showsValues) {
+    Violations(Parameters request, boolean showsValues) {
+        this.isOfDriver = request.isOfDriver();
         this.showsValues = showsValues;
-    }
-
-    /** Takes note of the client whose parameters are checked. */
-    void of(Parameters parameters) {
-        isOfDriver |= parameters.isOfDriver();
     }
 
     boolean isOfDriver() {
