@@ -2,6 +2,7 @@ package io.partita.jdbc.metadata;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.jdbc.value.JdbcType;
@@ -9,7 +10,6 @@ import io.partita.planner.bind.ViewDefinitionBinder;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
-import io.partita.planner.model.catalog.SystemTables;
 import io.partita.planner.model.catalog.TableSamples;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -67,8 +67,8 @@ public final class TableListings {
         List<String> tables = wanted.contains(SYSTEM_TABLE) || wanted.contains(TABLE) ? tables(names) : List.of();
         // The comment of each table would cost requests, so only a table that is asked for by name has it.
         String remarks = tables.size() == 1 && tables.get(0).equals(names.asName()) ? comment(tables.get(0)) : null;
-        add(rows, SYSTEM_TABLE, wanted, tables.stream().filter(SystemTables::contains), null);
-        add(rows, TABLE, wanted, tables.stream().filter(name -> !SystemTables.contains(name)), remarks);
+        add(rows, SYSTEM_TABLE, wanted, tables.stream().filter(SystemTable::contains), null);
+        add(rows, TABLE, wanted, tables.stream().filter(name -> !SystemTable.contains(name)), remarks);
         add(rows, VIEW, wanted, wanted.contains(VIEW) ? views(names).map(View::name) : Stream.empty(), null);
         return Listing.of(ListingColumns.TABLES, rows);
     }

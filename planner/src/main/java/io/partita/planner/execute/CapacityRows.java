@@ -11,10 +11,10 @@ import io.partita.engine.api.capacity.ScalingTarget;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSettings;
 import io.partita.planner.model.catalog.SqlCatalog;
-import io.partita.planner.model.catalog.SystemTables;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
@@ -130,7 +130,7 @@ record CapacityRows(
         List<List<@Nullable AttributeValue>> rows = new ArrayList<>();
         for (String name : table == null ? catalog.tableNames() : List.of(table)) {
             try {
-                if (table != null || !SystemTables.contains(name)) {
+                if (table != null || !SystemTable.contains(name)) {
                     rows.addAll(ofTable.apply(name).toList());
                 }
             } catch (StoreException failure) {

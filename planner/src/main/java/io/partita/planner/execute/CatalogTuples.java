@@ -3,12 +3,12 @@ package io.partita.planner.execute;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.planner.execute.operator.tuples.ListedTuples;
 import io.partita.planner.execute.read.Cursor;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlCatalog;
-import io.partita.planner.model.catalog.SystemTables;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -40,7 +40,7 @@ final class CatalogTuples {
     static Cursor<Row> open(RowNode.Catalog node, SqlCatalog catalog, Arguments arguments) {
         AttributeValue only = node.table() == null ? null : node.table().evaluate(Row.EMPTY, arguments);
         Predicate<String> isWanted =
-                name -> !SystemTables.contains(name) && (only == null || only.equals(AttributeValue.of(name)));
+                name -> !SystemTable.contains(name) && (only == null || only.equals(AttributeValue.of(name)));
         CatalogTuples tuples = new CatalogTuples(catalog);
         for (String name : catalog.tableNames().stream().filter(isWanted).toList()) {
             arguments.stopCheck().run();

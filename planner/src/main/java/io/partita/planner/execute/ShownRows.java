@@ -7,6 +7,7 @@ import io.partita.engine.api.capacity.NodeReport;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
@@ -18,10 +19,8 @@ import io.partita.planner.execute.change.TableChanges;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.Column.Origin;
 import io.partita.planner.model.catalog.DefinitionText;
-import io.partita.planner.model.catalog.SampleTable;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
-import io.partita.planner.model.catalog.SystemTables;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.constraint.PackedKey;
@@ -104,10 +103,11 @@ final class ShownRows {
     private RowCursor tables(@Nullable String pattern) {
         LikePattern like = LikePattern.of(pattern == null ? "%" : pattern, "");
         for (String name : catalog.tableNames()) {
-            TableDescription description =
-                    like.matches(name) && !name.equals(SampleTable.NAME) && !name.equals(TableSchema.SYSTEM_TABLE)
-                            ? listed(name).orElse(null)
-                            : null;
+            TableDescription description = like.matches(name)
+                            && !name.equals(SystemTable.SAMPLES.tableName())
+                            && !name.equals(TableSchema.SYSTEM_TABLE)
+                    ? listed(name).orElse(null)
+                    : null;
             if (description != null) {
                 KeySchema key = description.definition().key();
                 add(
@@ -226,7 +226,7 @@ final class ShownRows {
     /** The histories, and then the backups from the oldest on. The table may have been dropped. */
     private RowCursor backups(@Nullable String table) {
         for (String name : table == null ? catalog.tableNames() : List.of(table)) {
-            RecoveryWindow window = table == null && SystemTables.contains(name) ? null : window(name);
+            RecoveryWindow window = table == null && SystemTable.contains(name) ? null : window(name);
             if (window != null) {
                 add(name, null, "continuous", window.earliest(), window.latest(), "available", null, null, null);
             }

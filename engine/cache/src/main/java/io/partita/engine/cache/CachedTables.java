@@ -5,6 +5,7 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.Snapshot;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.TableDescription;
 import java.util.Arrays;
 import java.util.List;
@@ -15,7 +16,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,10 +34,6 @@ final class CachedTables {
     static final long INDEX_LAG_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private static final int STRIPES = 1 << 13;
-
-    /** The tables in which drivers keep locks, sequences and definitions. */
-    private static final Pattern SYSTEM_TABLE =
-            Pattern.compile(".*partita_(columns|locks|row_locks|schemas|sequences|triggers|views|guards_.*)");
 
     private final ItemStore store;
     private final Entries entries;
@@ -63,16 +59,12 @@ final class CachedTables {
         Arrays.setAll(collections, stripe -> new LastChange(now));
     }
 
-    static boolean isSystemTable(String name) {
-        return SYSTEM_TABLE.matcher(name).matches();
-    }
-
     /** A table for a request, or null if the request is to pass by. */
     @Nullable
     CachedTable use(String name) {
         CachedTable table = tables.get(name);
         if (table == null) {
-            return isSystemTable(name) ? null : describe(name);
+            return SystemTable.holdsDriverState(name) ? null : describe(name);
         }
         table.use(nanoTime.getAsLong());
         return table;

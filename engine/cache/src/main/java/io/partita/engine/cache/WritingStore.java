@@ -14,6 +14,7 @@ import io.partita.engine.api.request.TransactWriteResponse;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.cache.CachedTable.ItemKey;
@@ -145,7 +146,7 @@ final class WritingStore extends ForwardingStore {
             if (!key.table().equals(parts.tables().known(name))) {
                 parts.tables().invalidate(name, key.key(), doubt, bytes -> false);
             }
-        } else if (CachedTables.isSystemTable(name)) {
+        } else if (SystemTable.holdsDriverState(name)) {
             return;
         } else {
             parts.tables().forget(name, doubt);

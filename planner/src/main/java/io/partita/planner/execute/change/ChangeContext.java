@@ -1,7 +1,6 @@
 package io.partita.planner.execute.change;
 
 import io.partita.engine.api.ItemStore;
-import io.partita.engine.api.backup.DriverTables;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
@@ -10,6 +9,7 @@ import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSchema;
@@ -100,7 +100,7 @@ record ChangeContext(SqlCatalog catalog, InstantSource clock, ReadContext reads)
         if (!rules.needGuards() || (mayKeep && rules.guards() != null)) {
             return rules.needGuards() ? rules : rules.withGuards(null);
         }
-        String name = DriverTables.GUARDS + table.substring(0, Math.min(table.length(), 100)) + "_"
+        String name = SystemTable.GUARDS + table.substring(0, Math.min(table.length(), 100)) + "_"
                 + catalog.randomUuid().toString().substring(0, 8);
         return rules.withGuards(new TableRules.GuardTable(name, owner));
     }

@@ -1,6 +1,6 @@
 package io.partita.planner.execute.change;
 
-import io.partita.engine.api.backup.DriverTables;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.SchemaAttempts;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.PendingChange.Follower;
@@ -39,7 +39,7 @@ record RelatedTables(ChangeContext context, Settling settling) {
     }
 
     private boolean exists(String table) {
-        return context.describe(table) != null || context.describe(DriverTables.NEXT + table) != null;
+        return context.describe(table) != null || context.describe(SystemTable.NEXT + table) != null;
     }
 
     void withdraw(String child, Set<String> parents) {

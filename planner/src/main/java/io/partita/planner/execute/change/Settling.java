@@ -1,9 +1,9 @@
 package io.partita.planner.execute.change;
 
 import io.partita.engine.api.CallLimit;
-import io.partita.engine.api.backup.DriverTables;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.planner.execute.read.Contention;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableTraits;
@@ -43,7 +43,7 @@ record Settling(ChangeContext context) {
             if (held == null && table != null && Objects.equals(context.describe(name), table)) {
                 throw new QueryException(
                         QueryErrorCode.INVALID_DEFINITION,
-                        "the rows of table \"" + name + "\" were in \"" + DriverTables.NEXT + name
+                        "the rows of table \"" + name + "\" were in \"" + SystemTable.NEXT + name
                                 + "\", which is gone; restore the table from a backup");
             } else if (isMoving && change == null) {
                 // The move may have ended between the two looks.
@@ -85,7 +85,7 @@ record Settling(ChangeContext context) {
     /** A user whose policy names only the table cannot have moved it. */
     private @Nullable SqlTable successor(String name) {
         try {
-            return context.describe(DriverTables.NEXT + name);
+            return context.describe(SystemTable.NEXT + name);
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.ACCESS_DENIED) {
                 return null;

@@ -1,6 +1,5 @@
 package io.partita.planner.execute.change;
 
-import io.partita.engine.api.backup.DriverTables;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Condition;
@@ -10,6 +9,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSettings;
 import io.partita.planner.execute.constraint.Guards;
@@ -49,7 +49,7 @@ record TableMove(ChangeContext context, Completion completion) {
         Steps undoing = Steps.undoing(
                 List.of(),
                 false,
-                withGuards(rules, DriverTables.NEXT + name),
+                withGuards(rules, SystemTable.NEXT + name),
                 before.definition().schema());
         try (ChangeLease lease = new ChangeLease(context, before, true)) {
             lease.hold(undoing);
@@ -63,7 +63,7 @@ record TableMove(ChangeContext context, Completion completion) {
             try (ChangeLease next = new ChangeLease(context, successor, true)) {
                 next.hold(Steps.settling(
                         followers,
-                        withGuards(before.rules(), DriverTables.FORMER + name),
+                        withGuards(before.rules(), SystemTable.FORMER + name),
                         target.definition().schema()));
                 leave(lease);
                 takePlace(next, name);
@@ -111,12 +111,12 @@ record TableMove(ChangeContext context, Completion completion) {
 
     private SqlTable copy(ChangeLease lease, SqlTable target, RowRewrite rewrite) {
         String name = target.name();
-        Stream.of(DriverTables.NEXT, DriverTables.FORMER).forEach(prefix -> context.dropIfExists(prefix + name));
+        Stream.of(SystemTable.NEXT, SystemTable.FORMER).forEach(prefix -> context.dropIfExists(prefix + name));
         SqlTable successor = context.catalog()
                 .of(context.store()
                         .createTable(context.catalog()
                                 .withCapacity(target.definition())
-                                .withName(DriverTables.NEXT + name)));
+                                .withName(SystemTable.NEXT + name)));
         if (target.rules().guards() != null) {
             context.createIfAbsent(TableDefinition.of(target.rules().guards().name(), Guards.KEY));
         }
@@ -171,7 +171,7 @@ record TableMove(ChangeContext context, Completion completion) {
         if (context.catalog().isOnPartita()) {
             lease.hold(
                     lease.steps(),
-                    DriverTables.FORMER + table.name(),
+                    SystemTable.FORMER + table.name(),
                     table.definition().schema());
         } else {
             lease.hold(lease.steps());
@@ -203,9 +203,8 @@ record TableMove(ChangeContext context, Completion completion) {
                         .<WriteRequest>map(row -> new WriteRequest.Put(name, row, WriteOptions.DEFAULT))
                         .toList()));
         List<String> discarded = steps.discarded().stream()
-                .map(table -> table.startsWith(DriverTables.FORMER)
-                        ? successor.table().name()
-                        : table)
+                .map(table ->
+                        table.startsWith(SystemTable.FORMER) ? successor.table().name() : table)
                 .toList();
         try (ChangeLease lease = new ChangeLease(context, Objects.requireNonNull(context.describe(name)), true)) {
             lease.hold(Steps.settling(steps.followers(), discarded, steps.schema()), name, steps.schema());

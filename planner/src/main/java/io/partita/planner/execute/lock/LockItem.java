@@ -5,16 +5,13 @@ import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.expression.Update;
-import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
-import io.partita.engine.api.table.KeySchema;
-import io.partita.engine.api.table.TableDefinition;
-import io.partita.planner.model.catalog.SystemTables;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.planner.model.type.ValueJson;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -31,15 +28,14 @@ import org.jspecify.annotations.Nullable;
  * @param holders by the ids of their transactions; an exclusive lock has one
  */
 record LockItem(String id, @Nullable String version, boolean isExclusive, Map<String, Lease> holders) {
-    private static final String ID = "id";
+    private static final String ID = SystemTable.ROW_LOCKS.partitionKey();
     private static final String VERSION = "version";
     private static final String EXCLUSIVE = "exclusive";
     private static final String HOLDERS = "holders";
     private static final String EXPIRES = "expires";
     private static final String AWAITS = "awaits";
 
-    static final TableDefinition TABLE = TableDefinition.of(
-            SystemTables.ROW_LOCKS, new KeySchema(new KeySchema.KeyAttribute(ID, AttributeType.S), null));
+    static final String TABLE = SystemTable.ROW_LOCKS.tableName();
 
     /**
      * The claim of one holder.
@@ -96,7 +92,7 @@ record LockItem(String id, @Nullable String version, boolean isExclusive, Map<St
     }
 
     static GetRequest read(String id) {
-        return new GetRequest(TABLE.name(), key(id), Projection.ALL, true);
+        return new GetRequest(TABLE, key(id), Projection.ALL, true);
     }
 
     /** The holders other than one owner whose leases have not expired. */
@@ -117,12 +113,12 @@ record LockItem(String id, @Nullable String version, boolean isExclusive, Map<St
                 VERSION, AttributeValue.of(newVersion),
                 EXCLUSIVE, AttributeValue.of(exclusively),
                 HOLDERS, AttributeValue.of(all)));
-        return new WriteRequest.Put(TABLE.name(), item, ifUnchanged());
+        return new WriteRequest.Put(TABLE, item, ifUnchanged());
     }
 
     /** Deletes the item, unless it has changed since it was read. */
     WriteRequest sweep() {
-        return new WriteRequest.Delete(TABLE.name(), key(id), ifUnchanged());
+        return new WriteRequest.Delete(TABLE, key(id), ifUnchanged());
     }
 
     private WriteOptions ifUnchanged() {
@@ -140,23 +136,20 @@ record LockItem(String id, @Nullable String version, boolean isExclusive, Map<St
     /** Ends the claim of an owner, and fails if the owner has been evicted. A shared lock keeps its item. */
     static WriteRequest release(String id, String owner, boolean isExclusive, String newVersion) {
         return isExclusive
-                ? new WriteRequest.Delete(TABLE.name(), key(id), ifHeldBy(owner))
+                ? new WriteRequest.Delete(TABLE, key(id), ifHeldBy(owner))
                 : change(id, owner, new Update.Remove(holder(owner)), newVersion);
     }
 
     /** Deletes the item of a shared lock that has no holders left. */
     static WriteRequest deleteIfFree(String id) {
         return new WriteRequest.Delete(
-                TABLE.name(),
-                key(id),
-                WriteOptions.onlyIf(Condition.equal(Path.of(HOLDERS), AttributeValue.of(Map.of()))));
+                TABLE, key(id), WriteOptions.onlyIf(Condition.equal(Path.of(HOLDERS), AttributeValue.of(Map.of()))));
     }
 
     private static WriteRequest change(String id, String owner, Update.Action action, String newVersion) {
         Update.Action versioning =
                 new Update.SetTo(Path.of(VERSION), new Update.Constant(AttributeValue.of(newVersion)));
-        return new WriteRequest.UpdateItem(
-                TABLE.name(), key(id), new Update(List.of(action, versioning)), ifHeldBy(owner));
+        return new WriteRequest.UpdateItem(TABLE, key(id), new Update(List.of(action, versioning)), ifHeldBy(owner));
     }
 
     private static WriteOptions ifHeldBy(String owner) {

@@ -1,13 +1,13 @@
 package io.partita.planner.execute.lock;
 
 import io.partita.engine.api.ItemStore;
-import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.system.SystemTable;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -72,28 +72,10 @@ public final class RowLocks {
         } catch (StoreException failure) {
             switch (failure.code()) {
                 case CONDITIONAL_CHECK_FAILED, TRANSACTION_CONFLICT -> {}
-                case RESOURCE_NOT_FOUND -> createTable();
+                case RESOURCE_NOT_FOUND -> SystemTable.ROW_LOCKS.create(store::createTable);
                 default -> throw failure;
             }
             return false;
-        }
-    }
-
-    private void createTable() {
-        try {
-            store.createTable(LockItem.TABLE);
-        } catch (StoreException failure) {
-            if (failure.code() == ErrorCode.ACCESS_DENIED) {
-                throw new StoreException(
-                        ErrorCode.ACCESS_DENIED,
-                        failure.getMessage()
-                                + "; locks need this table, so have an administrator run CREATE TABLE "
-                                + LockItem.TABLE.name()
-                                + " (id STRING PARTITION KEY)",
-                        failure);
-            } else if (failure.code() != ErrorCode.RESOURCE_IN_USE) {
-                throw failure;
-            }
         }
     }
 
@@ -137,12 +119,11 @@ public final class RowLocks {
     private void sweep() {
         try {
             long now = now();
-            writeQuietly(
-                    store.scan(new ScanRequest(LockItem.TABLE.name(), null, 0, 1, ReadOptions.DEFAULT)).items().stream()
-                            .map(LockItem::of)
-                            .filter(lock -> lock.rivals("", now).isEmpty())
-                            .map(LockItem::sweep)
-                            .toList());
+            writeQuietly(store.scan(new ScanRequest(LockItem.TABLE, null, 0, 1, ReadOptions.DEFAULT)).items().stream()
+                    .map(LockItem::of)
+                    .filter(lock -> lock.rivals("", now).isEmpty())
+                    .map(LockItem::sweep)
+                    .toList());
         } catch (StoreException notAllowed) {
             // An expired item blocks no transaction, and another client may be allowed to delete it.
         }

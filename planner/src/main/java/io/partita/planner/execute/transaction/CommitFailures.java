@@ -1,8 +1,8 @@
 package io.partita.planner.execute.transaction;
 
-import io.partita.engine.api.backup.DriverTables;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -116,7 +116,7 @@ final class CommitFailures {
                     violation.code(),
                     violation.getMessage() + "; another transaction came first, and nothing was committed",
                     reason);
-        } else if (DriverTables.isCompanion(item.id().table())) {
+        } else if (SystemTable.isCompanion(item.id().table())) {
             return conflict("another transaction has changed what a constraint had checked" + by(writer), reason);
         } else if (writer != null && writer.isInsert() && item.isRead() && item.before() == null) {
             return duplicate(name, item, reason);

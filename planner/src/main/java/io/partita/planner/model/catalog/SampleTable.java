@@ -14,9 +14,7 @@ import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
-import io.partita.engine.api.table.KeySchema;
-import io.partita.engine.api.table.KeySchema.KeyAttribute;
-import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.TableDescription;
 import java.util.HashMap;
 import java.util.List;
@@ -30,10 +28,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A client works without this table, so no failure of the store leaves this class unless the call has to stop.
  */
 public final class SampleTable {
-    /** The name of the table. */
-    public static final String NAME = "partita_columns";
+    private static final String NAME = SystemTable.SAMPLES.tableName();
 
-    private static final String TABLE = "name";
+    private static final String TABLE = SystemTable.SAMPLES.partitionKey();
 
     /** Tells a table from an earlier one of its name. */
     private static final String CREATED = "created";
@@ -110,7 +107,7 @@ public final class SampleTable {
                     || !store.capabilities().tableChanges()) {
                 throw failure;
             }
-            store.createTable(TableDefinition.of(NAME, new KeySchema(new KeyAttribute(TABLE, AttributeType.S), null)));
+            SystemTable.SAMPLES.create(store::createTable);
         }
     }
 

@@ -9,7 +9,6 @@ import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.expression.Update;
-import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
@@ -19,9 +18,7 @@ import io.partita.engine.api.request.ReturnValues;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
-import io.partita.engine.api.table.KeySchema;
-import io.partita.engine.api.table.KeySchema.KeyAttribute;
-import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import java.math.BigInteger;
@@ -44,10 +41,10 @@ import java.util.function.UnaryOperator;
  * <p>Safe to share between threads. All methods report failures as {@link QueryException}.
  */
 public final class Sequences {
-    static final String TABLE = "partita_sequences";
+    private static final String TABLE = SystemTable.SEQUENCES.tableName();
 
     private static final int MOST_ATTEMPTS = 3;
-    private static final String NAME = "name";
+    private static final String NAME = SystemTable.SEQUENCES.partitionKey();
     private static final String START = "start";
     private static final String INCREMENT = "increment";
     private static final String TAKEN = "taken";
@@ -55,9 +52,6 @@ public final class Sequences {
     private static final String MIN = "min";
     private static final String MAX = "max";
     private static final String CYCLES = "cycles";
-
-    private static final TableDefinition DEFINITION = new TableDefinition(
-            TABLE, new KeySchema(new KeyAttribute(NAME, AttributeType.S), null), List.of(), List.of(), Map.of());
 
     private final ItemStore store;
 
@@ -73,7 +67,7 @@ public final class Sequences {
 
     /** All sequences, by name. */
     public List<Sequence> all() {
-        return ask(() -> SystemTables.read(store, TABLE)).stream()
+        return ask(() -> NamedItems.read(store, SystemTable.SEQUENCES)).stream()
                 .map(Sequences::sequence)
                 .sorted(Comparator.comparing(Sequence::name))
                 .toList();
@@ -83,7 +77,7 @@ public final class Sequences {
     public boolean create(Sequence sequence) {
         Map<String, AttributeValue> item = new HashMap<>(attributes(sequence));
         item.put(NAME, AttributeValue.of(sequence.name()));
-        return ask(() -> SystemTables.put(store, DEFINITION, Item.of(item), false));
+        return ask(() -> NamedItems.put(store, SystemTable.SEQUENCES, Item.of(item), false));
     }
 
     /** Creates the sequence of a column, and returns its name. A renamed table keeps its sequence, so the wanted name can be taken. */
@@ -116,7 +110,7 @@ public final class Sequences {
 
     /** Drops a sequence; false if there is none of this name. */
     public boolean drop(String name) {
-        return ask(() -> SystemTables.delete(store, DEFINITION, name.toLowerCase(Locale.ROOT)));
+        return ask(() -> NamedItems.delete(store, SystemTable.SEQUENCES, name.toLowerCase(Locale.ROOT)));
     }
 
     /** Replaces a sequence by what follows from it. It repeats that if another client takes numbers meanwhile. */
@@ -142,7 +136,7 @@ public final class Sequences {
                     TABLE, key(read.name()), new Update(actions), WriteOptions.onlyIf(unchanged)));
             return true;
         } catch (StoreException failure) {
-            if (SystemTables.isAbsent(failure)) {
+            if (NamedItems.isAbsent(failure)) {
                 return false;
             }
             throw QueryException.of(failure);
@@ -169,14 +163,17 @@ public final class Sequences {
     public Sequence take(String name, long count, Consumer<Consumed> cost) {
         Update add = new Update(List.of(new Update.Add(Path.of(TAKEN), AttributeValue.of(count))));
         WriteRequest request = new WriteRequest.UpdateItem(
-                TABLE, key(name), add, SystemTables.ifPresent(DEFINITION).returning(ReturnValues.ALL_OLD));
+                TABLE,
+                key(name),
+                add,
+                NamedItems.ifPresent(SystemTable.SEQUENCES).returning(ReturnValues.ALL_OLD));
         for (int attempt = 1; ; attempt++) {
             try {
                 WriteResponse response = store.write(request);
                 cost.accept(response.consumed());
                 return sequence(Objects.requireNonNull(response.attributes()));
             } catch (StoreException failure) {
-                if (SystemTables.isAbsent(failure)) {
+                if (NamedItems.isAbsent(failure)) {
                     throw new QueryException(
                             QueryErrorCode.UNKNOWN_TABLE,
                             "there is no sequence \"" + name + "\"; CREATE SEQUENCE " + DefinitionText.name(name)

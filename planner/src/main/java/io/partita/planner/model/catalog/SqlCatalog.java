@@ -3,7 +3,6 @@ package io.partita.planner.model.catalog;
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ItemStore;
-import io.partita.engine.api.backup.DriverTables;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Projection;
@@ -12,6 +11,7 @@ import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSchema;
@@ -332,8 +332,8 @@ public final class SqlCatalog {
     public List<String> tableNames() {
         try {
             return store.listTables().stream()
-                    .map(name -> name.startsWith(DriverTables.NEXT) ? name.substring(DriverTables.NEXT.length()) : name)
-                    .filter(name -> !DriverTables.isCompanion(name))
+                    .map(name -> name.startsWith(SystemTable.NEXT) ? name.substring(SystemTable.NEXT.length()) : name)
+                    .filter(name -> !SystemTable.isCompanion(name))
                     .distinct()
                     .sorted()
                     .toList();
@@ -426,7 +426,7 @@ public final class SqlCatalog {
     /** A table is missing for a moment while its key changes, and stays so if that was interrupted. */
     private @Nullable SqlTable describeOrRecover(String name) {
         SqlTable table = describe(name);
-        if (table != null || DriverTables.isCompanion(name) || SystemTables.contains(name) || !hasSuccessor(name)) {
+        if (table != null || SystemTable.isCompanion(name) || SystemTable.contains(name) || !hasSuccessor(name)) {
             return table;
         }
         upkeep.settle(name, false, SessionOptions.DEFAULT);
@@ -435,7 +435,7 @@ public final class SqlCatalog {
 
     private boolean hasSuccessor(String name) {
         try {
-            return store.describeKeys(DriverTables.NEXT + name) != null;
+            return store.describeKeys(SystemTable.NEXT + name) != null;
         } catch (StoreException absentOrDenied) {
             CallLimit.current().check();
             return false;

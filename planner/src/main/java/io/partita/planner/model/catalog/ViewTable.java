@@ -2,13 +2,9 @@ package io.partita.planner.model.catalog;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
-import io.partita.engine.api.table.ColumnDefinition;
-import io.partita.engine.api.table.KeySchema;
-import io.partita.engine.api.table.KeySchema.KeyAttribute;
-import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.system.SystemTable;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,26 +18,11 @@ import org.jspecify.annotations.Nullable;
  * everybody who opens the store, over any protocol. It is made with the first view.
  */
 public final class ViewTable {
-    /** The name of the table. */
-    public static final String NAME = "partita_views";
-
-    private static final String VIEW = "name";
+    private static final String VIEW = SystemTable.VIEWS.partitionKey();
     private static final String COLUMNS = "columns";
     private static final String QUERY = "query";
     private static final String TABLES = "tables";
     private static final String MADE_AT = "made_at";
-
-    private static final TableDefinition DEFINITION = new TableDefinition(
-            NAME,
-            new KeySchema(new KeyAttribute(VIEW, AttributeType.S), null),
-            List.of(
-                    new ColumnDefinition(VIEW, AttributeType.S, "STRING"),
-                    new ColumnDefinition(COLUMNS, AttributeType.L, "LIST"),
-                    new ColumnDefinition(QUERY, AttributeType.S, "STRING"),
-                    new ColumnDefinition(TABLES, AttributeType.L, "LIST"),
-                    new ColumnDefinition(MADE_AT, AttributeType.S, "STRING")),
-            List.of(),
-            Map.of());
 
     private ViewTable() {}
 
@@ -52,7 +33,7 @@ public final class ViewTable {
      */
     static Map<String, View> read(ItemStore store) {
         Map<String, View> views = new TreeMap<>();
-        for (Item item : SystemTables.read(store, NAME)) {
+        for (Item item : NamedItems.read(store, SystemTable.VIEWS)) {
             View view = view(item);
             if (view != null) {
                 views.put(view.name(), view);
@@ -68,12 +49,12 @@ public final class ViewTable {
      * @return false if there is one of this name, which stays
      */
     public static boolean put(ItemStore store, View view, boolean replaces) {
-        return SystemTables.put(store, DEFINITION, item(view), replaces);
+        return NamedItems.put(store, SystemTable.VIEWS, item(view), replaces);
     }
 
     /** Forgets a view; false if there is none of this name. */
     public static boolean delete(ItemStore store, String name) {
-        return SystemTables.delete(store, DEFINITION, name);
+        return NamedItems.delete(store, SystemTable.VIEWS, name);
     }
 
     private static Item item(View view) {

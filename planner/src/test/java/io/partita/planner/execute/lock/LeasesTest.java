@@ -9,11 +9,11 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.QueryEngine;
 import io.partita.planner.execute.read.Contention;
 import io.partita.planner.execute.transaction.Transaction;
-import io.partita.planner.model.catalog.SystemTables;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.SessionOptions;
@@ -56,7 +56,9 @@ final class LeasesTest {
     }
 
     private long items() {
-        return bench.store().count(SystemTables.ROW_LOCKS, null, true).orElseThrow();
+        return bench.store()
+                .count(SystemTable.ROW_LOCKS.tableName(), null, true)
+                .orElseThrow();
     }
 
     @ParameterizedTest
@@ -84,7 +86,7 @@ final class LeasesTest {
             sql.apply("CREATE TABLE jobs (id INT PRIMARY KEY, n INT)").execute(List.of(), execution);
             sql.apply("INSERT INTO jobs VALUES (1, 0)").execute(List.of(), execution);
             bench.store().before(request -> {
-                if (request instanceof WriteRequest write && write.table().equals(SystemTables.ROW_LOCKS)) {
+                if (request instanceof WriteRequest write && write.table().equals(SystemTable.ROW_LOCKS.tableName())) {
                     throw new StoreException(ErrorCode.ACCESS_DENIED, "not authorized");
                 }
             });

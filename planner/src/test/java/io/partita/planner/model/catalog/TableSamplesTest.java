@@ -12,6 +12,7 @@ import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.model.error.QueryException;
@@ -182,7 +183,7 @@ class TableSamplesTest {
         for (Item item : List.of(
                 Bench.item("name", "items", "created", created, "S", "no map"),
                 Bench.item("name", "items", "created", created - 1, "S", ghost))) {
-            bench.store().write(new WriteRequest.Put(SampleTable.NAME, item, WriteOptions.DEFAULT));
+            bench.store().write(new WriteRequest.Put(SystemTable.SAMPLES.tableName(), item, WriteOptions.DEFAULT));
             assertThat(list(client())).containsExactly("n NUMBER");
         }
     }

@@ -1,13 +1,13 @@
 package io.partita.shell.backup;
 
 import io.partita.engine.api.ItemStore;
-import io.partita.engine.api.backup.DriverTables;
 import io.partita.engine.api.backup.SourceTable;
 import io.partita.engine.api.capacity.CapacityChange;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.IndexDefinition;
@@ -66,7 +66,7 @@ public final class DatabaseRestore {
                             ErrorCode.RESOURCE_IN_USE,
                             "The database has a table " + name + " already; restore into an empty one");
                 });
-        boolean hasSequences = tables.stream().anyMatch(table -> DriverTables.DEFINITIONS.contains(table.name()));
+        boolean hasSequences = tables.stream().anyMatch(table -> SystemTable.DEFINITIONS.contains(table.name()));
         dropFilled();
         try {
             for (int i = 0; i < tables.size(); i++) {

@@ -7,7 +7,6 @@ import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Operand;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.expression.Update;
-import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.MapValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
@@ -17,8 +16,7 @@ import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.ReturnValues;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
-import io.partita.engine.api.table.KeySchema;
-import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.system.SystemTable;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -40,8 +38,7 @@ final class Checkpoints {
     /** The checkpoint of a shard that has been read to its end. */
     static final String END = "end";
 
-    private static final TableDefinition TABLE = TableDefinition.of(
-            "partita_triggers", new KeySchema(new KeySchema.KeyAttribute("id", AttributeType.S), null));
+    private static final String TABLE = SystemTable.TRIGGERS.tableName();
     private static final String OWNER = "owner";
     private static final String EXPIRES = "expires";
     private static final String LABEL = "stream";
@@ -77,31 +74,21 @@ final class Checkpoints {
                 new Condition.Comparison(
                         Condition.Comparator.LESS, Path.of(EXPIRES), Operand.of(AttributeValue.of(clock.millis())))));
         try {
-            Item item = store.write(new WriteRequest.UpdateItem(
-                            TABLE.name(),
-                            key,
-                            new Update(List.of(set(Path.of(OWNER), owner), renewal())),
-                            new WriteOptions(isFree, ReturnValues.ALL_NEW, false)))
+            Item item = SystemTable.TRIGGERS
+                    .write(
+                            store,
+                            new WriteRequest.UpdateItem(
+                                    TABLE,
+                                    key,
+                                    new Update(List.of(set(Path.of(OWNER), owner), renewal())),
+                                    new WriteOptions(isFree, ReturnValues.ALL_NEW, false)))
                     .attributes();
             return progress(Objects.requireNonNull(item));
         } catch (StoreException failure) {
-            if (failure.code() == ErrorCode.RESOURCE_NOT_FOUND) {
-                createTable();
-                return take();
-            } else if (failure.code() == ErrorCode.CONDITIONAL_CHECK_FAILED) {
+            if (failure.code() == ErrorCode.CONDITIONAL_CHECK_FAILED) {
                 return null;
             }
             throw failure;
-        }
-    }
-
-    private void createTable() {
-        try {
-            store.createTable(TABLE);
-        } catch (StoreException failure) {
-            if (failure.code() != ErrorCode.RESOURCE_IN_USE) {
-                throw failure;
-            }
         }
     }
 
@@ -163,9 +150,6 @@ final class Checkpoints {
 
     private void write(Update.Action... actions) {
         store.write(new WriteRequest.UpdateItem(
-                TABLE.name(),
-                key,
-                new Update(List.of(actions)),
-                WriteOptions.onlyIf(Condition.equal(Path.of(OWNER), owner))));
+                TABLE, key, new Update(List.of(actions)), WriteOptions.onlyIf(Condition.equal(Path.of(OWNER), owner))));
     }
 }

@@ -1,7 +1,7 @@
 package io.partita.engine.partitions.backup;
 
 import io.partita.engine.api.backup.Archive;
-import io.partita.engine.api.backup.DriverTables;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.partitions.archive.ArchiveFiles;
 import io.partita.engine.partitions.archive.Inventory;
 import io.partita.engine.partitions.archive.SegmentChain;
@@ -104,7 +104,7 @@ final class Archiver {
         }
         copyInBackground(due);
         List<Inventory.Entry> entries = catalog.tables().stream()
-                .filter(table -> !DriverTables.isPassing(table.name()))
+                .filter(table -> !SystemTable.isPassing(table.name()))
                 .map(table -> new Inventory.Entry(table.name(), table.id(), table.created(), chains.get(table.id())))
                 .toList();
         if (!entries.equals(listed) || tables.isEmpty()) {
@@ -125,7 +125,7 @@ final class Archiver {
     void followWithDefinitions() {
         Catalog catalog = context.catalog();
         int days = longestPeriod(catalog);
-        for (String name : DriverTables.DEFINITIONS) {
+        for (String name : SystemTable.DEFINITIONS) {
             Table table = catalog.table(name);
             if (table != null && table.recovery().days() < days) {
                 context.engine
@@ -139,7 +139,7 @@ final class Archiver {
 
     static int longestPeriod(Catalog catalog) {
         return catalog.tables().stream()
-                .filter(table -> !DriverTables.DEFINITIONS.contains(table.name()))
+                .filter(table -> !SystemTable.DEFINITIONS.contains(table.name()))
                 .mapToInt(table -> table.recovery().days())
                 .max()
                 .orElse(0);

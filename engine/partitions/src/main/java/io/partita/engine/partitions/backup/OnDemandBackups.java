@@ -2,13 +2,13 @@ package io.partita.engine.partitions.backup;
 
 import io.partita.engine.api.backup.Backup;
 import io.partita.engine.api.backup.BackupId;
-import io.partita.engine.api.backup.DriverTables;
 import io.partita.engine.api.backup.Job;
 import io.partita.engine.api.backup.JobWork;
 import io.partita.engine.api.backup.Labels;
 import io.partita.engine.api.backup.RecoveryWindow;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.partitions.archive.ArchiveFiles;
 import io.partita.engine.partitions.archive.Segment;
@@ -62,7 +62,7 @@ final class OnDemandBackups implements JobWork {
         List<Table> tables = table != null
                 ? List.of(context.table(table))
                 : context.catalog().visible().tables().stream()
-                        .filter(each -> !DriverTables.isPassing(each.name()))
+                        .filter(each -> !SystemTable.isPassing(each.name()))
                         .toList();
         if (tables.isEmpty()) {
             return List.of();

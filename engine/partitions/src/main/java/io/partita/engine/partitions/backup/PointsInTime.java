@@ -1,10 +1,10 @@
 package io.partita.engine.partitions.backup;
 
 import io.partita.engine.api.backup.Archive;
-import io.partita.engine.api.backup.DriverTables;
 import io.partita.engine.api.backup.RecoveryWindow;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.partitions.archive.ArchiveFiles;
 import io.partita.engine.partitions.archive.Replay;
 import io.partita.engine.partitions.archive.SegmentChain;
@@ -48,7 +48,7 @@ final class PointsInTime {
             return;
         } else if (days > 0) {
             ArchiveFiles unused = records.checkedFiles();
-        } else if (DriverTables.DEFINITIONS.contains(name) && Archiver.longestPeriod(context.catalog()) > 0) {
+        } else if (SystemTable.DEFINITIONS.contains(name) && Archiver.longestPeriod(context.catalog()) > 0) {
             throw StoreException.validation(
                     "Table " + name + " has point-in-time recovery as long as another table has it");
         }
@@ -62,7 +62,7 @@ final class PointsInTime {
         }
         Catalog catalog = context.catalog();
         if (Archiver.longestPeriod(catalog) == 0) {
-            DriverTables.DEFINITIONS.stream()
+            SystemTable.DEFINITIONS.stream()
                     .map(catalog::table)
                     .filter(table -> table != null && table.journal() != null)
                     .forEach(table -> change(table.name(), 0));

@@ -2,9 +2,7 @@ package io.partita.engine.remote.table;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.item.AttributeType;
-import io.partita.engine.api.table.KeySchema;
-import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.SchemaEncoding;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
@@ -32,9 +30,6 @@ final class SchemaItems {
     private static final String SCHEMA = "schema";
     private static final String REVISION = "revision";
     private static final String IN_TAGS = "inTags";
-
-    private static final KeySchema KEY =
-            new KeySchema(new KeyAttribute(NAME, AttributeType.S), new KeyAttribute(ID, AttributeType.S));
 
     /** With the default pauses, about a minute. */
     private static final int LOOKS_FOR_THE_TABLE = 38;
@@ -156,22 +151,17 @@ final class SchemaItems {
                 }
             }
             if (looks == 1) {
-                createTable();
+                SystemTable.SCHEMAS.create(this::createTable);
             }
             backoff.pause(looks);
         }
     }
 
-    private void createTable() {
-        try {
-            nodes.call(
-                    CallEffect.WRITE,
-                    client -> client.createTable(TableRequests.create(TableDefinition.of(systemTable, KEY), Map.of())));
-        } catch (StoreException failure) {
-            if (failure.code() != ErrorCode.RESOURCE_IN_USE) {
-                throw failure;
-            }
-        }
+    private void createTable(TableDefinition table) {
+        nodes.call(
+                CallEffect.WRITE,
+                client -> client.createTable(
+                        TableRequests.create(TableDefinition.of(systemTable, table.key()), Map.of())));
     }
 
     /** Notes that the tags show this revision, unless there is a later one. */

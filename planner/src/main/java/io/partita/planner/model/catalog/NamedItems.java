@@ -13,43 +13,22 @@ import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
-import io.partita.engine.api.table.TableDefinition;
-import io.partita.engine.api.table.TableSchema;
+import io.partita.engine.api.system.SystemTable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The tables in which Partita keeps its own definitions. Each is made with its first item. */
-public final class SystemTables {
-    /** Made and used by the plugin for Flyway, through SQL. */
-    private static final String LOCKS = "partita_locks";
-
-    /** The locks of FOR UPDATE and FOR SHARE. */
-    public static final String ROW_LOCKS = "partita_row_locks";
-
-    /** The checkpoints of {@code partita trigger}. */
-    private static final String TRIGGERS = "partita_triggers";
-
-    private SystemTables() {}
-
-    /** Whether a table is one of them. */
-    public static boolean contains(String table) {
-        return table.equals(ViewTable.NAME)
-                || table.equals(Sequences.TABLE)
-                || table.equals(SampleTable.NAME)
-                || table.equals(TableSchema.SYSTEM_TABLE)
-                || table.equals(LOCKS)
-                || table.equals(TRIGGERS)
-                || table.equals(ROW_LOCKS);
-    }
+/** Reads and writes a system table that has an item for each name: the views, or the sequences. */
+final class NamedItems {
+    private NamedItems() {}
 
     /** All items, read consistently; none if the table is not there. */
-    static List<Item> read(ItemStore store, String table) {
+    static List<Item> read(ItemStore store, SystemTable table) {
         List<Item> items = new ArrayList<>();
         Item start = null;
         try {
             do {
                 ReadOptions options = ReadOptions.DEFAULT.withConsistent(true).startingAfter(start);
-                Page page = store.scan(new ScanRequest(table, null, 0, 1, options));
+                Page page = store.scan(new ScanRequest(table.tableName(), null, 0, 1, options));
                 items.addAll(page.items());
                 start = page.lastKey();
             } while (start != null);
@@ -63,38 +42,25 @@ public final class SystemTables {
     }
 
     /** Writes an item; false if the table has one with this key, and that may not be replaced. */
-    static boolean put(ItemStore store, TableDefinition table, Item item, boolean replaces) {
+    static boolean put(ItemStore store, SystemTable table, Item item, boolean replaces) {
         WriteOptions options =
                 replaces ? WriteOptions.DEFAULT : WriteOptions.onlyIf(new Condition.NotExists(key(table)));
         try {
-            store.write(new WriteRequest.Put(table.name(), item, options));
+            table.write(store, new WriteRequest.Put(table.tableName(), item, options));
             return true;
         } catch (StoreException failure) {
-            if (failure.code() == ErrorCode.RESOURCE_NOT_FOUND) {
-                create(store, table);
-                return put(store, table, item, replaces);
-            } else if (failure.code() == ErrorCode.CONDITIONAL_CHECK_FAILED) {
+            if (failure.code() == ErrorCode.CONDITIONAL_CHECK_FAILED) {
                 return false;
             }
             throw failure;
         }
     }
 
-    private static void create(ItemStore store, TableDefinition table) {
-        try {
-            store.createTable(table);
-        } catch (StoreException failure) {
-            if (failure.code() != ErrorCode.RESOURCE_IN_USE) {
-                throw failure;
-            }
-        }
-    }
-
     /** Deletes an item; false if there is none of this name. */
-    static boolean delete(ItemStore store, TableDefinition table, String name) {
+    static boolean delete(ItemStore store, SystemTable table, String name) {
         try {
-            store.write(
-                    new WriteRequest.Delete(table.name(), PrimaryKey.of(AttributeValue.of(name)), ifPresent(table)));
+            store.write(new WriteRequest.Delete(
+                    table.tableName(), PrimaryKey.of(AttributeValue.of(name)), ifPresent(table)));
             return true;
         } catch (StoreException failure) {
             if (isAbsent(failure)) {
@@ -105,7 +71,7 @@ public final class SystemTables {
     }
 
     /** The options of a write to an item that must exist. */
-    static WriteOptions ifPresent(TableDefinition table) {
+    static WriteOptions ifPresent(SystemTable table) {
         return WriteOptions.onlyIf(new Condition.Exists(key(table)));
     }
 
@@ -114,7 +80,7 @@ public final class SystemTables {
         return failure.code() == ErrorCode.RESOURCE_NOT_FOUND || failure.code() == ErrorCode.CONDITIONAL_CHECK_FAILED;
     }
 
-    private static Path key(TableDefinition table) {
-        return Path.of(table.key().partition().name());
+    private static Path key(SystemTable table) {
+        return Path.of(table.partitionKey());
     }
 }
