@@ -2,22 +2,21 @@ package io.partita.engine.accelerator;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.pace.TokenBucket;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
-/** A token bucket that holds the requests of one second. Safe for any number of threads. */
+/** Refuses the requests above a rate. Those of one second may come at once. Safe for any number of threads. */
 final class RateLimit {
     private final long perSecond;
-    private final LongSupplier nanoTime;
-    private double tokens;
-    private long filledAt;
-    private long refused;
+    private final @Nullable TokenBucket bucket;
+    private final LongAdder refused = new LongAdder();
 
     /** @param perSecond 0 for no limit */
     RateLimit(long perSecond, LongSupplier nanoTime) {
         this.perSecond = perSecond;
-        this.nanoTime = nanoTime;
-        this.tokens = (double) perSecond;
-        this.filledAt = nanoTime.getAsLong();
+        this.bucket = perSecond > 0 ? new TokenBucket((double) perSecond, (double) perSecond, nanoTime) : null;
     }
 
     /**
@@ -26,7 +25,8 @@ final class RateLimit {
      * @throws StoreException THROTTLED
      */
     void admit(int items) {
-        if (perSecond > 0 && !take(items)) {
+        if (bucket != null && !bucket.tryTake(items)) {
+            refused.increment();
             throw new StoreException(
                     ErrorCode.THROTTLED,
                     "This cache node takes " + perSecond
@@ -34,19 +34,7 @@ final class RateLimit {
         }
     }
 
-    private synchronized boolean take(int items) {
-        long now = nanoTime.getAsLong();
-        tokens = Math.min((double) perSecond, tokens + (now - filledAt) / 1e9 * perSecond);
-        filledAt = now;
-        if (tokens < 1) {
-            refused++;
-            return false;
-        }
-        tokens -= items;
-        return true;
-    }
-
-    synchronized long refused() {
-        return refused;
+    long refused() {
+        return refused.sum();
     }
 }

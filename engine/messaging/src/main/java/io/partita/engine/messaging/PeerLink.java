@@ -3,6 +3,7 @@ package io.partita.engine.messaging;
 import io.netty.channel.EventLoop;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
+import io.partita.engine.api.pace.GrowingPause;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -24,8 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerLink {
     private static final Logger LOG = System.getLogger(PeerLink.class.getName());
-    private static final long FIRST_PAUSE_NANOS = 50_000_000;
-    private static final long LONGEST_PAUSE_NANOS = 1_000_000_000;
+    private static final GrowingPause PAUSE = GrowingPause.ofMillis(50, 1_000);
 
     /** How long a request waits for a connection to a process that could not be reached when it was tried last. */
     private static final long RETRY_NANOS = 200_000_000;
@@ -51,7 +51,7 @@ final class PeerLink {
      *
      * @param until requests fail until then
      */
-    private record Trouble(String reason, long pause, long until) {}
+    private record Trouble(String reason, long failures, long until) {}
 
     PeerLink(HostAndPort peer, EventLoop loop, Connector connector) {
         this.peer = peer;
@@ -220,8 +220,11 @@ final class PeerLink {
         current = null;
         if (unreachable) {
             Trouble before = trouble;
-            long pause = before == null ? FIRST_PAUSE_NANOS : Math.min(LONGEST_PAUSE_NANOS, 2 * before.pause());
-            trouble = new Trouble(reason, pause, connector.nanoTime() + pause);
+            long failures = before == null ? 1 : before.failures() + 1;
+            trouble = new Trouble(
+                    reason,
+                    failures,
+                    connector.nanoTime() + PAUSE.after(failures).toNanos());
             if (before == null || !before.reason().equals(reason)) {
                 LOG.log(Level.WARNING, "This node cannot reach the node at {0}: {1}", peer, reason);
             }

@@ -2,6 +2,7 @@ package io.partita.planner.execute.read;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.pace.GrowingPause;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
 import java.time.Duration;
@@ -11,8 +12,7 @@ import java.time.Duration;
  * shrink while it takes all. For one thread.
  */
 public final class BatchBackoff {
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
-    private static final int MOST_DOUBLINGS = 7;
+    private static final GrowingPause PAUSE = GrowingPause.ofMillis(20, 2_560);
     private static final int MOST_IDLE_ROUNDS = 9;
 
     private final Workers.Pause pause;
@@ -41,7 +41,10 @@ public final class BatchBackoff {
                     "the store left " + unprocessed + " keys of a batch unprocessed " + idleRounds
                             + " times; try again later, or raise the capacity of the table"));
         }
-        pause.inSteps(FIRST_PAUSE.multipliedBy(1L << doublings), execution);
-        doublings = Math.min(MOST_DOUBLINGS, doublings + 1);
+        Duration next = PAUSE.after(doublings + 1L);
+        pause.inSteps(next, execution);
+        if (!next.equals(PAUSE.longest())) {
+            doublings++;
+        }
     }
 }

@@ -1,18 +1,18 @@
 package io.partita.planner.execute.read;
 
+import io.partita.engine.api.pace.GrowingPause;
 import io.partita.planner.model.session.Execution;
 import java.time.Duration;
 
 /** The growing pauses of a statement that waits for other writers, up to the session's lock time-out. For one thread. */
 public final class Contention {
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(2);
-    private static final int MOST_DOUBLINGS = 5;
+    private static final GrowingPause PAUSE = GrowingPause.ofMillis(2, 64);
 
     private final Workers.Pause pause;
     private final Execution execution;
     private final Duration patience;
     private Duration waited = Duration.ZERO;
-    private int doublings;
+    private int failures;
 
     public Contention(Workers.Pause pause, Execution execution) {
         this(pause, execution, execution.options().transactions().lockTimeout());
@@ -34,8 +34,7 @@ public final class Contention {
         if (waited.compareTo(patience) >= 0) {
             return false;
         }
-        Duration next = pause.spread(FIRST_PAUSE.multipliedBy(1L << doublings));
-        doublings = Math.min(MOST_DOUBLINGS, doublings + 1);
+        Duration next = pause.spread(PAUSE.after(++failures));
         pause.inSteps(next, execution);
         spend(next);
         return true;

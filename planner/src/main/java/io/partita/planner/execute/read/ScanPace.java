@@ -1,9 +1,11 @@
 package io.partita.planner.execute.read;
 
+import io.partita.engine.api.pace.TokenBucket;
 import io.partita.engine.api.request.Page;
 import io.partita.planner.model.session.Execution;
 import java.time.Duration;
-import java.util.concurrent.atomic.DoubleAdder;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a scan from consuming more read units in a second than it may, all segments together: before a page is read, as
@@ -11,12 +13,14 @@ import java.util.concurrent.atomic.DoubleAdder;
  * be stopped.
  */
 final class ScanPace {
-    private static final double NANOSECONDS = 1e9;
 
     private final double unitsPerSecond;
     private final Workers.Pause pause;
     private final Execution execution;
-    private final DoubleAdder owed = new DoubleAdder();
+    private final @Nullable TokenBucket bucket;
+
+    /** The clock of the bucket: only waiting pays for units. */
+    private final AtomicLong waitedNanos = new AtomicLong();
 
     /**
      * A pace.
@@ -27,22 +31,25 @@ final class ScanPace {
         this.unitsPerSecond = unitsPerSecond;
         this.pause = pause;
         this.execution = execution;
+        this.bucket = unitsPerSecond > 0 ? new TokenBucket(unitsPerSecond, 0, waitedNanos::get) : null;
     }
 
     /** Waits until the next page may be read. Those who wait do so one after another. */
     void await() {
-        if (unitsPerSecond > 0) {
-            settle();
+        if (bucket != null) {
+            synchronized (this) {
+                Duration debt = bucket.debt();
+                pause.inSteps(debt, execution);
+                waitedNanos.addAndGet(debt.toNanos());
+            }
         }
-    }
-
-    private synchronized void settle() {
-        pause.inSteps(Duration.ofNanos((long) (owed.sumThenReset() / unitsPerSecond * NANOSECONDS)), execution);
     }
 
     /** Takes note of what a page has consumed. */
     void read(Page page) {
-        owed.add(page.consumed().readUnits());
+        if (bucket != null) {
+            bucket.take(page.consumed().readUnits());
+        }
     }
 
     /** The most items of a page, so that one page does not consume more than a second's units; at least 1. */

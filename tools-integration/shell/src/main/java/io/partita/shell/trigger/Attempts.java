@@ -2,6 +2,7 @@ package io.partita.shell.trigger;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.pace.GrowingPause;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.function.Consumer;
@@ -14,8 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param notes gets a line for the person who runs the trigger
  */
 public record Attempts(InstantSource clock, Pause pause, Consumer<String> notes) {
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
-    private static final int MOST_DOUBLINGS = 8;
+    private static final GrowingPause PAUSE = GrowingPause.ofMillis(100, 25_600);
+
+    /** The lease has to be renewed soon after the store is back. */
+    private static final GrowingPause PAUSE_FOR_THE_STORE = GrowingPause.ofMillis(100, 800);
 
     /** Waits. */
     @FunctionalInterface
@@ -25,7 +28,7 @@ public record Attempts(InstantSource clock, Pause pause, Consumer<String> notes)
 
     /** Waits after so many failures: from 0.1 to 25.6 seconds. */
     void backOff(int failures) throws InterruptedException {
-        pause.pause(FIRST_PAUSE.multipliedBy(1L << Math.min(failures - 1, MOST_DOUBLINGS)));
+        pause.pause(PAUSE.after(failures));
     }
 
     /** Repeats a request that may be repeated, for as long as the store is away or busy. */
@@ -42,8 +45,7 @@ public record Attempts(InstantSource clock, Pause pause, Consumer<String> notes)
                 }
                 notes.accept("the database has not answered, and is asked again: " + failure.getMessage());
             }
-            // The lease has to be renewed soon after the store is back.
-            backOff(Math.min(failures, MOST_DOUBLINGS / 2));
+            pause.pause(PAUSE_FOR_THE_STORE.after(failures));
         }
     }
 

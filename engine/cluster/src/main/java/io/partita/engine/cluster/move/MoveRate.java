@@ -1,6 +1,6 @@
 package io.partita.engine.cluster.move;
 
-import java.util.concurrent.TimeUnit;
+import io.partita.engine.api.pace.TokenBucket;
 import java.util.function.LongSupplier;
 
 /**
@@ -12,13 +12,9 @@ public final class MoveRate {
     public static final long DEFAULT = 32L << 20;
 
     /** A sender that asks only now and then may catch up on this much time. */
-    private static final long CREDIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final double CREDIT_SECONDS = 0.1;
 
-    private final long bytesPerSecond;
-    private final LongSupplier nanoTime;
-
-    /** When everything sent so far would be through at this rate. */
-    private long freeAt;
+    private final TokenBucket bucket;
 
     /**
      * A rate at which nothing has been sent yet.
@@ -27,23 +23,18 @@ public final class MoveRate {
      * @param nanoTime a monotonic clock
      */
     public MoveRate(long bytesPerSecond, LongSupplier nanoTime) {
-        if (bytesPerSecond < 1) {
-            throw new IllegalArgumentException("nothing is sent at " + bytesPerSecond + " bytes a second");
-        }
-        this.bytesPerSecond = bytesPerSecond;
-        this.nanoTime = nanoTime;
-        this.freeAt = nanoTime.getAsLong();
+        double credit = bytesPerSecond * CREDIT_SECONDS;
+        this.bucket = new TokenBucket((double) bytesPerSecond, credit, nanoTime);
+        bucket.take(credit);
     }
 
     /** Whether a sender may send now. */
-    synchronized boolean isFree() {
-        return nanoTime.getAsLong() - freeAt >= 0;
+    boolean isFree() {
+        return bucket.debt().isZero();
     }
 
     /** Counts what is sent, also what did not wait for {@link #isFree}. */
-    synchronized void count(int bytes) {
-        long earliest = nanoTime.getAsLong() - CREDIT_NANOS;
-        long from = freeAt - earliest > 0 ? freeAt : earliest;
-        freeAt = from + (long) ((double) bytes * TimeUnit.SECONDS.toNanos(1) / bytesPerSecond);
+    void count(int bytes) {
+        bucket.take(bytes);
     }
 }

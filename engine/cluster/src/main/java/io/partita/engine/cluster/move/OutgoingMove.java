@@ -1,5 +1,6 @@
 package io.partita.engine.cluster.move;
 
+import io.partita.engine.api.pace.GrowingPause;
 import io.partita.engine.partitions.catalog.PartitionPlace;
 import io.partita.engine.partitions.catalog.Relocation;
 import io.partita.engine.partitions.command.CatalogCommand.AdvanceMove;
@@ -43,7 +44,7 @@ final class OutgoingMove {
     private static final int FEW = 100;
 
     private static final Duration LONGEST_FREEZE = Duration.ofSeconds(1);
-    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+    private static final GrowingPause PAUSE = new GrowingPause(LONGEST_FREEZE, Duration.ofMinutes(1));
 
     private final MoveSource source;
     private final Consumer<AdvanceMove> moves;
@@ -62,7 +63,7 @@ final class OutgoingMove {
     /** The partition is not frozen again before this time, because the last freeze ended without success. */
     private @Nullable Long notBefore;
 
-    private Duration pause = LONGEST_FREEZE;
+    private int failedFreezes;
 
     /**
      * What the target has accepted.
@@ -217,8 +218,7 @@ final class OutgoingMove {
             advance(place, MoveStep.FINISH);
             return true;
         } else if (nanoTime.getAsLong() - frozenAt > LONGEST_FREEZE.toNanos()) {
-            notBefore = nanoTime.getAsLong() + pause.toNanos();
-            pause = pause.multipliedBy(2).compareTo(LONGEST_PAUSE) < 0 ? pause.multipliedBy(2) : LONGEST_PAUSE;
+            notBefore = nanoTime.getAsLong() + PAUSE.after(++failedFreezes).toNanos();
             advance(place, MoveStep.THAW);
         }
         return !sent;

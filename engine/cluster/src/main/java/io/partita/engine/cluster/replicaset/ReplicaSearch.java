@@ -3,21 +3,20 @@ package io.partita.engine.cluster.replicaset;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
+import io.partita.engine.api.pace.GrowingPause;
 import io.partita.engine.cluster.replicaset.CallerContext.Patience;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Asks members one after the other, for as long as it may, with a pause when all have been asked. For one thread. */
 final class ReplicaSearch {
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(10);
-    private static final Duration LONGEST_PAUSE = Duration.ofMillis(160);
+    private static final GrowingPause PAUSE = GrowingPause.ofMillis(10, 160);
 
     private final Supplier<List<HostAndPort>> members;
     private final Patience patience;
     private final long begun;
-    private Duration pause = FIRST_PAUSE;
+    private int rounds;
     private @Nullable HostAndPort last;
     private int next;
     private int asked;
@@ -55,9 +54,7 @@ final class ReplicaSearch {
         asked++;
         if (asked > members.get().size()) {
             asked = 0;
-            patience.waiting().pause(pause);
-            Duration longer = pause.multipliedBy(2);
-            pause = longer.compareTo(LONGEST_PAUSE) < 0 ? longer : LONGEST_PAUSE;
+            patience.waiting().pause(PAUSE.after(++rounds));
         }
         return true;
     }

@@ -5,6 +5,7 @@ import io.partita.engine.api.backup.JobWork;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.pace.GrowingPause;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** A job in the process that owns it. One thread runs it, and another shows that it lives. */
 final class JobRun implements JobWork.Run {
     private static final int MOST_ATTEMPTS = 12;
+    private static final GrowingPause PAUSE = GrowingPause.ofMillis(500, 60_000);
     private static final int LONGEST_MESSAGE = 2_000;
 
     private final BackupContext context;
@@ -110,7 +112,7 @@ final class JobRun implements JobWork.Run {
 
     /** How long to wait before the next attempt. All pauses together last about five minutes. */
     Duration pause() {
-        return Duration.ofMillis(attempts == 0 ? 0 : Math.min(60_000, 250L << Math.min(attempts, 10)));
+        return PAUSE.after(attempts);
     }
 
     /** Makes one attempt at the work, or at recording its end. */

@@ -4,6 +4,7 @@ import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.endpoint.Patience;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.pace.GrowingPause;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.remote.error.FailedAttempt;
 import java.time.Duration;
@@ -30,15 +31,13 @@ public final class Nodes implements AutoCloseable {
     /** How long others are asked before one that lives but has said that it cannot do what it is asked to. */
     private static final Duration AVOIDANCE = Duration.ofSeconds(10);
 
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(25);
+    private static final GrowingPause PAUSE = GrowingPause.ofMillis(25, 1_600);
 
     /** With three retries the pauses outlast the second in which an endpoint renews the capacity of a table. */
-    private static final Duration FIRST_THROTTLED_PAUSE = Duration.ofMillis(300);
+    private static final GrowingPause THROTTLED_PAUSE = GrowingPause.ofMillis(300, 19_200);
 
     /** A call does not move on to a node that was found silent so shortly before. */
     private static final Duration RECENT_SILENCE = Duration.ofSeconds(3);
-
-    private static final int MOST_DOUBLINGS = 6;
 
     /** The first contact waits this many silence timeouts for nodes that are still loading classes, or are busy. */
     private static final int FIRST_CONTACT_SILENCES = 10;
@@ -233,8 +232,7 @@ public final class Nodes implements AutoCloseable {
                 tried.clear();
                 return;
             }
-            long longest = (isThrottled ? FIRST_THROTTLED_PAUSE : FIRST_PAUSE).toNanos()
-                    << Math.min(round - 1, MOST_DOUBLINGS);
+            long longest = (isThrottled ? THROTTLED_PAUSE : PAUSE).after(round).toNanos();
             if (round >= patience.attempts() || longest >= nanosLeft() || !(isThrottled || mayRetry(kind))) {
                 throw refusal == null || isThrottled ? failure : refusal;
             }
