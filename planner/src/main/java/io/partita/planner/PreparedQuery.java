@@ -1,5 +1,6 @@
 package io.partita.planner;
 
+import io.partita.engine.api.error.RefusalReason;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
@@ -309,9 +310,8 @@ public final class PreparedQuery {
         return failure.getCause() instanceof StoreException refusal
                 && (failure.code() == QueryErrorCode.UNKNOWN_TABLE
                         || failure.code() == QueryErrorCode.UNKNOWN_INDEX
-                        || "The provided key element does not match the schema".equals(refusal.getMessage())
-                        || String.valueOf(refusal.getMessage())
-                                .endsWith("Condition parameter type does not match schema type"));
+                        || refusal.refusalReason() == RefusalReason.KEY_MISMATCH
+                        || refusal.refusalReason() == RefusalReason.KEY_CONDITION_MISMATCH);
     }
 
     private Arguments arguments(

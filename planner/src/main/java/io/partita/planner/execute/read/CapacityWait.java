@@ -1,7 +1,7 @@
 package io.partita.planner.execute.read;
 
 import io.partita.engine.api.error.ErrorCode;
-import io.partita.engine.api.error.RefusalTexts;
+import io.partita.engine.api.error.RefusalReason;
 import io.partita.engine.api.error.StoreException;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
@@ -47,7 +47,7 @@ public final class CapacityWait {
 
     /** Whether a transaction was refused because it needs more units than its table has at hand. */
     public static boolean isBeyondCapacity(StoreException failure) {
-        return String.valueOf(failure.getMessage()).startsWith(RefusalTexts.BEYOND_CAPACITY);
+        return failure.refusalReason() == RefusalReason.BEYOND_CAPACITY;
     }
 
     /**

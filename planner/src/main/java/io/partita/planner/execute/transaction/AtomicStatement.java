@@ -2,7 +2,7 @@ package io.partita.planner.execute.transaction;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
-import io.partita.engine.api.error.RefusalTexts;
+import io.partita.engine.api.error.RefusalReason;
 import io.partita.engine.api.error.StoreException;
 import io.partita.planner.execute.read.CapacityWait;
 import io.partita.planner.execute.read.Contention;
@@ -112,7 +112,7 @@ public final class AtomicStatement {
             return "the table has too few write units at hand for one transaction";
         }
         boolean isOlderNode = refusal.code() == ErrorCode.NOT_SUPPORTED
-                || String.valueOf(refusal.getMessage()).contains(RefusalTexts.NO_TRANSACTIONS_YET);
+                || refusal.refusalReason() == RefusalReason.NO_TRANSACTIONS_YET;
         return isOlderNode ? "a node of an older release cannot commit it" : null;
     }
 }

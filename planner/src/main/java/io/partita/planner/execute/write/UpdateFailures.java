@@ -1,6 +1,6 @@
 package io.partita.planner.execute.write;
 
-import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.RefusalReason;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.expression.Update;
@@ -16,12 +16,12 @@ public final class UpdateFailures {
 
     public static QueryException of(StoreException failure, WriteRequest request) {
         QueryException plain = QueryException.of(failure);
-        if (failure.code() != ErrorCode.VALIDATION || !(request instanceof WriteRequest.UpdateItem item)) {
+        if (!(request instanceof WriteRequest.UpdateItem item)) {
             return plain;
         }
         String message = String.valueOf(failure.getMessage());
         List<Update.Action> actions = item.update().actions();
-        if (message.contains("document path provided in the update expression is invalid")) {
+        if (failure.refusalReason() == RefusalReason.MISSING_PARENT) {
             String parents = names(actions.stream()
                     .map(Update.Action::path)
                     .filter(path -> !path.isTopLevel())
@@ -33,7 +33,7 @@ public final class UpdateFailures {
                     message + ": the item has no such map or list at " + parents
                             + "; assign {} or [] to it first, or assign it whole",
                     failure);
-        } else if (message.contains("refers to an attribute that does not exist")) {
+        } else if (failure.refusalReason() == RefusalReason.MISSING_OPERAND) {
             String operands = names(actions.stream()
                     .flatMap(action -> action instanceof Update.SetTo set ? operands(set.value()) : Stream.empty()));
             return QueryException.of(

@@ -5,20 +5,27 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.core.domain.properties.HasName.AndFullName.Predicates.fullNameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noCodeUnits;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.lang.conditions.ArchConditions;
+import io.partita.engine.api.error.RefusalReason;
 import io.partita.tck.architecture.House.Module;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Every rule that the compiled classes of a house can be asked about. */
@@ -43,6 +50,10 @@ final class HouseRules {
             + "|java\\.util\\.concurrent\\.Executors\\.new(Single|)(Thread|)Scheduled.*"
             + "|java\\.util\\.concurrent\\.ScheduledThreadPoolExecutor\\.<init>\\(.*\\)";
 
+    private static final String TEXT_TESTS =
+            "java\\.lang\\.String\\.(contains|startsWith|endsWith|matches|indexOf|lastIndexOf|toLowerCase)\\(.*"
+                    + "|java\\.util\\.regex\\.Pattern\\.match.*";
+
     private final House house;
 
     HouseRules(House house) {
@@ -58,6 +69,7 @@ final class HouseRules {
         rules.addAll(namesSaySomething());
         rules.add(timeAndChanceAreHandedIn());
         rules.add(oneAsynchronousResult());
+        rules.add(oneReaderOfErrorTexts());
         rules.add(everyClassHasAModule());
         rules.addAll(internalsStayInTheirModule());
         rules.add(everyPackageSaysWhatItIs());
@@ -194,6 +206,33 @@ final class HouseRules {
                 .haveRawReturnType(assignableTo(CompletionStage.class))
                 .because("packages hand each other a Pending")
                 .as("one asynchronous result");
+    }
+
+    /** A method may pass the message of a store's error on, but it examines no text after it has taken the message. */
+    ArchRule oneReaderOfErrorTexts() {
+        return noCodeUnits()
+                .that()
+                .areNotDeclaredIn(RefusalReason.class)
+                .should(ArchConditions.be(DescribedPredicate.describe(
+                        "examining the text of a store's error", HouseRules::examinesErrorText)))
+                .because("the text has names and values of the user; ask for its RefusalReason")
+                .as("one class reads the text of a store's error");
+    }
+
+    /** Many methods compare names, so {@code equals} counts only in the line of the message. */
+    private static boolean examinesErrorText(JavaCodeUnit unit) {
+        List<Integer> messages = linesCalling(unit, ".*\\.StoreException\\.getMessage\\(\\)");
+        return !messages.isEmpty()
+                && (linesCalling(unit, TEXT_TESTS).stream().anyMatch(line -> line >= Collections.min(messages))
+                        || !Collections.disjoint(messages, linesCalling(unit, ".*\\.equals\\w*\\(.*")));
+    }
+
+    private static List<Integer> linesCalling(JavaCodeUnit unit, String methods) {
+        Predicate<String> isCalled = Pattern.compile(methods).asMatchPredicate();
+        return unit.getMethodCallsFromSelf().stream()
+                .filter(call -> isCalled.test(call.getTarget().getFullName()))
+                .map(JavaAccess::getLineNumber)
+                .toList();
     }
 
     ArchRule everyClassHasAModule() {

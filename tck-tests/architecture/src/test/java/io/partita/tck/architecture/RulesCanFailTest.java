@@ -29,6 +29,7 @@ class RulesCanFailTest {
             Map.entry("no names that end in Manager", "planner.plan.PlanManager"),
             Map.entry("time and chance are handed in", "engine.cluster.timing.ReadsClock"),
             Map.entry("one asynchronous result", "engine.cluster.timing.ReturnsFuture"),
+            Map.entry("one class reads the text of a store's error", "planner.plan.ReadsErrorText"),
             Map.entry("every class belongs to a module", "elsewhere.Homeless"),
             Map.entry("internals of STORAGE", "planner.SeesStorage"),
             Map.entry("classes should be in a package with a null-marked package-info", "elsewhere.Homeless"));

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class StoreException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private static final String SCHEMA_CHANGED = "The request was made for another version of the schema of table ";
+    static final String SCHEMA_CHANGED = "The request was made for another version of the schema of table ";
 
     private final ErrorCode code;
     private final transient @Nullable Item item;
@@ -137,6 +137,11 @@ public final class StoreException extends RuntimeException {
         return code;
     }
 
+    /** What the store has refused, more exactly than the code says. Callers decide by this, never by the message. */
+    public RefusalReason refusalReason() {
+        return RefusalReason.of(this);
+    }
+
     /** Why a transaction was cancelled: one for each of its parts, in their order; otherwise empty. */
     public List<Reason> reasons() {
         return reasons;
@@ -162,7 +167,7 @@ public final class StoreException extends RuntimeException {
 
     /** Whether a write was refused only because global indexes do not keep up. It has not happened. */
     public boolean isIndexBacklog() {
-        return code == ErrorCode.THROTTLED && String.valueOf(getMessage()).contains(Throttling.OF_INDEXES);
+        return refusalReason() == RefusalReason.INDEX_BACKLOG;
     }
 
     /** The answer to a write or a change of a table that names another schema version than the table has. */
@@ -172,7 +177,7 @@ public final class StoreException extends RuntimeException {
 
     /** Whether a request, or a part of a transaction, was refused for its schema version. It has not happened. */
     public boolean isSchemaChanged() {
-        return (code == ErrorCode.VALIDATION && String.valueOf(getMessage()).startsWith(SCHEMA_CHANGED))
+        return refusalReason() == RefusalReason.SCHEMA_CHANGED
                 || reasons.stream().map(Reason::failure).anyMatch(part -> part != null && part.isSchemaChanged());
     }
 }

@@ -39,8 +39,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes of several items that happen together or not at all. */
 final class TransactionWrites {
-    private static final String INVALID_PART = "One or more parameter values were invalid: ";
-    private static final String WRONG_KEY = "The provided key element does not match the schema";
 
     private final Tables tables;
     private final ReplicaSets sets;
@@ -192,9 +190,10 @@ final class TransactionWrites {
 
     /** The service says so of the part of a transaction that does not fit its table, and everything else of the whole request. */
     private static boolean isOfPart(StoreException failure) {
-        String message = String.valueOf(failure.getMessage());
-        return failure.code() == ErrorCode.VALIDATION
-                && (message.startsWith(INVALID_PART) || message.equals(WRONG_KEY));
+        return switch (failure.refusalReason()) {
+            case KEY_MISMATCH, KEY_TYPE, KEY_OR_NAME_TOO_LARGE, INVALID_PARAMETER -> true;
+            default -> false;
+        };
     }
 
     /** Where a part is refused, nothing is written, but the others are judged as well. */

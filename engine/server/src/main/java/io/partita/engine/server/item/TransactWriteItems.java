@@ -1,7 +1,7 @@
 package io.partita.engine.server.item;
 
 import io.partita.engine.api.ItemStore;
-import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.RefusalReason;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.error.StoreException.Reason;
 import io.partita.engine.api.item.AttributeValue;
@@ -21,13 +21,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Writes and checks up to 100 items, of any number of tables: all of it happens, or nothing. */
 final class TransactWriteItems implements Operation {
-    private static final Pattern OF_WHOLE_CALL =
-            Pattern.compile("One or more parameter values are not valid\\. |Item size ");
+    private static final Set<RefusalReason> OF_WHOLE_CALL =
+            Set.of(RefusalReason.EMPTY_STRING_KEY, RefusalReason.EMPTY_BINARY_KEY, RefusalReason.ITEM_TOO_LARGE);
 
     private final ItemStore store;
     private final AuthorizedTables tables;
@@ -121,11 +121,7 @@ final class TransactWriteItems implements Operation {
     private static StoreException refusal(StoreException failure) {
         return failure.reasons().stream()
                 .map(Reason::failure)
-                .filter(fault -> fault != null
-                        && fault.code() == ErrorCode.VALIDATION
-                        && OF_WHOLE_CALL
-                                .matcher(String.valueOf(fault.getMessage()))
-                                .lookingAt())
+                .filter(fault -> fault != null && OF_WHOLE_CALL.contains(fault.refusalReason()))
                 .findFirst()
                 .orElse(failure);
     }

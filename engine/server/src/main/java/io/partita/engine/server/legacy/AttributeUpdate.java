@@ -1,5 +1,6 @@
 package io.partita.engine.server.legacy;
 
+import io.partita.engine.api.error.RefusalReason;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.expression.Update;
@@ -61,7 +62,7 @@ public record AttributeUpdate(
 
     /** A failure of the store, in the words that the service has for an update without an expression. */
     public static StoreException reworded(StoreException failure) {
-        return Update.WRONG_OPERAND_TYPE.equals(failure.getMessage())
+        return failure.refusalReason() == RefusalReason.STORED_OPERAND_TYPE
                 ? StoreException.validation("Type mismatch for attribute to update")
                 : failure;
     }
