@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Data directories that releases have written: each opens, has everything, and can be written to. */
@@ -193,37 +194,42 @@ class DataDirectoryTest {
         }
     }
 
-    @Test
-    void ofOneProcessOfTheSecondRelease() throws Exception {
-        Released.unpack("0.2.0/file.tgz", directory);
-        checkAnswers("jdbc:partita:file:" + directory.resolve("file"));
+    @ParameterizedTest
+    @ValueSource(strings = {"0.2.0", "0.3.0"})
+    void ofOneProcessGivesTheAnswersOfItsRelease(String release) throws Exception {
+        Released.unpack(release + "/file.tgz", directory);
+        checkAnswers(release, "jdbc:partita:file:" + directory.resolve("file"));
     }
 
-    /** Its data is still in the write-ahead log. The key was made for this test alone. */
-    @Test
-    void ofAServerOfTheSecondRelease() throws Exception {
-        Released.unpack("0.2.0/server.tgz", directory);
+    /** Its data is still in the write-ahead log. The keys were made for this test alone. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "0.2.0, PTKA2QCUPA5BC2T7YPGP, QaWRGSmocd+QCOzBYBo45Wm4lW1fnKu0WhPMToTw",
+        "0.3.0, PTKAGQDZEX3RVQUPDYPR, GGLk4LWPcy0yvTRMiueJKDn9/2/gotqLwilIM53E"
+    })
+    void ofAServerGivesTheAnswersOfItsRelease(String release, String key, String secret) throws Exception {
+        Released.unpack(release + "/server.tgz", directory);
         try (PartitaProcess server =
                 PartitaProcess.start(directory, List.of(), "server", "--data=" + directory.resolve("srv"))) {
             server.awaitReady();
-            try (Connection connection = DriverManager.getConnection(
-                    server.url(), "PTKA2QCUPA5BC2T7YPGP", "QaWRGSmocd+QCOzBYBo45Wm4lW1fnKu0WhPMToTw")) {
-                ReleasedAnswers.check("0.2.0/answers.txt", connection);
+            try (Connection connection = DriverManager.getConnection(server.url(), key, secret)) {
+                ReleasedAnswers.check(release + "/answers.txt", connection);
             }
         }
     }
 
-    @Test
-    void ofAClusterOfTheSecondRelease() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"0.2.0", "0.3.0"})
+    void ofAClusterGivesTheAnswersOfItsRelease(String release) throws Exception {
         try (ReleasedCluster cluster = new ReleasedCluster(directory)) {
-            cluster.startAt("0.2.0/cluster.tgz", List.of(8223, 8226, 8229));
-            checkAnswers(cluster.url());
+            cluster.startAt(release + "/cluster.tgz", List.of(8223, 8226, 8229));
+            checkAnswers(release, cluster.url());
         }
     }
 
-    private static void checkAnswers(String url) throws Exception {
+    private static void checkAnswers(String release, String url) throws Exception {
         try (Connection connection = DriverManager.getConnection(url)) {
-            ReleasedAnswers.check("0.2.0/answers.txt", connection);
+            ReleasedAnswers.check(release + "/answers.txt", connection);
         }
     }
 }

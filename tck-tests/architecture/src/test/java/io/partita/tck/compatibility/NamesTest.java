@@ -12,12 +12,12 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.function.FunctionLibrary;
 import io.partita.planner.model.function.ListedFunction;
 import io.partita.planner.model.session.Execution.Warning;
+import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -75,7 +75,9 @@ class NamesTest {
         for (QueryErrorCode code : QueryErrorCode.values()) {
             present.add(code.sqlState());
         }
-        present.addAll(List.of(Warning.SCAN, Warning.HIDDEN_ATTRIBUTE, Warning.NOT_ATOMIC));
+        for (Field warning : Warning.class.getFields()) {
+            present.add((String) warning.get(null));
+        }
         for (ErrorCode code : ErrorCode.values()) {
             SQLException failure = SqlErrors.of(new StoreException(code, "of the store"));
             present.add(failure.getSQLState() + " of " + code);

@@ -2,7 +2,7 @@ package io.partita.tck.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
+import io.partita.tck.fixtures.Eventually;
 import java.nio.file.Files;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -15,17 +15,26 @@ import java.util.StringJoiner;
 /**
  * Compares the answers of statements with those that a release gave. Each line of a file is {@code STATEMENT --> ANSWER}.
  * Commas separate columns and semicolons rows; {@code #1} is an update count, and {@code !22001} an SQLSTATE.
+ * An answer after {@code ~~>} depends on work in the background, so its statement is repeated until it gives that answer.
  */
 final class ReleasedAnswers {
     private static final String ARROW = " --> ";
+    private static final String EVENTUAL_ARROW = " ~~> ";
 
     private ReleasedAnswers() {}
 
     /** Runs the statements in order. Recording completes lines without an answer, and never changes an answer. */
-    static void check(String file, Connection connection) throws IOException {
+    static void check(String file, Connection connection) throws Exception {
         List<String> released = new ArrayList<>();
         List<String> changed = new ArrayList<>();
         for (String line : Files.readAllLines(Released.file(file))) {
+            if (line.contains(EVENTUAL_ARROW)) {
+                String[] sides = line.split(EVENTUAL_ARROW, 2);
+                Eventually.holds(() ->
+                        assertThat(answer(connection, sides[0])).as(sides[0]).isEqualTo(sides[1]));
+                released.add(line);
+                continue;
+            }
             String sql = line.split(ARROW, 2)[0];
             String answer = answer(connection, sql);
             String expected = Released.RECORD && line.equals(sql) ? sql + ARROW + answer : line;
