@@ -53,16 +53,28 @@ class RollingRestartTest {
         }
     }
 
+    /** Needs the program of release 0.2.0: {@code -Dsecond.release.jar=PATH}. */
+    @Test
+    @EnabledIfSystemProperty(named = "second.release.jar", matches = ".+")
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void snapshotsBeginWhenTheLastNodeIsUpgraded() throws Exception {
+        upgradeBesideTransactions(System.getProperty("second.release.jar"), false);
+    }
+
     /** Needs the program of the last release: {@code -Dreleased.jar=PATH}. */
     @Test
     @EnabledIfSystemProperty(named = "released.jar", matches = ".+")
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void upgradesFromTheLastRelease() throws Exception {
+        upgradeBesideTransactions(System.getProperty("released.jar"), true);
+    }
+
+    private void upgradeBesideTransactions(String jar, boolean hasSnapshots) throws Exception {
         try (ProcessCluster cluster = new ProcessCluster(directory, 3)) {
-            install(cluster, System.getProperty("released.jar"));
+            install(cluster, jar);
             restartAll(
                     cluster,
-                    () -> assertThatCode(() -> checkTransactions(cluster, false))
+                    () -> assertThatCode(() -> checkTransactions(cluster, hasSnapshots))
                             .doesNotThrowAnyException());
             commitTwoItems(cluster);
             TransactionLoad.dropTables(cluster);
