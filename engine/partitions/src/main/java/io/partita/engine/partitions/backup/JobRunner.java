@@ -6,11 +6,13 @@ import io.partita.engine.api.backup.Job;
 import io.partita.engine.api.backup.JobWork;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.lease.Leases;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Semaphore;
@@ -34,12 +36,12 @@ final class JobRunner {
     private final Semaphore slots = new Semaphore(MOST_AT_ONCE);
     private final BackgroundLoop tending;
 
-    /** When each job of another owner was first seen with its last beat. Only for the thread that tends. */
-    private Map<JobRecords.Owned, Long> seen = Map.of();
+    private final Leases<String> leases;
 
     JobRunner(BackupContext context, JobRecords records) {
         this.context = context;
         this.records = records;
+        this.leases = new Leases<>(() -> context.host.nanoTime());
         this.tending = context.threads.loop("jobs", BEAT, this::tend);
     }
 
@@ -163,23 +165,21 @@ final class JobRunner {
     private @Nullable Duration tend() {
         own.values().forEach(JobRun::beat);
         if (context.host.leads()) {
-            long now = context.host.nanoTime();
-            Map<JobRecords.Owned, Long> others = new HashMap<>();
+            Set<String> running = new HashSet<>();
             for (JobRecords.Owned owned : records.running()) {
-                long since = seen.getOrDefault(owned, now);
-                others.put(owned, since);
-                if (context.host.isAlone() || now - since >= SILENCE.toNanos()) {
-                    takeOver(owned);
+                String id = JobRecords.id(owned.job().kind(), owned.job().id());
+                running.add(id);
+                if (context.host.isAlone() || leases.hasExpired(id, owned, SILENCE)) {
+                    takeOver(id, owned);
                 }
             }
-            seen = others;
+            leases.retain(running);
         }
         return own.isEmpty() && context.host.isAlone() ? null : BEAT;
     }
 
-    private void takeOver(JobRecords.Owned owned) {
+    private void takeOver(String id, JobRecords.Owned owned) {
         JobWork work = works.get(owned.job().kind());
-        String id = JobRecords.id(owned.job().kind(), owned.job().id());
         JobRun run = work == null ? null : new JobRun(context, records, work, owned.job());
         if (run != null && !own.containsKey(id) && run.take(owned.owner())) {
             own.put(id, run);
