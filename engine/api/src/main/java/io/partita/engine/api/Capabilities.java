@@ -19,6 +19,7 @@ import io.partita.engine.api.request.TransactionLimit;
  *     acknowledged write
  * @param snapshots whether several reads can see one state
  * @param reductions whether it is worth offering a {@link io.partita.engine.api.reduction.Reduction}
+ * @param spacesExpiryChanges whether a change of a table's time to live is refused for some time after the last one
  */
 public record Capabilities(
         String endpoint,
@@ -31,7 +32,35 @@ public record Capabilities(
         TransactionLimit transactionLimit,
         boolean consistentIndexes,
         Snapshot.Support snapshots,
-        boolean reductions) {
+        boolean reductions,
+        boolean spacesExpiryChanges) {
+    /** The capabilities of an endpoint that changes a time to live at any time. */
+    public Capabilities(
+            String endpoint,
+            boolean indexProjection,
+            boolean declaredColumns,
+            boolean transactions,
+            boolean tableChanges,
+            boolean asynchronous,
+            int maxBatchWrite,
+            TransactionLimit transactionLimit,
+            boolean consistentIndexes,
+            Snapshot.Support snapshots,
+            boolean reductions) {
+        this(
+                endpoint,
+                indexProjection,
+                declaredColumns,
+                transactions,
+                tableChanges,
+                asynchronous,
+                maxBatchWrite,
+                transactionLimit,
+                consistentIndexes,
+                snapshots,
+                reductions,
+                false);
+    }
 
     /** The capabilities of an endpoint that has none of Partita's extensions. */
     public Capabilities(
@@ -70,7 +99,24 @@ public record Capabilities(
                 limit,
                 readsIndexesConsistently,
                 support,
-                reduces);
+                reduces,
+                spacesExpiryChanges);
+    }
+
+    public Capabilities withSpacedExpiryChanges(boolean areSpaced) {
+        return new Capabilities(
+                endpoint,
+                indexProjection,
+                declaredColumns,
+                transactions,
+                tableChanges,
+                asynchronous,
+                maxBatchWrite,
+                transactionLimit,
+                consistentIndexes,
+                snapshots,
+                reductions,
+                areSpaced);
     }
 
     /** Whether all items are in this process, so that no answer gets lost. */

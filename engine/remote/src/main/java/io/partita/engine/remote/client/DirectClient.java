@@ -34,7 +34,7 @@ record DirectClient(HttpPool pool, URI address, RequestSigner signer) {
                 attempt.markSent();
                 return bytes;
             });
-            if (answer.status() == 200 && answer.header("content-type").equals(CompactAnswer.MEDIA_TYPE)) {
+            if (answer.status() == 200 && answer.mediaType().equals(CompactAnswer.MEDIA_TYPE)) {
                 return CompactAnswer.decode(verifiedBody(answer));
             }
             attempt.receive(answer);
@@ -47,7 +47,7 @@ record DirectClient(HttpPool pool, URI address, RequestSigner signer) {
     private byte[] signed(String operation, DynamoDbRequest request) {
         byte[] body = RequestJson.of(request);
         SortedMap<String, String> headers = new TreeMap<>();
-        headers.put("host", address.getRawAuthority());
+        headers.put("host", RequestHead.host(address));
         headers.put("x-amz-target", OtherTarget.of(operation, request));
         request.overrideConfiguration()
                 .ifPresent(options -> options.headers()

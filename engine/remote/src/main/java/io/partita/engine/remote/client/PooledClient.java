@@ -52,7 +52,7 @@ record PooledClient(HttpPool pool, URI address) implements SdkHttpClient {
         RequestHead head = new RequestHead();
         request.httpRequest().forEachHeader((name, values) -> values.forEach(value -> head.add(name, value)));
         if (request.httpRequest().firstMatchingHeader("Host").isEmpty()) {
-            head.add("Host", address.getRawAuthority());
+            head.add("Host", RequestHead.host(address));
         }
         try (InputStream body = request.contentStreamProvider().orElseThrow().newStream()) {
             return head.before(body.readAllBytes());

@@ -112,10 +112,8 @@ public final class ServiceErrors {
     static boolean isOwn(AwsServiceException failure) {
         return ofPartita(failure).isPresent()
                 || (failure.statusCode() < SERVER_ERROR && CODES.containsKey(name(failure)))
-                // Like the service, a Partita server names no error for a request that is too large to read.
-                || (failure.statusCode() == TOO_LARGE
-                        && (header(failure, "x-amzn-RequestId").isPresent()
-                                || header(failure, "Server").orElse("").equals("Partita")));
+                // No endpoint names an error for a request that is too large, and no gateway passes such a request on.
+                || failure.statusCode() == TOO_LARGE;
     }
 
     /** Whether the endpoint knows the caller, whose policies do not allow the request. */

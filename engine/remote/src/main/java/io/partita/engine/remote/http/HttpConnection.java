@@ -46,8 +46,27 @@ final class HttpConnection {
             Socket socket = connect(dialling);
             link = new Link(socket, socket.getOutputStream(), new AnswerReader(socket.getInputStream()));
         }
-        link.requests.write(request.bytes());
+        byte[] bytes = request.bytes();
+        try {
+            link.requests.write(bytes);
+        } catch (IOException broken) {
+            AnswerReader answers = link.answers;
+            link = null;
+            return earlyRefusal(answers, broken);
+        }
         return link.answers.read();
+    }
+
+    /** A server may refuse a request, and close the connection, before it has read all of it (RFC 9112, 9.5). */
+    private static HttpAnswer earlyRefusal(AnswerReader answers, IOException broken) throws IOException {
+        try {
+            HttpAnswer answer = answers.read();
+            if (answer.status() >= 400) {
+                return answer;
+            }
+        } catch (IOException unanswered) { // The failure of the write says more.
+        }
+        throw broken;
     }
 
     boolean isReusable() {
@@ -79,7 +98,7 @@ final class HttpConnection {
 
     private Socket connect(Dialling dialling) throws IOException {
         boolean isSecure = address.getScheme().equals("https");
-        int port = address.getPort() >= 0 ? address.getPort() : isSecure ? 443 : 80;
+        int port = address.getPort() >= 0 ? address.getPort() : RequestHead.defaultPort(address);
         int millis = (int) Math.min(Integer.MAX_VALUE, dialling.timeout().toMillis());
         Socket socket = connect(port, millis);
         if (!isSecure) {

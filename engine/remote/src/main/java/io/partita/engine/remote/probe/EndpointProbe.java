@@ -90,7 +90,11 @@ public final class EndpointProbe implements Supplier<Capabilities> {
                 product == Product.PARTITA,
                 false,
                 BatchWriteRequest.MAX_WRITES);
-        return new Findings(product, product == Product.PARTITA ? extended(capabilities) : capabilities);
+        return new Findings(
+                product,
+                product == Product.PARTITA
+                        ? extended(capabilities)
+                        : capabilities.withSpacedExpiryChanges(product == Product.AMAZON));
     }
 
     /** A server of release 0.2.0 or older does not know the question, and has none of the extensions. */
@@ -109,13 +113,14 @@ public final class EndpointProbe implements Supplier<Capabilities> {
             TransactionLimit limit = new TransactionLimit(
                     Integer.parseInt(answer.get("TransactionItems")), Long.parseLong(answer.get("TransactionBytes")));
             return plain.extended(
-                    limit,
-                    Boolean.parseBoolean(answer.get("ConsistentIndexes")),
-                    Arrays.stream(Snapshot.Support.values())
-                            .filter(support -> support.name().equals(answer.get("Snapshots")))
-                            .findAny()
-                            .orElse(Snapshot.Support.NONE),
-                    Boolean.parseBoolean(answer.get("Reductions")));
+                            limit,
+                            Boolean.parseBoolean(answer.get("ConsistentIndexes")),
+                            Arrays.stream(Snapshot.Support.values())
+                                    .filter(support -> support.name().equals(answer.get("Snapshots")))
+                                    .findAny()
+                                    .orElse(Snapshot.Support.NONE),
+                            Boolean.parseBoolean(answer.get("Reductions")))
+                    .withSpacedExpiryChanges(Boolean.parseBoolean(answer.get("SpacedExpiryChanges")));
         } catch (NumberFormatException unanswered) {
             return plain;
         }

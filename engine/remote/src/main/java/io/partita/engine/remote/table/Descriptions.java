@@ -4,6 +4,7 @@ import io.partita.engine.api.capacity.CapacitySettings;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.region.RegionReplica;
 import io.partita.engine.api.stream.StreamId;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.IndexDefinition.Scope;
@@ -24,17 +25,21 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.dynamodb.model.AttributeDefinition;
 import software.amazon.awssdk.services.dynamodb.model.GlobalSecondaryIndexDescription;
+import software.amazon.awssdk.services.dynamodb.model.IndexStatus;
 import software.amazon.awssdk.services.dynamodb.model.KeySchemaElement;
 import software.amazon.awssdk.services.dynamodb.model.KeyType;
 import software.amazon.awssdk.services.dynamodb.model.LocalSecondaryIndexDescription;
 import software.amazon.awssdk.services.dynamodb.model.Projection;
 import software.amazon.awssdk.services.dynamodb.model.ProvisionedThroughputDescription;
+import software.amazon.awssdk.services.dynamodb.model.ReplicaDescription;
 import software.amazon.awssdk.services.dynamodb.model.StreamSpecification;
 import software.amazon.awssdk.services.dynamodb.model.TableClass;
+import software.amazon.awssdk.services.dynamodb.model.TableStatus;
 
 /** Tables as endpoints describe them. */
 public final class Descriptions {
@@ -58,7 +63,7 @@ public final class Descriptions {
         }
         return new TableDescription(
                 definition,
-                status(wire.tableStatusAsString()),
+                statusOfTable(wire),
                 version(wire, definition),
                 wire.creationDateTime() == null ? Instant.EPOCH : wire.creationDateTime(),
                 size(wire.itemCount(), wire.tableSizeBytes()),
@@ -154,6 +159,28 @@ public final class Descriptions {
             case INCLUDE -> IndexProjection.include(Set.copyOf(wire.nonKeyAttributes()));
             case UNKNOWN_TO_SDK_VERSION -> throw unknown("the projection " + wire.projectionTypeAsString());
         };
+    }
+
+    /** Amazon calls a table active while its warm throughput rises, and yet refuses to drop it. */
+    private static Status statusOfTable(software.amazon.awssdk.services.dynamodb.model.TableDescription wire) {
+        boolean isWarming =
+                (wire.warmThroughput() != null && wire.warmThroughput().status() == TableStatus.UPDATING)
+                        || wire.globalSecondaryIndexes().stream()
+                                .map(GlobalSecondaryIndexDescription::warmThroughput)
+                                .anyMatch(warm -> warm != null && warm.status() == IndexStatus.UPDATING);
+        Status stated = status(wire.tableStatusAsString());
+        return stated == Status.ACTIVE && isWarming ? Status.UPDATING : stated;
+    }
+
+    /** A replica gets no changes in any state but the four usual ones. */
+    static RegionReplica replica(ReplicaDescription wire) {
+        String state = Objects.requireNonNullElse(wire.replicaStatusAsString(), "ACTIVE");
+        if (status(state).name().equals(state)) {
+            return RegionReplica.described(wire.regionName(), status(state));
+        }
+        String cause = wire.replicaStatusDescription();
+        return new RegionReplica(
+                wire.regionName(), RegionReplica.State.STALLED, null, 0, cause == null ? state : state + ": " + cause);
     }
 
     /** What is neither being made nor dropped can be used, whatever else happens to it. */

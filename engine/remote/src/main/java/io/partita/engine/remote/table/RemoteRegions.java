@@ -12,6 +12,7 @@ import io.partita.engine.remote.client.OtherTarget;
 import io.partita.engine.remote.probe.EndpointProbe;
 import io.partita.engine.remote.value.EngineValues;
 import io.partita.engine.remote.value.WireValues;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
@@ -38,8 +39,9 @@ public final class RemoteRegions implements Regions {
                 throw older;
             }
         }
-        return RemoteTableControl.definitions(nodes).apply(table).settings().replication().others().entrySet().stream()
-                .map(other -> RegionReplica.described(other.getKey(), other.getValue()))
+        return RemoteTableControl.describe(nodes, table).replicas().stream()
+                .map(Descriptions::replica)
+                .sorted(Comparator.comparing(RegionReplica::region))
                 .toList();
     }
 

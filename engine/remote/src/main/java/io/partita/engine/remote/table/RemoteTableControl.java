@@ -21,10 +21,8 @@ import io.partita.engine.remote.error.ServiceErrors;
 import io.partita.engine.remote.probe.EndpointProbe;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -249,21 +247,9 @@ public final class RemoteTableControl {
         } else if (update instanceof TableUpdate.SetPolicy policy) {
             setPolicy(policy);
         } else if (update instanceof TableUpdate.AddReplica add) {
-            changeReplica(
-                    add.table(),
-                    add.region(),
-                    Status.ACTIVE,
-                    ReplicationGroupUpdate.builder()
-                            .create(create -> create.regionName(add.region()))
-                            .build());
+            addReplica(add);
         } else if (update instanceof TableUpdate.DropReplica drop) {
-            changeReplica(
-                    drop.table(),
-                    drop.region(),
-                    null,
-                    ReplicationGroupUpdate.builder()
-                            .delete(delete -> delete.regionName(drop.region()))
-                            .build());
+            dropReplica(drop);
         } else if (update instanceof TableUpdate.Truncate truncate) {
             checkTableChanges("truncates tables");
             OwnOperations.truncate(nodes, truncate.table());
@@ -272,28 +258,22 @@ public final class RemoteTableControl {
         return changed(update.table());
     }
 
-    private void changeReplica(String table, String region, @Nullable Status wanted, ReplicationGroupUpdate update) {
-        send(UpdateTableRequest.builder()
-                .tableName(table)
-                .replicaUpdates(update)
-                .build());
-        Set<Status> seen = EnumSet.noneOf(Status.class);
-        awaitThat(table, now -> {
-            Status status = now == null
-                    ? null
-                    : now.definition().settings().replication().others().get(region);
-            if (status != null) {
-                seen.add(status);
-            }
-            return now == null
-                    || (status == null && wanted != null && !seen.isEmpty())
-                    || (now.status() == Status.ACTIVE && status == wanted);
-        });
-        if (wanted != null && !seen.contains(wanted)) {
-            throw new StoreException(
-                    ErrorCode.RESOURCE_NOT_FOUND,
-                    "The replica of table " + table + " in region " + region + " was dropped before it was complete");
-        }
+    private void addReplica(TableUpdate.AddReplica add) {
+        send(add.table(), ReplicationGroupUpdate.builder().create(create -> create.regionName(add.region())));
+        ReplicaCreation creation = new ReplicaCreation(add.table(), add.region());
+        await(add.table(), creation::hasEnded);
+        creation.checkSuccess();
+    }
+
+    private void dropReplica(TableUpdate.DropReplica drop) {
+        send(drop.table(), ReplicationGroupUpdate.builder().delete(delete -> delete.regionName(drop.region())));
+        await(
+                drop.table(),
+                now -> now == null
+                        || (now.tableStatus() == TableStatus.ACTIVE
+                                && now.replicas().stream()
+                                        .noneMatch(
+                                                replica -> replica.regionName().equals(drop.region()))));
     }
 
     private void addIndex(TableUpdate.AddIndex add) {
@@ -459,11 +439,18 @@ public final class RemoteTableControl {
         }
     }
 
+    private void send(String table, ReplicationGroupUpdate.Builder update) {
+        send(UpdateTableRequest.builder()
+                .tableName(table)
+                .replicaUpdates(update.build())
+                .build());
+    }
+
     private void send(UpdateTableRequest request) {
         nodes.call(CallEffect.WRITE, client -> client.updateTable(request));
     }
 
-    private static software.amazon.awssdk.services.dynamodb.model.TableDescription describe(Nodes nodes, String table) {
+    static software.amazon.awssdk.services.dynamodb.model.TableDescription describe(Nodes nodes, String table) {
         if (NAME.matcher(table).matches()) {
             try {
                 return nodes.call(CallEffect.READ, client -> client.describeTable(request -> request.tableName(table)))
@@ -486,6 +473,12 @@ public final class RemoteTableControl {
 
     /** @param condition of the table as it is described, or of null if there is none */
     private void awaitThat(String table, Predicate<@Nullable TableDescription> condition) {
+        await(table, wire -> condition.test(wire == null ? null : Descriptions.ofKeys(wire)));
+    }
+
+    private void await(
+            String table,
+            Predicate<software.amazon.awssdk.services.dynamodb.model.@Nullable TableDescription> condition) {
         AcceptedChange.finish(table, () -> {
             for (int looks = 1; !condition.test(look(table)); looks++) {
                 backoff.pause(looks);
@@ -494,9 +487,9 @@ public final class RemoteTableControl {
         });
     }
 
-    private @Nullable TableDescription look(String table) {
+    private software.amazon.awssdk.services.dynamodb.model.@Nullable TableDescription look(String table) {
         try {
-            return describeKeys(table);
+            return describe(nodes, table);
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.RESOURCE_NOT_FOUND) {
                 return null;

@@ -97,6 +97,15 @@ final class WriteOutcomesTest {
     }
 
     @Test
+    void aWriteThatIsTooLargeForAGatewayHasNotHappened() {
+        endpoint.doctor(request -> Answer.html(413));
+
+        StoreException refusal = failure(() -> client.write(PUT));
+        assertThat(refusal).hasMessageContaining("too large");
+        assertThat(refusal.code()).isEqualTo(ErrorCode.VALIDATION);
+    }
+
+    @Test
     void aPageWithTooFewOutcomesIsNotSentAgain() {
         endpoint.doctor(request -> Answer.json("{}"));
         assertThat(client.writeEach(List.of(ADD, PUT)))

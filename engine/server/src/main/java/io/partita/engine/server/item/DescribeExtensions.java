@@ -8,6 +8,7 @@ import io.partita.engine.server.call.Operation;
 import io.partita.engine.server.call.TagsAnswer;
 import io.partita.engine.server.wire.Structure;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 
 /**
@@ -18,8 +19,10 @@ final class DescribeExtensions implements Operation {
     private static final Structure REQUEST = Structure.of("DescribeExtensionsInput");
 
     private final ItemStore store;
+    private final boolean spacesExpiryChanges;
 
-    DescribeExtensions(ItemStore store) {
+    DescribeExtensions(ItemStore store, Duration timeToLiveDelay) {
+        this.spacesExpiryChanges = !timeToLiveDelay.isZero();
         this.store = store;
     }
 
@@ -42,6 +45,8 @@ final class DescribeExtensions implements Operation {
                 "Snapshots",
                 capabilities.snapshots().name(),
                 "Reductions",
-                String.valueOf(capabilities.reductions())));
+                String.valueOf(capabilities.reductions()),
+                "SpacedExpiryChanges",
+                String.valueOf(spacesExpiryChanges || capabilities.spacesExpiryChanges())));
     }
 }

@@ -34,7 +34,7 @@ public final class ItemOperations {
         AuthorizedTables tables = new AuthorizedTables(store, states, resources);
 
         return List.of(
-                new DescribeExtensions(store),
+                new DescribeExtensions(store, states.delays().timeToLive()),
                 new OpenSnapshot(store, resources),
                 new KeepSnapshots(store),
                 new WriteItems(store, tables),

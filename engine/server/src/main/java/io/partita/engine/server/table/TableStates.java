@@ -209,7 +209,7 @@ public final class TableStates implements AutoCloseable {
         }
     }
 
-    Delays delays() {
+    public Delays delays() {
         return delays;
     }
 
