@@ -48,6 +48,7 @@ final class PageRoutes {
             String task = query.getOrDefault("task", "");
             switch (route) {
                 case "about" -> reply.json(Map.of("url", database.url().replaceFirst("(?s)[?;].*", "")));
+                case "delete-actions" -> reply.json(deleteActions(query));
                 case "more" -> reply.json(page(task, query));
                 case "progress" ->
                     reply.json(running.getOrDefault(task, new PageProgress()).document());
@@ -83,6 +84,13 @@ final class PageRoutes {
             return value;
         }
         throw new IllegalArgumentException("the request needs " + name);
+    }
+
+    private Map<String, Object> deleteActions(Map<String, String> query) throws SQLException {
+        String session = query.get("session");
+        try (Connection own = session == null ? database.connect() : null) {
+            return DeleteActions.of(own == null ? sessions.get(session) : own, required(query, "table"));
+        }
     }
 
     private void manage(String route, String task, Map<String, String> query) throws SQLException {

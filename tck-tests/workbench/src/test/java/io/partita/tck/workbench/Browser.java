@@ -26,9 +26,9 @@ import org.openqa.selenium.logging.LogType;
 /** Headless Chromium, used as a person uses it: by the texts and labels that show. Each step waits until the page allows it. */
 final class Browser implements AutoCloseable {
 
-    /** The open dialog, or else the view that shows. */
+    /** The uppermost dialog, or else the view that shows. */
     private static final String SCOPE =
-            "(document.querySelector('dialog') ?? document.querySelector('.view:not([hidden])'))";
+            "(document.querySelector('dialog:last-of-type') ?? document.querySelector('.view:not([hidden])'))";
 
     private final Path downloads;
     private final ChromeDriver driver;
@@ -91,6 +91,11 @@ final class Browser implements AutoCloseable {
         driver.get(address.toString());
     }
 
+    Browser reload() {
+        driver.navigate().refresh();
+        return this;
+    }
+
     void view(String name) {
         driver.findElement(By.linkText(name)).click();
         until(() -> assertThat(
@@ -114,6 +119,13 @@ final class Browser implements AutoCloseable {
 
     Browser click(String button) {
         until(() -> element("button", button).click());
+        return this;
+    }
+
+    /** Clicks the button in the first row that has a text. */
+    Browser clickBeside(String text) {
+        until(() -> driver.findElement(By.xpath("//tr[td[contains(., '" + text + "')]]//button"))
+                .click());
         return this;
     }
 

@@ -145,4 +145,89 @@ final class DataViewTest {
         });
         page.click("quiet").shows("No items").click("Watch changes").shows("stream");
     }
+
+    @Test
+    void anEditOfATableWithoutAKeyChangesOneRow() throws Exception {
+        scene.sql(
+                "CREATE TABLE audit (at TIMESTAMP, what TEXT)",
+                "CREATE INDEX by_what ON audit (what)",
+                "INSERT INTO audit SELECT TIMESTAMP '2026-01-01 10:00:00', w FROM (VALUES ('twin'), ('twin'), ('third')) AS t (w)",
+                "INSERT INTO audit VALUES (NULL, 'undated')");
+        String all = "SELECT STRING_AGG(what, ' ' ORDER BY what) FROM audit";
+
+        Browser page = scene.open("Data").shows("4 items").lacks("partita$");
+        page.clickBeside("third").type("Value of what", "last").confirm("Save").shows("last");
+        assertThat(scene.sql(all)).isEqualTo("last twin twin undated");
+
+        page.clickBeside("last")
+                .type("Value of at", "2027-01-01 10:00:00")
+                .confirm("Save")
+                .shows("2027");
+        page.clickBeside("undated")
+                .click("Add attribute")
+                .press("city", Keys.TAB, Keys.TAB, "Oslo")
+                .confirm("Save")
+                .shows("Oslo");
+        page.choose("Table or index", "Index by_what")
+                .type("Value", "twin")
+                .click("Run")
+                .shows("· 2 items");
+        page.clickBeside("twin").confirm("Delete item");
+        assertThat(scene.sql(all)).isEqualTo("last twin undated");
+    }
+
+    @Test
+    void rowsAreToldApartByEveryKindOfHiddenKey() throws Exception {
+        scene.sql(
+                "CREATE TABLE bags (content MAP)",
+                "INSERT INTO bags VALUES ({'a': 'one'}), ({'a': 'two'})",
+                "CREATE TABLE seats (hall INT, \"order\" INT, \"row, seat\" INT, who TEXT, PRIMARY KEY (hall, \"order\", \"row, seat\"))",
+                "INSERT INTO seats VALUES (1, 1, 1, 'ann'), (1, 2, 1, 'bob'), (1, 2, 2, 'cem')");
+
+        Browser page = scene.open("Data").clickBeside("two").confirm("Delete item");
+        page.click("seats").clickBeside("cem").confirm("Delete item");
+
+        assertThat(scene.sql("SELECT STRING_AGG(content.a, ' ') FROM bags")).isEqualTo("one");
+        assertThat(scene.sql("SELECT STRING_AGG(who, ' ' ORDER BY who) FROM seats"))
+                .isEqualTo("ann bob");
+    }
+
+    @Test
+    void anUntouchedFieldTakesItsDefault() throws Exception {
+        scene.sql(
+                "CREATE TABLE users (id INT PRIMARY KEY, active BOOLEAN DEFAULT TRUE, asked BOOLEAN, mailed BOOLEAN DEFAULT TRUE, n INT DEFAULT 7)");
+
+        scene.open("Data")
+                .click("Add item")
+                .type("Value of id", "1")
+                .choose("Value of mailed", "false")
+                .confirm("Save");
+
+        assertThat(scene.sql("SELECT [active, asked IS NULL, mailed, n] FROM users"))
+                .isEqualTo("[true,true,false,7]");
+    }
+
+    @Test
+    void deletingAParentNamesItsChildrenFirst() throws Exception {
+        scene.sql(
+                "CREATE TABLE owners (id INT PRIMARY KEY, name TEXT)",
+                "CREATE TABLE pets (id INT PRIMARY KEY, owner INT REFERENCES owners ON DELETE CASCADE)",
+                "CREATE TABLE rooms (id INT PRIMARY KEY, tenant INT REFERENCES owners ON DELETE SET NULL)",
+                "CREATE TABLE visits (id INT PRIMARY KEY, pet INT REFERENCES pets ON DELETE CASCADE)",
+                "INSERT INTO owners VALUES (1, 'ann'), (2, 'bob')",
+                "INSERT INTO pets VALUES (1, 1), (2, 1)",
+                "INSERT INTO rooms VALUES (1, 1)");
+
+        Browser page =
+                scene.open("Data").clickBeside("bob").confirm("Delete item").lacks("bob");
+        page.clickBeside("ann")
+                .click("Delete item")
+                .shows("deletes 2 rows of pets", "sets tenant to NULL in 1 row of rooms", "deletes the rows of visits");
+
+        page.click("Cancel").lacks("Other rows refer");
+        assertThat(scene.sql("SELECT COUNT(*) FROM pets")).isEqualTo("2");
+
+        page.click("Delete item").confirm("Delete").shows("No items");
+        assertThat(scene.sql("SELECT COUNT(*) FROM pets")).isEqualTo("0");
+    }
 }

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -120,5 +123,53 @@ final class ModelViewTest {
         for (Map.Entry<String, String> cause : causes.entrySet()) {
             page.upload(scene.file("broken.txt", cause.getKey())).shows(cause.getValue(), "GSI-1");
         }
+    }
+
+    @Test
+    void theFilesOfAModelWithSequencesAndViewsRun() throws Exception {
+        Browser page = scene.open("Model").upload(scene.file("given.sql", """
+                -- Billing
+                CREATE SEQUENCE numbers START WITH 100;
+                CREATE TABLE customers (id SERIAL PRIMARY KEY, name TEXT);
+                CREATE UNIQUE INDEX by_name ON customers (LOWER(name));
+                CREATE TABLE bills (id INT GENERATED ALWAYS AS IDENTITY PRIMARY KEY, customer INT REFERENCES customers, n INT DEFAULT NEXTVAL('numbers'));
+                CREATE TABLE notes (day INT, body TEXT);
+                CREATE VIEW named (who) AS SELECT name FROM customers;
+                CREATE VIEW capitals AS SELECT UPPER(who) AS who FROM named;
+                INSERT INTO customers (name) VALUES ('ann');
+                INSERT INTO bills (customer) VALUES (1);
+                INSERT INTO notes VALUES (1, 'kept'), (1, 'unwanted');
+                """));
+        page.clickBeside("unwanted").confirm("Delete item").lacks("unwanted");
+        page.reload().shows("Billing", "ann", "kept").lacks("partita_");
+
+        for (Path saved : List.of(
+                page.click("Save as migration").download("V1__billing.sql"),
+                page.click("Save as SQL").download("billing.sql"))) {
+            try (Connection empty = DriverManager.getConnection("jdbc:partita:mem:");
+                    Statement statement = empty.createStatement()) {
+                for (String sql : Files.readString(saved).strip().split(";\n", -1)) {
+                    statement.execute(sql);
+                }
+                assertThat(statement.execute("SELECT who FROM capitals")).isTrue();
+            }
+        }
+        page.click("Create tables").confirm("Create with sample items").shows("Created 3 tables");
+        assertThat(scene.sql(
+                        "INSERT INTO bills (customer) VALUES (1)",
+                        "SELECT [MAX(id), MAX(n), MAX(who)] FROM bills, capitals"))
+                .isEqualTo("[2,101,\"ANN\"]");
+    }
+
+    @Test
+    void aModelThatWasSavedWithSystemTablesLoads() throws IOException {
+        scene.open("Model")
+                .upload(scene.file("former.sql", """
+                CREATE TABLE customers (id SERIAL PRIMARY KEY, name TEXT);
+                CREATE TABLE partita_sequences (name STRING PARTITION KEY);
+                INSERT INTO "partita_sequences" VALUE {'name': 'customers_id_seq'};
+                """))
+                .shows("id (partition key)")
+                .lacks("partita_");
     }
 }

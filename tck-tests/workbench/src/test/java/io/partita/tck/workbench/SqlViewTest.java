@@ -135,4 +135,27 @@ final class SqlViewTest {
                 .click("Copy as AWS CLI")
                 .shows("copy this as JDBC");
     }
+
+    @Test
+    void droppingAColumnAsksFirst() throws SQLException {
+        scene.sql(
+                "CREATE TABLE notes (id INT PRIMARY KEY, a INT DEFAULT 1, b INT)",
+                "INSERT INTO notes VALUES (1, 2, 3)");
+        Browser page = scene.open("SQL");
+
+        page.write("alter table notes drop a, drop column if exists b")
+                .click("Run")
+                .shows("loses its value of a, b")
+                .confirm("Cancel")
+                .shows("did not run");
+        page.write("ALTER TABLE notes ALTER COLUMN a DROP DEFAULT, DROP COLUMN b, ADD COLUMN b BIGINT")
+                .click("Run")
+                .shows("OK");
+        page.write("ALTER TABLE notes DROP COLUMN a")
+                .click("Run")
+                .confirm("Run it")
+                .shows("OK");
+
+        assertThat(scene.sql("SELECT [a IS MISSING, b] FROM notes")).isEqualTo("[true,3]");
+    }
 }

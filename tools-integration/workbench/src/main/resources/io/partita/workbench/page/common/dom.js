@@ -90,29 +90,30 @@ export function empty(title, text, ...actions) {
 }
 
 /**
- * A modal dialog. It stays open while its action fails, and shows why.
+ * A modal dialog. It stays open while its action fails, and shows why. It also stays open if the action returns false.
  *
  * @param {string} title
  * @param {Child[]} content
- * @param {[string, () => unknown][]} actions Enter takes the last one
+ * @param {[string, () => unknown, "danger"?][]} actions Enter takes the last one. "danger" marks one that destroys data
  * @returns {Promise<boolean>} whether an action has succeeded
  */
 export function dialog(title, content, ...actions) {
   const problem = el("div", "stack");
   const form = el("form", "stack");
   const box = el("dialog", { ariaLabel: title }, form);
-  const buttons = actions.map(([text, action], position) =>
+  const buttons = actions.map(([text, action, kind], position) =>
     el(
       "button",
       {
-        className: position === actions.length - 1 ? "primary" : "",
+        className: kind ?? (position === actions.length - 1 ? "primary" : ""),
         type: position === actions.length - 1 ? "submit" : "button",
         onclick: async (event) => {
           event.preventDefault();
           buttons.forEach((each) => (each.disabled = true));
           try {
-            await action();
-            box.close("done");
+            if ((await action()) !== false) {
+              box.close("done");
+            }
           } catch (failure) {
             fill(problem, message("error", reason(failure)));
           }

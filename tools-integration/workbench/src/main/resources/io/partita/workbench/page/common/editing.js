@@ -1,9 +1,11 @@
 /** Adds, changes and deletes single items. */
 import { Refusal, openSession, run } from "./api.js";
 import { valueType } from "./catalog.js";
-import { dialog } from "./dom.js";
-import { blank, itemForm } from "./item-form.js";
-import { attribute, itemOf, quotedName } from "./values.js";
+import { confirmDeletion } from "./children.js";
+import { counted, dialog } from "./dom.js";
+import { itemForm, unfilled } from "./item-form.js";
+import { addressOf, itemOf, selection } from "./rows.js";
+import { attribute, quotedName } from "./values.js";
 
 /** @typedef {import("./catalog.js").Table} Table */
 /** @typedef {import("./values.js").Item} Item */
@@ -13,7 +15,7 @@ const CONFLICT = "Another client has changed or deleted this item since it was o
 /** @param {Table} table @param {import("./api.js").Options} options */
 export function addItem(table, options = {}) {
   const columns = table.columns.filter((column) => column.isDeclared || table.key.includes(column.name));
-  const first = Object.fromEntries(columns.map((column) => [column.name, blank(valueType(column))]));
+  const first = Object.fromEntries(columns.map((column) => [column.name, unfilled(valueType(column))]));
   const form = itemForm(first, table.key, false);
   return dialog(
     `New item of ${table.name}`,
@@ -22,7 +24,7 @@ export function addItem(table, options = {}) {
       "Save",
       () => {
         // A field that stays empty is left out, so that the column gets its default.
-        const item = form.read((name, value) => !same(value, attribute(first, name)) || "BOOL" in value);
+        const item = form.read((name, value) => !same(value, attribute(first, name)) && !same(value, unfilled("BOOL")));
         return run(`INSERT INTO ${quotedName(table.name)} VALUE ?`, { ...options, parameters: [{ M: item }] });
       },
     ],
@@ -43,12 +45,9 @@ function same(a, b) {
  */
 export async function editItem(table, shown, session) {
   const name = quotedName(table.name);
-  const where = `WHERE ${table.key.map((column) => `${quotedName(column)} = ?`).join(" AND ")}`;
-  const key = table.key.map((column) => shown[column]);
+  const { where, parameters: key } = addressOf(table, shown);
   const read = async (/** @type {string | undefined} */ within) =>
-    (
-      await run(`SELECT /*+ CONSISTENT */ VALUE "the item" FROM ${name} AS "the item" ${where}`, { session: within, parameters: key })
-    ).rows.map(itemOf)[0];
+    (await run(`SELECT /*+ CONSISTENT */ ${selection(table)} ${where}`, { session: within, parameters: key })).rows.map(itemOf)[0];
   const before = await read(session);
   if (!before) {
     throw new Error("This item no longer exists; run the query again.");
@@ -56,31 +55,30 @@ export async function editItem(table, shown, session) {
 
   /** The commit fails if the item changes after it was compared. @param {string} sql @param {import("./values.js").Value[]} parameters */
   async function writeUnlessChanged(sql, parameters) {
-    if (session) {
-      await run(sql, { session, parameters });
-      return;
-    }
-    const own = await openSession("sql");
+    const own = session ? { session, close: () => run("ROLLBACK", { session }) } : await openSession("sql");
     try {
       await run("BEGIN ISOLATION LEVEL SERIALIZABLE", own);
       if (!same(await read(own.session), before)) {
         throw new Error(CONFLICT);
       }
-      await run(sql, { ...own, parameters });
+      const { count } = await run(sql, { ...own, parameters });
+      if (count !== 1) {
+        throw new Error(`This would change ${counted(count, "row")} instead of one. Nothing was saved; use SQL.`);
+      }
       await run("COMMIT", own);
     } catch (failure) {
       throw failure instanceof Refusal && failure.state === "40001" ? new Error(CONFLICT) : failure;
     } finally {
-      own.close();
+      await own.close();
     }
   }
 
-  /** UPDATE keeps the form of undeclared attributes, and UPSERT cannot write generated columns. @param {Item} after */
+  /** UPDATE keeps the form of undeclared attributes, and UPSERT needs a key and cannot write generated columns. @param {Item} after */
   async function save(after) {
     const changed = Object.keys({ ...before, ...after }).filter((each) => !same(attribute(before, each), attribute(after, each)));
     const set = changed.filter((each) => attribute(after, each));
     const removed = changed.filter((each) => !attribute(after, each));
-    if (set.some((each) => !table.columns.some((column) => column.name === each && column.isDeclared))) {
+    if (table.key.length > 0 && set.some((each) => !table.columns.some((column) => column.name === each && column.isDeclared))) {
       await writeUnlessChanged(`UPSERT INTO ${name} VALUE ?`, [{ M: after }]);
     } else if (changed.length) {
       const clauses = [...set.map((each) => `SET ${quotedName(each)} = ?`), ...removed.map((each) => `REMOVE ${quotedName(each)}`)];
@@ -92,7 +90,11 @@ export async function editItem(table, shown, session) {
   return dialog(
     `Item of ${table.name}`,
     [form.element],
-    ["Delete item", () => writeUnlessChanged(`DELETE FROM ${name} ${where}`, key)],
+    [
+      "Delete item",
+      async () => (await confirmDeletion(table.name, before, session)) && writeUnlessChanged(`DELETE FROM ${name} ${where}`, key),
+      "danger",
+    ],
     ["Save", () => save(form.read())],
   );
 }

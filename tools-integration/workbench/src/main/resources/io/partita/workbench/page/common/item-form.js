@@ -24,6 +24,11 @@ export function blank(type) {
   return typed(type, type === "M" ? {} : /^(L|.S)$/.test(type) ? [] : type === "BOOL" ? false : type === "NULL" || "");
 }
 
+/** What a field of a new item holds until it is filled in: a boolean is neither true nor false. @param {string} type */
+export function unfilled(type) {
+  return type === "BOOL" ? typed(type, "") : blank(type);
+}
+
 /**
  * @param {import("./values.js").Item} item
  * @param {string[]} key the attributes that come first
@@ -146,8 +151,9 @@ function contentOf(label, value, isFixed) {
   } else if (Array.isArray(content)) {
     return rows(content.map(setElement), "Add element", () => setElement(""));
   } else if (type === "BOOL") {
-    const element = Object.assign(choice(`Value of ${label}`, ["true", "false"]), { value: String(content), disabled: isFixed });
-    return { element, read: () => element.value === "true" };
+    const options = [...(content === "" ? [""] : []), "true", "false"];
+    const element = Object.assign(choice(`Value of ${label}`, options), { value: String(content), disabled: isFixed });
+    return { element, read: () => (element.value === "" ? "" : element.value === "true") };
   }
   return type === "NULL" ? { element: el("span"), read: () => true } : textField(`Value of ${label}`, content, isFixed);
 }

@@ -35,3 +35,9 @@ export function outerWords(sql) {
   }
   return words;
 }
+
+/** Whether a statement has a name, in any case and with or without quotes, other than after AS. @param {string} sql @param {string} name */
+export function mentions(sql, name) {
+  const words = sql.toUpperCase().match(TOKEN) ?? [];
+  return words.some((word, i) => words[i - 1] !== "AS" && word.replaceAll('"', "") === name.toUpperCase());
+}

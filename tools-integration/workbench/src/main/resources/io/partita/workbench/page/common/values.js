@@ -23,11 +23,6 @@ export function attribute(item, name) {
   return Object.hasOwn(item, name) ? item[name] : null;
 }
 
-/** The item that a row of SELECT VALUE has. @param {(Value | null)[]} row @returns {Item} */
-export function itemOf([value]) {
-  return value && "M" in value ? value.M : {};
-}
-
 /** As people read it. @param {Value} value */
 export function plain(value) {
   return "S" in value ? value.S : "B" in value ? value.B : literal(value);

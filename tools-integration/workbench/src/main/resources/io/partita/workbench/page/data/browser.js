@@ -3,7 +3,8 @@ import { Cursor, cost } from "../common/api.js";
 import { attempt, button, counted, el, empty, fill, message, reason } from "../common/dom.js";
 import { grid } from "../common/grid.js";
 import { explain, missingIndexes, verdict } from "../common/plan.js";
-import { attribute, itemOf } from "../common/values.js";
+import { itemOf } from "../common/rows.js";
+import { attribute } from "../common/values.js";
 import { changes } from "./changes.js";
 import { addItem, editItem } from "../common/editing.js";
 import { filters } from "./filters.js";
@@ -72,7 +73,7 @@ export function browser(table, listed) {
     const present = new Set(items.flatMap(Object.keys));
     const columns = [...new Set([...keys, ...table.columns.map((column) => column.name), ...present])].filter((name) => present.has(name));
     const rows = items.map((item) => [
-      ...(table.key.length ? [button("Edit", async () => (await editItem(table, item)) && first(), "small")] : []),
+      button("Edit", async () => (await editItem(table, item)) && first(), "small"),
       ...columns.map((name) => attribute(item, name)),
     ]);
     const previous = Object.assign(
@@ -90,9 +91,7 @@ export function browser(table, listed) {
       result,
       el("div", "row", el("span", "faint spread", `Page ${number + 1} · ${counted(items.length, "item")} · ${cost(page)}`), previous, next),
       page.warnings.map((warning) => message("warning", warning)),
-      items.length
-        ? grid(table.key.length ? ["", ...columns] : columns, rows, keys)
-        : empty("No items", "Change the filters, add an item, or import a file."),
+      items.length ? grid(["", ...columns], rows, keys) : empty("No items", "Change the filters, add an item, or import a file."),
     );
     if (hadFocus) {
       (page.hasMore ? next : previous).focus();

@@ -1,6 +1,7 @@
 /** The choice of an index and the conditions, as a query. */
 import { valueType } from "../common/catalog.js";
 import { button, choice, el } from "../common/dom.js";
+import { selection } from "../common/rows.js";
 import { literal, quotedName, quotedText, typed } from "../common/values.js";
 
 /** @type {Map<string, (name: string, value: string) => string>} */
@@ -74,10 +75,9 @@ export function filters(table, onChange) {
     /** Without a condition every item is a row, so a page costs what it shows, however large the table is. */
     query() {
       const where = [...list.children].map((row) => conditions.get(row)?.()).filter(Boolean);
-      const source = [table.name, ...(path.value ? [path.value] : [])].map(quotedName).join(".");
       return {
         isWhole: where.length === 0,
-        sql: `SELECT ${where.length ? "" : "/*+ SCAN(allow) SEGMENTS(1) */ "}VALUE "the item" FROM ${source} AS "the item"${where.length ? ` WHERE ${where.join(" AND ")}` : ""}`,
+        sql: `SELECT ${where.length ? "" : "/*+ SCAN(allow) SEGMENTS(1) */ "}${selection(table, path.value)}${where.length ? ` WHERE ${where.join(" AND ")}` : ""}`,
       };
     },
   };

@@ -81,7 +81,7 @@ function amazonTable(table) {
       AttributeName: key,
       AttributeType: valueType(table.columns.find((column) => column.name === key)),
     }));
-    if (partition.length !== 1 || sort.length > 1 || !KEY_TYPES.has(PartitionKey.AttributeType)) {
+    if (table.key.length === 0 || partition.length !== 1 || sort.length > 1 || !KEY_TYPES.has(PartitionKey.AttributeType)) {
       throw new Error(
         `NoSQL Workbench takes one partition key and at most one sort key, which ${name || table.name} does not have; save the model as SQL.`,
       );

@@ -1,6 +1,7 @@
 /** The item collections of a table or index, coloured by entity. */
 import { button, el } from "../common/dom.js";
 import { shortened } from "../common/grid.js";
+import { addressOf } from "../common/rows.js";
 import { attribute, plain } from "../common/values.js";
 
 /** @typedef {import("../common/values.js").Item} Item */
@@ -21,8 +22,9 @@ export function collections(table, position, onEdit) {
   const { partition, sort } = table.paths[position];
   const text = (/** @type {Item} */ item, /** @type {string[]} */ names) =>
     names.map((name) => shortened(attribute(item, name) ?? { NULL: true })).join(", ");
+  const identity = (/** @type {Item} */ item) => JSON.stringify(addressOf(table, item).parameters);
   // An index may lack the attribute that names the entity.
-  const entities = new Map(table.items.map((item) => [text(item, table.key), entityOf(table, item)]));
+  const entities = new Map(table.items.map((item) => [identity(item), entityOf(table, item)]));
   const kinds = [...new Set(entities.values())];
 
   /** @param {HTMLElement} element @param {string} entity */
@@ -46,8 +48,12 @@ export function collections(table, position, onEdit) {
       "tr",
       {},
       place === 0 && el("th", { rowSpan: all.length, scope: "rowgroup" }, text(item, partition)),
-      cells.map((cell) => coloured(cell, entities.get(text(item, table.key)) ?? "")),
-      el("td", "action", table.key.length > 0 && button("Edit", () => onEdit(item), "small")),
+      cells.map((cell) => coloured(cell, entities.get(identity(item)) ?? "")),
+      el(
+        "td",
+        "action",
+        button("Edit", () => onEdit(item), "small"),
+      ),
     );
   }
 

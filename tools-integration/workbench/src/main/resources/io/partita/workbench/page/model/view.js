@@ -82,7 +82,7 @@ export function modelView() {
   };
 
   /** @param {string} title @param {string} sql */
-  const dropping = (title, sql) => changing(() => dialog(title, [el("pre", {}, sql)], ["Drop", () => run(sql, draft)]));
+  const dropping = (title, sql) => changing(() => dialog(title, [el("pre", {}, sql)], ["Drop", () => run(sql, draft), "danger"]));
 
   /** @param {import("./draft.js").DraftTable} table */
   function tableCard(table) {

@@ -1,8 +1,11 @@
-/** Asks before a write that does not name its rows by their keys. */
+/** Asks before a write that does not name its rows by their keys, and before a column is dropped. */
 import { Refusal, listing } from "../common/api.js";
 import { counted, dialog, el, reason } from "../common/dom.js";
 import { explain, steps, verdict } from "../common/plan.js";
 import { outerWords } from "../common/script.js";
+
+/** What ALTER TABLE adds and drops, other than columns. */
+const OTHER_PARTS = /^(INDEX|KEY|PRIMARY|CONSTRAINT|FOREIGN|CHECK|DEFAULT|NOT|IDENTITY|REPLICA)$/;
 
 /** The query that counts the rows of a write, or null if it reads other tables or has another form. @param {string} sql */
 function counting(sql) {
@@ -19,13 +22,37 @@ function counting(sql) {
   return `SELECT COUNT(*) AS n FROM ${table}\n${where ? sql.slice(where.start, at("RETURNING")?.start) : ""}`;
 }
 
+/** The columns that an ALTER TABLE drops. One that the statement adds again keeps its values. @param {string} sql */
+function droppedColumns(sql) {
+  const words = outerWords(sql);
+  const after = (/** @type {string} */ verb) =>
+    words.flatMap(({ word }, i) => {
+      const isOfColumn = word === verb && !OTHER_PARTS.test(words[i + 1]?.word ?? "");
+      const name = isOfColumn && words.slice(i + 1).find((next) => !/^(COLUMN|IF|NOT|EXISTS|`)$/.test(next.word));
+      return name ? [{ text: sql.slice(name.start, name.end), place: i }] : [];
+    });
+  return words[0]?.word === "ALTER" && words[1]?.word === "TABLE"
+    ? after("DROP")
+        .filter((drop) => !after("ADD").some((add) => add.text === drop.text && add.place > drop.place))
+        .map(({ text }) => text)
+    : [];
+}
+
 /** @param {string} sql @param {import("../common/api.js").Options} options @returns {Promise<boolean>} whether it is to run */
 export async function confirmWrite(sql, options) {
   const written = sql.slice(outerWords(sql).find(({ word }) => !/^(EXPLAIN|ANALYZE|\))$/.test(word))?.start);
   const words = outerWords(written).map(({ word }) => word);
   const isWhole = words[0] === "TRUNCATE" || (words[0] === "DROP" && words[1] === "TABLE");
   const isOnlyPlanned = written !== sql && !/\bANALYZE\b/i.test(sql.slice(0, -written.length));
-  if (isOnlyPlanned || !(isWhole || /^(UPDATE|DELETE|MERGE|WITH|FROM)$/.test(words[0]))) {
+  const dropped = isOnlyPlanned ? [] : droppedColumns(written);
+  if (dropped.length > 0) {
+    const loss = `In a SQL table, every row loses its value of ${dropped.join(", ")}.`;
+    return dialog(
+      `This drops ${counted(dropped.length, "column")}`,
+      [el("pre", {}, sql), el("strong", {}, loss)],
+      ["Run it", () => null, "danger"],
+    );
+  } else if (isOnlyPlanned || !(isWhole || /^(UPDATE|DELETE|MERGE|WITH|FROM)$/.test(words[0]))) {
     return true;
   }
   let plan;
@@ -58,7 +85,7 @@ export async function confirmWrite(sql, options) {
   return dialog(
     "This write names no key",
     [el("pre", {}, sql), el("div", "row", el("strong", {}, effect), plan && verdict(plan))],
-    ["Run it", () => null],
+    ["Run it", () => null, "danger"],
   );
 }
 

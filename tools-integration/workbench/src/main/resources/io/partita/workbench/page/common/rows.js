@@ -1,0 +1,42 @@
+/** Reads items together with what identifies them. A row of a table without a primary key has a hidden id. */
+import { attribute, quotedName } from "./values.js";
+
+/** @typedef {import("./catalog.js").Table} Table */
+/** @typedef {import("./values.js").Item} Item */
+/** @typedef {import("./values.js").Value} Value */
+
+const HIDDEN_KEY = ["partita$partition", "partita$row"];
+
+/** They are kept beside the items, so that no form or file shows them. @type {WeakMap<Item, (Value | null)[]>} */
+const hiddenKeys = new WeakMap();
+
+/** What follows SELECT in a query of items, up to WHERE. @param {Table} table @param {string} index or empty */
+export function selection(table, index = "") {
+  const outputs = table.key.length ? `VALUE "the item"` : ["the item", ...HIDDEN_KEY].map(quotedName).join(", ");
+  return `${outputs} FROM ${[table.name, index].filter(Boolean).map(quotedName).join(".")} AS "the item"`;
+}
+
+/** The item in a row of such a query. @param {(Value | null)[]} row @returns {Item} */
+export function itemOf([value, ...hiddenKey]) {
+  const item = value && "M" in value ? value.M : {};
+  hiddenKeys.set(item, hiddenKey);
+  return item;
+}
+
+/** The clause that finds exactly this item. @param {Table} table @param {Item} item from `itemOf` */
+export function addressOf(table, item) {
+  return table.key.length
+    ? equalTo(
+        table.key,
+        table.key.map((name) => attribute(item, name)),
+      )
+    : equalTo(HIDDEN_KEY, hiddenKeys.get(item) ?? []);
+}
+
+/** A WHERE clause and its parameters. @param {string[]} names @param {(Value | null)[]} values null for a missing attribute */
+export function equalTo(names, values) {
+  return {
+    where: `WHERE ${names.map((name, i) => `${quotedName(name)} ${values[i] ? "= ?" : "IS MISSING"}`).join(" AND ")}`,
+    parameters: values.filter((value) => value !== null),
+  };
+}
