@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicTest;
 
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.DynamicTest;
 final class GoldenFile {
     private final Path file;
     private final Home home;
-    private final Differences differences;
+    private final Differences.OfFile differences;
     private final List<Block> blocks;
     private final List<Block> recorded = new ArrayList<>();
     private @Nullable Scenario scenario;
@@ -27,7 +28,7 @@ final class GoldenFile {
     GoldenFile(Path file, Home home, Differences differences) throws IOException {
         this.file = file;
         this.home = home;
-        this.differences = differences;
+        this.differences = differences.of(name(file));
         this.blocks = Block.parse(Files.readAllLines(file));
     }
 
@@ -45,11 +46,12 @@ final class GoldenFile {
         tests.add(dynamicTest("open", () -> scenario = new Scenario(home.open(), home.properties())));
         for (Block block : blocks) {
             tests.add(dynamicTest(
-                    title(block), () -> differences.judge(name(file), block.title(), () -> run(block, record))));
+                    title(block), () -> differences.judge(block, observer -> run(block, record, observer))));
         }
         tests.add(dynamicTest("close", () -> {
             scenario().close();
             home.close();
+            differences.finish();
             if (record) {
                 write();
             }
@@ -66,12 +68,14 @@ final class GoldenFile {
         return file.getFileName() + ":" + block.line() + " " + block.kind() + " " + block.title();
     }
 
-    private void run(Block block, boolean record) throws SQLException {
+    private void run(Block block, boolean record, Consumer<Answer> observer) throws SQLException {
         switch (block.kind()) {
             case "schema" -> scenario().define(block);
             case "data" -> scenario().load(block);
             case "statement" -> {
-                answer(block, record);
+                Answer answer = scenario().execute(block);
+                observer.accept(answer);
+                check(block, answer, record);
                 return;
             }
             default -> throw new IllegalArgumentException("a block is schema, data or statement, not " + block.kind());
@@ -79,8 +83,7 @@ final class GoldenFile {
         recorded.add(block);
     }
 
-    private void answer(Block block, boolean record) throws SQLException {
-        Answer answer = scenario().execute(block);
+    private void check(Block block, Answer answer, boolean record) throws SQLException {
         Block answered = block.with(Report.of(block, answer));
         recorded.add(answered);
         if (!record) {

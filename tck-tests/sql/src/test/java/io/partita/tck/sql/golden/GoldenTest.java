@@ -20,8 +20,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Every golden file on every kind of database. {@code -Dgolden.record=true} writes what the statements answer in memory
- * into the files instead of comparing it: review the difference before you keep it. {@code -Dgolden.file=name} takes
- * one file only.
+ * into the files instead of comparing it: review the difference before you keep it. {@code -Dgolden.file=name,other} takes
+ * only these files.
  */
 class GoldenTest {
     private static final Path FILES = Path.of("src/test/resources/golden");
@@ -158,8 +158,8 @@ class GoldenTest {
         return List.of(inOrder("cluster", clusters));
     }
 
-    /** One after the other, because they share the cluster. */
-    private static DynamicContainer inOrder(String name, List<? extends DynamicNode> children) {
+    /** Runs tests that share a database one after the other. */
+    static DynamicContainer inOrder(String name, List<? extends DynamicNode> children) {
         return DynamicContainer.dynamicContainer(container -> container
                 .displayName(name)
                 .executionMode(ExecutionMode.SAME_THREAD)
@@ -193,7 +193,7 @@ class GoldenTest {
     private static List<Path> turn(int turn, int turns) throws IOException {
         List<Path> files = chosen();
         return IntStream.range(0, files.size())
-                .filter(i -> !TAKES_TURNS || files.size() == 1 || i % turns == turn)
+                .filter(i -> !TAKES_TURNS || System.getProperty("golden.file") != null || i % turns == turn)
                 .mapToObj(files::get)
                 .toList();
     }
@@ -223,10 +223,12 @@ class GoldenTest {
     }
 
     static List<Path> chosen() throws IOException {
+        return files().stream().filter(GoldenTest::isChosen).toList();
+    }
+
+    static boolean isChosen(Path file) {
         String only = System.getProperty("golden.file");
-        return files().stream()
-                .filter(file -> only == null || GoldenFile.name(file).equals(only))
-                .toList();
+        return only == null || List.of(only.split(",")).contains(GoldenFile.name(file));
     }
 
     private static List<Path> files() throws IOException {
