@@ -24,7 +24,7 @@ public final class TypeListing {
     public static Listing of(boolean nativeDocuments) {
         List<@Nullable Object[]> rows = new ArrayList<>();
         Arrays.stream(SqlType.values())
-                .filter(type -> type != SqlType.ANY && type != SqlType.INTERVAL)
+                .filter(type -> type != SqlType.ANY && type != SqlType.INTERVAL && type == type.general())
                 .forEach(type -> rows.add(row(type, JdbcType.of(type, nativeDocuments))));
         for (String name : JdbcType.OTHER_NAMES) {
             SqlType type = Objects.requireNonNull(TypeNames.find(name));
@@ -69,7 +69,7 @@ public final class TypeListing {
     }
 
     private static @Nullable String literalPrefix(SqlType type) {
-        return switch (type) {
+        return switch (type.general()) {
             case STRING -> "'";
             case BINARY -> "X'";
             case DATE -> "DATE '";

@@ -10,7 +10,6 @@ import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowTree;
 import io.partita.planner.model.type.ColumnDescription;
-import io.partita.planner.model.type.SqlType;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -21,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  * checks and read-only connections apply as they do to any other. The statements are valid in both dialects.
  */
 public final class EditedTable {
-    private static final Set<SqlType> TIME_TYPES = Set.of(SqlType.DATE, SqlType.TIME, SqlType.TIMESTAMP);
 
     private final Statement origin;
     private final String table;
@@ -53,8 +50,7 @@ public final class EditedTable {
         this.stored = attributes.stream().filter(Objects::nonNull).distinct().toList();
         this.key = table.primaryKey();
         this.times = key.stream()
-                .filter(name ->
-                        TIME_TYPES.contains(table.column(name).orElseThrow().type()))
+                .filter(name -> table.column(name).orElseThrow().type().isTemporal())
                 .toList();
     }
 

@@ -6,9 +6,11 @@ import io.partita.engine.api.item.ItemSize;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.value.DocumentText;
+import io.partita.jdbc.value.StoredTimes;
 import io.partita.planner.model.type.ParameterDescription;
 import io.partita.planner.model.type.SqlType;
 import java.sql.SQLException;
+import java.sql.Timestamp;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.temporal.ChronoField;
@@ -55,9 +57,13 @@ public final class BoundParameters {
                             ? "the statement has no parameters"
                             : "there is no parameter " + index + "; there are " + values.length);
         }
-        values[index - 1] = value instanceof StringValue text
-                ? DocumentText.read(text, descriptions.get(index - 1).type())
-                : value;
+        SqlType expected = descriptions.get(index - 1).type();
+        if (expected == SqlType.TIMESTAMPTZ && source instanceof Timestamp moment) {
+            // Its local time may be that of a calendar, or one that occurs twice.
+            values[index - 1] = AttributeValue.of(StoredTimes.of(moment.toInstant()));
+        } else {
+            values[index - 1] = value instanceof StringValue text ? DocumentText.read(text, expected) : value;
+        }
         given[index - 1] = true;
         if (value != null && (source != null || !times.isEmpty())) {
             noteTime(index - 1, source);

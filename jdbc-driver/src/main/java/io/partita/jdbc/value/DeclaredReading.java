@@ -24,7 +24,7 @@ public final class DeclaredReading {
             throws SQLException {
         return switch (value.type()) {
             case N -> number(value, declared, times);
-            case S -> isTemporal(declared) ? temporal(value, declared, times) : ScalarReading.text(value);
+            case S -> declared.isTemporal() ? temporal(value, declared, times) : ScalarReading.text(value);
             case M, L, SS, NS, BS -> ScalarReading.text(value);
             case B, BOOL, NULL -> NaturalReading.of(value);
         };
@@ -39,13 +39,9 @@ public final class DeclaredReading {
                 NaturalReading.of(Objects.requireNonNullElse(
                         TextReadings.bool(((AttributeValue.NumberValue) value).text()), value));
             case DOUBLE -> ScalarReading.floating(value);
-            case DATE, TIMESTAMP -> temporal(value, declared, times);
+            case DATE, TIMESTAMP, LOCAL_TIMESTAMP, TIMESTAMPTZ -> temporal(value, declared, times);
             default -> NaturalReading.of(value);
         };
-    }
-
-    private static boolean isTemporal(SqlType declared) {
-        return declared == SqlType.DATE || declared == SqlType.TIME || declared == SqlType.TIMESTAMP;
     }
 
     private static @Nullable Object temporal(AttributeValue value, SqlType declared, TemporalReading times) {

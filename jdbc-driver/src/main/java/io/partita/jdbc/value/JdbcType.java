@@ -60,7 +60,7 @@ public record JdbcType(String name, int code, Class<?> javaClass, int precision,
             case STRING, INTERVAL -> "VARCHAR";
             case NUMBER -> "DECIMAL";
             case BINARY -> "VARBINARY";
-            default -> type.sqlName();
+            default -> type.general().sqlName();
         };
         return switch (type) {
             // JDBC has no type for intervals, and a tool that copies a result needs one that a column can have.
@@ -73,7 +73,7 @@ public record JdbcType(String name, int code, Class<?> javaClass, int precision,
             case BINARY -> new JdbcType(name, Types.VARBINARY, byte[].class, ITEM_BYTES, 0);
             case DATE -> new JdbcType(name, Types.DATE, Date.class, 10, 0);
             case TIME -> new JdbcType(name, Types.TIME, Time.class, 18, 9);
-            case TIMESTAMP -> new JdbcType(name, Types.TIMESTAMP, Timestamp.class, 35, 9);
+            case TIMESTAMP, LOCAL_TIMESTAMP, TIMESTAMPTZ -> new JdbcType(name, Types.TIMESTAMP, Timestamp.class, 35, 9);
 
             case MAP ->
                 nativeDocuments ? new JdbcType(name, Types.OTHER, Map.class, JSON_CHARACTERS, 0) : document(name);

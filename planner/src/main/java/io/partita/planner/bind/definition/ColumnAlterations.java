@@ -26,6 +26,8 @@ import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.TypeNames;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -221,7 +223,9 @@ final class ColumnAlterations {
         Slot slot = draft.existing(column);
         ColumnDefinition old = slot.definition;
         ColumnDefinition changed = binder.retyped(old, type);
-        if (using.isEmpty() && ColumnBinder.widens(old, changed)) {
+        boolean getsZone = TypeNames.ofColumn(changed, draft.isSqlTable()) == SqlType.TIMESTAMPTZ
+                && TypeNames.find(old.typeName()) != SqlType.TIMESTAMPTZ;
+        if (using.isEmpty() && ColumnBinder.widens(old, changed) && !getsZone) {
             slot.definition = changed;
             return;
         } else if (!draft.isSqlTable() && draft.key.contains(slot.name())) {

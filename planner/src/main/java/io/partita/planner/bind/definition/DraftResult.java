@@ -21,6 +21,7 @@ import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.RowRewrite;
 import io.partita.planner.model.plan.TableSwitches;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.TypeNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -51,12 +52,23 @@ final class DraftResult {
                 .removeIf(attribute -> !key.contains(attribute)
                         && draft.indexes.stream().noneMatch(index -> index.key().contains(attribute)));
         draft.constraints.replaceAll(this::numbered);
+        markInstants();
         for (Referrers.Found found : referrers) {
             ColumnScope child = found.child() == null
                     ? draft.scope()
                     : new ColumnScope(found.child().name(), found.child().columns());
             ConstraintAlterations.checkTypes(
                     found.key().to(draft.name, found.referenced()), child, draft.scope(), position);
+        }
+    }
+
+    /** A table holds only instants from the statement on that declares or converts all its TIMESTAMPTZ columns. */
+    private void markInstants() {
+        List<Slot> zoned = draft.columns.stream()
+                .filter(slot -> TypeNames.ofColumn(slot.definition, draft.isSqlTable()) == SqlType.TIMESTAMPTZ)
+                .toList();
+        if (!zoned.isEmpty() && zoned.stream().allMatch(slot -> slot.origin == null || slot.computed != null)) {
+            draft.options.put(TableTraits.INSTANTS_TAG, "true");
         }
     }
 
@@ -110,8 +122,8 @@ final class DraftResult {
         ConstraintAlterations.checkTypes(foreign, draft.scope(), parent, position);
         boolean isExact = foreign.referenced().stream()
                 .map(column -> parent.column(column).orElseThrow())
-                .noneMatch(column ->
-                        column.declaredType().startsWith(FoldedCase.TYPE) || column.type() == SqlType.TIMESTAMP);
+                .noneMatch(column -> column.declaredType().startsWith(FoldedCase.TYPE)
+                        || column.type().isTimestamp());
         return isExact
                 && Set.copyOf(foreign.columns())
                         .equals(draft.key.stream()

@@ -109,11 +109,12 @@ public final class RulesBinder {
     private KeyPart part(Column column) {
         Scalar attribute = new Scalar.Attribute(Path.of(column.name()));
         DeclaredType declared = DeclaredType.of(column.declaredType());
-        Scalar value = switch (column.type()) {
+        Scalar value = switch (column.type().general()) {
             case DATE, TIME, TIMESTAMP ->
                 ScalarFunctions.TIME_ORDER.of(
                         attribute,
-                        new Scalar.Constant(AttributeValue.of(column.type().name())));
+                        new Scalar.Constant(
+                                AttributeValue.of(column.type().general().name())));
             case BOOLEAN -> Coercion.FLAG.of(attribute);
             default -> declared.name().equals(FoldedCase.TYPE) ? FoldedCase.of(attribute) : attribute;
         };

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,7 +56,13 @@ public final class CommonType {
         if (both.equals(Set.of(SqlType.INTERVAL, SqlType.STRING))) {
             return SqlType.STRING;
         }
-        return both.equals(Set.of(SqlType.DATE, SqlType.TIMESTAMP)) ? SqlType.TIMESTAMP : SqlType.ANY;
+        if (!both.stream().allMatch(type -> type == SqlType.DATE || type.isTimestamp())) {
+            return SqlType.ANY;
+        }
+        return Stream.of(SqlType.TIMESTAMP, SqlType.TIMESTAMPTZ)
+                .filter(both::contains)
+                .findFirst()
+                .orElse(SqlType.LOCAL_TIMESTAMP);
     }
 
     /** Returns the type of a choice among values that {@link #call} has converted. */
@@ -65,7 +72,7 @@ public final class CommonType {
         boolean hasParameter = values.stream().anyMatch(Scalar.Argument.class::isInstance);
         if (stated == null) {
             return hasText && !hasParameter ? SqlType.STRING : SqlType.ANY;
-        } else if (TimeComparison.isTime(stated)) {
+        } else if (stated.isTemporal()) {
             return stated;
         } else if (hasParameter) {
             return SqlType.ANY;
@@ -130,7 +137,7 @@ public final class CommonType {
         }
         SqlType typed = stated(
                 values.stream().filter(value -> types.of(value) != SqlType.ANY).toList(), types);
-        return typed == SqlType.DATE ? SqlType.TIMESTAMP : typed;
+        return typed == SqlType.DATE || (typed != null && typed.isTimestamp()) ? SqlType.TIMESTAMP : typed;
     }
 
     /** Converts a value to the type of the values beside it. Text that does not fit stays text. */
@@ -141,14 +148,14 @@ public final class CommonType {
         } else if (value instanceof Scalar.Argument && type.stored() == AttributeType.N) {
             return Coercion.NUMBER.of(value);
         }
-        boolean needsForm = (type == SqlType.TIMESTAMP && types.of(value) == SqlType.DATE)
+        boolean needsForm = (type.isTimestamp() && types.of(value) == SqlType.DATE)
                 || (type == SqlType.INTERVAL && value instanceof Scalar.Argument);
         return needsForm ? TimeComparison.call(ScalarFunctions.TIME_FORM, value, type) : value;
     }
 
     private static Optional<Scalar> literal(String text, SqlType type) {
         try {
-            return switch (type) {
+            return switch (type.general()) {
                 case DATE, TIME, TIMESTAMP ->
                     Optional.of(new Scalar.Constant(AttributeValue.of(StoredTimeText.convert(text, type)), type));
                 case INTERVAL -> Optional.of(IntervalBinder.constant(IntervalText.parse(text)));

@@ -13,6 +13,7 @@ import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.FoldedCase;
@@ -313,7 +314,8 @@ public final class ExpressionBinder {
         Scalar operand = bind(cast.operand());
         binding.parameters().expect(cast.operand(), type, null);
         List<Scalar> operands = new ArrayList<>();
-        operands.add(operand);
+        boolean dropsZone = type == SqlType.TIMESTAMP && types.of(operand) == SqlType.TIMESTAMPTZ;
+        operands.add(dropsZone ? TimestampTypes.as(operand, SqlType.LOCAL_TIMESTAMP) : operand);
         operands.add(new Scalar.Constant(AttributeValue.of(type.name())));
         operands.addAll(TypeBoundsBinder.bounds(cast.type(), type));
         return new Scalar.Call(cast.lenient() ? ScalarFunctions.TRY_CAST : ScalarFunctions.CAST, operands);
@@ -374,7 +376,16 @@ public final class ExpressionBinder {
     public void expect(Expression expression, Scalar counterpart) {
         boolean isLeaf = counterpart instanceof Scalar.Attribute || counterpart instanceof Scalar.Column;
         if (scope != null && isLeaf) {
-            binding.parameters().expect(expression, scope.type(counterpart), scope.attribute(counterpart));
+            SqlType type = scope.type(counterpart);
+            String table = type == SqlType.TIMESTAMPTZ ? scope.table(counterpart) : null;
+            binding.parameters()
+                    .expect(
+                            expression,
+                            table == null
+                                    ? type
+                                    : TableTraits.writtenAs(
+                                            type, binding.catalog().table(table).definition()),
+                            scope.attribute(counterpart));
         }
     }
 

@@ -48,7 +48,7 @@ public final class FunctionBinder {
             return drawn;
         }
         String name = call.name().text();
-        NamedFunction named = FunctionLibrary.find(name);
+        NamedFunction named = FunctionLibrary.find(TimeBinder.function(call));
         if (call.over().isPresent() || AggregateNames.find(name) != null || GeneratedSeries.makesRows(name)) {
             return expressions.aggregate(call);
         }
@@ -288,7 +288,9 @@ public final class FunctionBinder {
                     LibraryFunction.mismatch(signature, parameter, type),
                     argument.position());
         }
-        return operand;
+        return TimestampTypes.changesZone(signature)
+                ? TimestampTypes.as(operand, expressions.types().of(operand))
+                : operand;
     }
 
     /** TRIM([side] [characters] FROM text). */

@@ -131,7 +131,7 @@ public final class IntervalBinder {
     }
 
     private @Nullable Scalar plus(Scalar other, Scalar interval) {
-        return switch (types.of(other)) {
+        return switch (types.of(other).general()) {
             case INTERVAL -> IntervalOperator.PLUS.of(other, interval);
             case TIME -> IntervalOperator.SHIFT_TIME.of(other, interval);
             case DATE ->

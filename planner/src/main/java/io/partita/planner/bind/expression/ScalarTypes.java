@@ -5,9 +5,9 @@ import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.SourceName;
+import io.partita.planner.model.function.IntervalOperator;
 import io.partita.planner.model.function.LibraryFunction;
 import io.partita.planner.model.function.Signature;
-import io.partita.planner.model.function.TimeUnit;
 import io.partita.planner.model.predicate.PredicateKinds;
 import io.partita.planner.model.type.SqlType;
 import java.util.List;
@@ -23,10 +23,14 @@ public final class ScalarTypes {
     }
 
     public SqlType of(Scalar scalar) {
+
         if (scalar instanceof Scalar.Constant constant) {
+            if (constant.type() == SqlType.TIMESTAMP) {
+                return TimestampTypes.ofLiteral(constant);
+            }
             return constant.type() == null ? SqlType.of(constant.value().type()) : constant.type();
         } else if (scalar instanceof Scalar.Now now) {
-            return now.type();
+            return now.type() == SqlType.TIMESTAMP ? SqlType.TIMESTAMPTZ : now.type();
         }
         return scalar instanceof Scalar.Call call ? of(call) : scope == null ? SqlType.ANY : scope.type(scalar);
     }
@@ -50,7 +54,9 @@ public final class ScalarTypes {
             return SqlType.BOOLEAN;
         }
         SqlType fixed = call.function().resultType();
-        if (fixed != null) {
+        if (call.function() == IntervalOperator.SHIFT_TIMESTAMP) {
+            return TimestampTypes.madeOf(call.operands().get(0), this);
+        } else if (fixed != null) {
             return fixed;
         } else if (call.function() instanceof SourceName) {
             return of(call.operands().get(0));
@@ -66,7 +72,10 @@ public final class ScalarTypes {
             case CONCATENATE -> SqlType.STRING;
             case MAP -> SqlType.MAP;
             case LIST -> SqlType.LIST;
-            case CAST, TRY_CAST, TIME_FORM -> castTarget(call);
+            case CAST, TRY_CAST, TIME_FORM ->
+                castTarget(call) == SqlType.TIMESTAMP
+                        ? TimestampTypes.madeOf(call.operands().get(0), this)
+                        : castTarget(call);
             case COALESCE, CASE -> commonOf(call);
             case NULLIF -> of(call.operands().get(0));
             case STEP -> scope == null ? SqlType.ANY : scope.type(call);
@@ -76,17 +85,7 @@ public final class ScalarTypes {
 
     private SqlType of(Signature signature, List<Scalar> operands) {
         SqlType result = SqlType.valueOf(signature.result());
-        return result == SqlType.TIMESTAMP && signature.parameter(0).isUnit()
-                ? shifted(operands.get(0), of(operands.get(operands.size() - 1)))
-                : result;
-    }
-
-    /** What is counted in days or more leaves a date a date. */
-    private static SqlType shifted(Scalar unit, SqlType moment) {
-        boolean ofDates = unit instanceof Scalar.Constant constant
-                && constant.value() instanceof StringValue name
-                && TimeUnit.valueOf(name.value()).isOfDates();
-        return moment == SqlType.TIME || (moment == SqlType.DATE && ofDates) ? moment : SqlType.TIMESTAMP;
+        return result == SqlType.TIMESTAMP ? TimestampTypes.ofFunction(signature, operands, this) : result;
     }
 
     static SqlType castTarget(Scalar.Call cast) {

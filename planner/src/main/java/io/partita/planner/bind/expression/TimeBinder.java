@@ -69,6 +69,12 @@ final class TimeBinder {
         return new Scalar.Constant(AttributeValue.of(unit.name()));
     }
 
+    /** The name of the function that a call means. */
+    static String function(FunctionCall call) {
+        String name = call.name().text();
+        return name.equalsIgnoreCase("DATE_TRUNC") && call.arguments().size() == 3 ? "TRUNC_IN_ZONE" : name;
+    }
+
     /** The arguments of a call, of which the unit may be an INTERVAL or left out: then it is days. */
     static List<Expression> arguments(FunctionCall call) {
         List<Expression> given = call.arguments();
@@ -129,11 +135,11 @@ final class TimeBinder {
         // In a difference, a literal in quotes is of the type of the other side, as in PostgreSQL.
         // So is an operand without a type, unless it may be the days to take from a date.
         if (minus
-                && TimeComparison.isTime(rightType)
+                && rightType.isTemporal()
                 && (sum.left() instanceof StringLiteral || (leftType == SqlType.ANY && isComputed(right)))) {
             leftType = rightType;
         } else if (minus
-                && TimeComparison.isTime(leftType)
+                && leftType.isTemporal()
                 && (sum.right() instanceof StringLiteral
                         || (rightType == SqlType.ANY && leftType != SqlType.DATE && isComputed(left)))) {
             rightType = leftType;
@@ -144,7 +150,7 @@ final class TimeBinder {
             return inDays(minus ? "DATE_SUB" : "DATE_ADD", sum.right(), right, sum.left(), left);
         } else if (mayBeNumber(leftType) && rightType == SqlType.DATE && !minus) {
             return inDays("DATE_ADD", sum.left(), left, sum.right(), right);
-        } else if (TimeComparison.isTime(leftType) && TimeComparison.isTime(rightType)) {
+        } else if (leftType.isTemporal() && rightType.isTemporal()) {
             if (minus) {
                 return functions.call("INTERVAL_BETWEEN", List.of(sum.right(), sum.left()), List.of(right, left));
             }
@@ -172,7 +178,7 @@ final class TimeBinder {
 
     /** A declared column may hold seconds since 1970, from which a number can be subtracted. A computed time is text. */
     private static boolean isComputed(Scalar time) {
-        return TimeComparison.isTime(ScalarTypes.certain(time));
+        return ScalarTypes.certain(time).isTemporal();
     }
 
     private Scalar inDays(

@@ -9,11 +9,13 @@ import io.partita.planner.bind.bound.BoundRelation;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.AggregateFunction;
 import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.Spread;
 import io.partita.planner.model.expression.TimeValues;
+import io.partita.planner.model.expression.WindowFunction;
 import io.partita.planner.model.plan.RowNode.SortTerm;
 import io.partita.planner.model.predicate.ComputedKey;
 import io.partita.planner.model.type.SqlType;
@@ -37,13 +39,9 @@ public final class TimeComparison {
         this.types = types;
     }
 
-    static boolean isTime(SqlType type) {
-        return type == SqlType.DATE || type == SqlType.TIME || type == SqlType.TIMESTAMP;
-    }
-
     /** Tests whether values of a type are held as text that does not sort as they do. */
     static boolean hasOwnOrder(SqlType type) {
-        return isTime(type) || type == SqlType.INTERVAL;
+        return type.isTemporal() || type == SqlType.INTERVAL;
     }
 
     /** Returns the type of the value that a sort key was made of, or null if the value is its own key. */
@@ -54,7 +52,7 @@ public final class TimeComparison {
     }
 
     boolean isTime(Scalar scalar) {
-        return isTime(types.of(scalar));
+        return types.of(scalar).isTemporal();
     }
 
     /** What operands that are compared with each other are compared by. */
@@ -125,7 +123,7 @@ public final class TimeComparison {
         for (Scalar operand : operands) {
             SqlType type = types.of(operand);
             if (hasOwnOrder(type)) {
-                common = common == null ? type : common;
+                common = common == null ? type.general() : common;
                 isDeclared |= operand instanceof Scalar.Attribute || operand instanceof Scalar.Column;
             } else if (!operand.isConstant()) {
                 others.add(operand);
@@ -151,16 +149,16 @@ public final class TimeComparison {
 
     private Scalar ordered(Scalar operand, SqlType common) {
         SqlType own = types.of(operand);
-        if (common == SqlType.TIMESTAMP && !hasOwnOrder(own) && !operand.isConstant() && !Spread.isSpread(operand)) {
+        if (common.isTimestamp() && !hasOwnOrder(own) && !operand.isConstant() && !Spread.isSpread(operand)) {
             return ScalarFunctions.TIME_ORDER.of(
                     types.named(operand),
-                    new Scalar.Constant(AttributeValue.of(common.name())),
+                    new Scalar.Constant(AttributeValue.of(SqlType.TIMESTAMP.name())),
                     new Scalar.Constant(AttributeValue.of(true)));
         }
         return call(
                 ScalarFunctions.TIME_ORDER,
                 types.named(operand),
-                isTime(own) ? own : common == SqlType.DATE && operand.isConstant() ? SqlType.TIMESTAMP : common);
+                own.isTemporal() ? own : common == SqlType.DATE && operand.isConstant() ? SqlType.TIMESTAMP : common);
     }
 
     /** What the value is sorted by. */
@@ -201,6 +199,12 @@ public final class TimeComparison {
                         new Scalar.Constant(AttributeValue.of(true))));
     }
 
+    /** The result of an aggregate. MIN and MAX compare instants in a form with all digits, which results do not show. */
+    public Scalar aggregated(WindowFunction function, Scalar result) {
+        boolean isExtreme = function == AggregateFunction.MIN || function == AggregateFunction.MAX;
+        return isExtreme && types.of(result) == SqlType.TIMESTAMPTZ ? formed(result) : result;
+    }
+
     public List<Scalar> formed(List<Scalar> values) {
         return values.stream().map(this::formed).toList();
     }
@@ -215,12 +219,16 @@ public final class TimeComparison {
                 .toList();
     }
 
-    /** Returns the sort key of a value that has its one form. Only an interval does not sort by that form. */
+    /** Returns the sort key of a value that has its one form. Intervals and instants do not sort by that form. */
     public static Scalar sortKey(Scalar formed, SqlType type) {
-        return type == SqlType.INTERVAL ? call(ScalarFunctions.TIME_ORDER, formed, type) : formed;
+        return type == SqlType.INTERVAL || type == SqlType.TIMESTAMPTZ
+                ? call(ScalarFunctions.TIME_ORDER, formed, type)
+                : formed;
     }
 
-    public static Scalar call(ScalarFunctions function, Scalar value, SqlType type) {
+    /** A call of TIME_ORDER or TIME_FORM. Among timestamps, only the form of an instant depends on the type. */
+    public static Scalar call(ScalarFunctions function, Scalar value, SqlType own) {
+        SqlType type = function == ScalarFunctions.TIME_FORM && own == SqlType.TIMESTAMPTZ ? own : own.general();
         return value instanceof Scalar.Call call && call.function() == function && ScalarTypes.castTarget(call) == type
                 ? value
                 : new Scalar.Call(function, List.of(value, new Scalar.Constant(AttributeValue.of(type.name()))));

@@ -77,7 +77,9 @@ final class CommonColumn {
         if (!(branch.literal() instanceof StringValue) || type == SqlType.ANY || type == SqlType.STRING) {
             return value;
         }
-        SqlType target = type.stored() == AttributeType.N ? SqlType.NUMBER : type;
+        SqlType target = type.stored() == AttributeType.N
+                ? SqlType.NUMBER
+                : type == SqlType.LOCAL_TIMESTAMP ? SqlType.TIMESTAMP : type;
         return ScalarFunctions.CAST.of(value, new Scalar.Constant(AttributeValue.of(target.name())));
     }
 }

@@ -186,8 +186,15 @@ final class GroupBinder {
             calls.add(bound);
         }
         int column = index;
-        return scope.field(
-                bound, () -> new BoundField.Grouped(keys.size() + column), type(bound.function(), operands), call);
+        return expressions
+                .comparison()
+                .aggregated(
+                        function,
+                        scope.field(
+                                bound,
+                                () -> new BoundField.Grouped(keys.size() + column),
+                                type(bound.function(), operands),
+                                call));
     }
 
     /** Returns the variant of an aggregate for the type of its operand. */

@@ -16,6 +16,7 @@ import io.partita.planner.bind.bound.BoundField;
 import io.partita.planner.bind.bound.BoundRelation;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.expression.CommonType;
 import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.expression.ScalarTypes;
 import io.partita.planner.model.expression.Scalar;
@@ -246,14 +247,17 @@ final class LateralBinder {
         ScalarTypes types = new ScalarTypes(scope);
         if (operands.stream()
                         .map(types::of)
-                        .anyMatch(type -> type == SqlType.DATE || type == SqlType.TIMESTAMP || type == SqlType.INTERVAL)
+                        .anyMatch(type -> type == SqlType.DATE || type.isTimestamp() || type == SqlType.INTERVAL)
                 || written.get(written.size() - 1) instanceof Expression.StringLiteral) {
             if (written.size() == 2) {
                 throw BindingRefusals.invalid(
                         "a series of dates needs a step, such as INTERVAL '1 day'", call.position());
             }
             written.subList(0, 2).forEach(end -> binding.parameters().expect(end, SqlType.TIMESTAMP, null));
-            return new ElementSource(new Scalar.Call(GeneratedSeries.TIMESTAMPS, operands), SqlType.TIMESTAMP);
+            SqlType ends = CommonType.of(types.of(operands.get(0)), types.of(operands.get(1)));
+            return new ElementSource(
+                    new Scalar.Call(GeneratedSeries.TIMESTAMPS, operands),
+                    ends.isTimestamp() ? ends : SqlType.TIMESTAMP);
         }
         written.forEach(number -> binding.parameters().expect(number, SqlType.NUMBER, null));
         if (operands.size() == 2) {

@@ -120,7 +120,8 @@ final class OrderBinder {
             if (outputs.stream()
                     .noneMatch(output -> key.equals(output)
                             || key.equals(FoldedCase.of(output))
-                            || key.equals(TimeComparison.sortKey(output, SqlType.INTERVAL)))) {
+                            || key.equals(TimeComparison.sortKey(output, SqlType.INTERVAL))
+                            || key.equals(TimeComparison.sortKey(output, SqlType.TIMESTAMPTZ)))) {
                 throw BindingRefusals.invalid(
                         "a SELECT DISTINCT can only be ordered by what it selects",
                         query.orderBy().get(i).position());

@@ -399,9 +399,18 @@ final class RelationScope implements Scope {
     Scalar aggregateOfOuter(FunctionCall call) {
         boolean isOfOuter = call.arguments().stream().anyMatch(argument -> Operands.anyMatch(argument, this::isAround))
                 && call.arguments().stream().noneMatch(argument -> Operands.anyMatch(argument, this::isHere));
-        return outer != null && isOfOuter && outer.aggregate(call) instanceof Scalar.Column column
-                ? ofOuter(outer, column, call)
-                : null;
+        return outer != null && isOfOuter ? withOuterColumns(outer, outer.aggregate(call), call) : null;
+    }
+
+    private Scalar withOuterColumns(RelationScope around, Scalar value, FunctionCall written) {
+        if (value instanceof Scalar.Call call) {
+            return new Scalar.Call(
+                    call.function(),
+                    call.operands().stream()
+                            .map(operand -> withOuterColumns(around, operand, written))
+                            .toList());
+        }
+        return value instanceof Scalar.Column column ? ofOuter(around, column, written) : value;
     }
 
     private boolean isHere(Expression expression) {

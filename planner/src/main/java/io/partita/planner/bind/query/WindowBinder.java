@@ -76,7 +76,7 @@ final class WindowBinder {
         SqlType type = variant instanceof AggregateFunction aggregate
                 ? groups.type(aggregate, operands)
                 : groups.type((RankingFunction) function.function(), operands);
-        return add(new WindowKey(partition, order, bound), type, call);
+        return expressions.comparison().aggregated(variant, add(new WindowKey(partition, order, bound), type, call));
     }
 
     private static void checkFunction(FunctionCall call, AggregateNames.Named function) {

@@ -37,7 +37,7 @@ final class AssignedValueBinder {
 
     /** How firmly an expression of a type means text, if it yields text. */
     static StoredForm.Origin origin(Expression written, SqlType type) {
-        if (type == SqlType.DATE || type == SqlType.TIMESTAMP) {
+        if (type == SqlType.DATE || type.isTimestamp()) {
             return StoredForm.Origin.TIME;
         } else if (written instanceof Expression.Cast) {
             return StoredForm.Origin.CAST;

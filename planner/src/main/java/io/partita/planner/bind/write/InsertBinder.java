@@ -23,6 +23,7 @@ import io.partita.planner.bind.expression.KeyType;
 import io.partita.planner.bind.table.HintBinder;
 import io.partita.planner.bind.table.TableScope;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.column.ColumnRules;
 import io.partita.planner.model.column.IdentityColumn;
 import io.partita.planner.model.column.RowDefaults;
@@ -250,7 +251,8 @@ public final class InsertBinder {
 
     private void expect(Expression expression, String attribute) {
         SqlType type = scope.column(attribute).map(column -> column.type()).orElse(SqlType.ANY);
-        binding.parameters().expect(expression, type, attribute);
+        binding.parameters()
+                .expect(expression, TableTraits.writtenAs(type, scope.table().definition()), attribute);
     }
 
     // ---- (columns) VALUES (..), (..) ----

@@ -18,7 +18,6 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.TimeValues;
 import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.predicate.PredicateKinds;
-import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -132,9 +131,7 @@ final class QueryReader {
     private UnaryOperator<AttributeValue> order(SqlTable table, String sortKey) {
         boolean isTime = table.columns().stream()
                 .filter(column -> column.name().equals(sortKey))
-                .anyMatch(column -> column.type() == SqlType.DATE
-                        || column.type() == SqlType.TIME
-                        || column.type() == SqlType.TIMESTAMP);
+                .anyMatch(column -> column.type().isTemporal());
         return isTime ? value -> TimeValues.ordered(value, read.arguments()) : value -> value;
     }
 

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class ReducerEncoding implements ReducerProvider {
-    private static final int VERSION = 1;
+    private static final int VERSION = 2;
     private static final int MAX_SLOT = 1 << 16;
 
     private static final int ALL_ROWS = 1;

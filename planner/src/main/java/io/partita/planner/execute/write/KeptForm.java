@@ -108,7 +108,7 @@ final class KeptForm {
     }
 
     private boolean isDeclaredTime(StringValue text) {
-        return (form.shown() == SqlType.TIMESTAMP || form.shown() == SqlType.DATE)
+        return (form.shown().isTimestamp() || form.shown() == SqlType.DATE)
                 && form.origin() != StoredForm.Origin.CAST
                 && TimeForm.isTime(text);
     }

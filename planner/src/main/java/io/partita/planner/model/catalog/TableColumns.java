@@ -26,13 +26,15 @@ public final class TableColumns {
         Map<String, ColumnDefinition> declared = new LinkedHashMap<>();
         definition.columns().forEach(column -> declared.put(column.name(), column));
         Map<String, Column> columns = new LinkedHashMap<>();
+        boolean isSql = TableTraits.isSqlTable(definition);
         KeySchema key = definition.key();
-        addKey(columns, key.partition(), Origin.PARTITION_KEY, declared);
+        addKey(columns, key.partition(), Origin.PARTITION_KEY, declared, isSql);
         if (key.sort() != null) {
-            addKey(columns, key.sort(), Origin.SORT_KEY, declared);
+            addKey(columns, key.sort(), Origin.SORT_KEY, declared, isSql);
         }
-        declared.values().forEach(column -> columns.putIfAbsent(column.name(), declared(column, Origin.DECLARED)));
-        if (TableTraits.isSqlTable(definition)) {
+        declared.values()
+                .forEach(column -> columns.putIfAbsent(column.name(), declared(column, Origin.DECLARED, isSql)));
+        if (isSql) {
             // Reinsertion moves a column to the end, which leaves all of them in the declared order.
             declared.keySet().forEach(name -> columns.put(name, columns.remove(name)));
         }
@@ -41,7 +43,9 @@ public final class TableColumns {
             markPackedKey(columns, definition);
         }
         for (IndexDefinition index : definition.indexes()) {
-            index.key().attributes().forEach(attribute -> addKey(columns, attribute, Origin.INDEX_KEY, declared));
+            index.key()
+                    .attributes()
+                    .forEach(attribute -> addKey(columns, attribute, Origin.INDEX_KEY, declared, isSql));
         }
         return List.copyOf(columns.values());
     }
@@ -75,7 +79,11 @@ public final class TableColumns {
     }
 
     private static void addKey(
-            Map<String, Column> columns, KeyAttribute key, Origin origin, Map<String, ColumnDefinition> declared) {
+            Map<String, Column> columns,
+            KeyAttribute key,
+            Origin origin,
+            Map<String, ColumnDefinition> declared,
+            boolean isOfSqlTable) {
         if (Hidden.isName(key.name())) {
             return;
         }
@@ -85,13 +93,12 @@ public final class TableColumns {
                 key.name(),
                 declaration == null
                         ? new Column(key.name(), type, type.sqlName(), origin)
-                        : declared(declaration, origin));
+                        : declared(declaration, origin, isOfSqlTable));
     }
 
-    private static Column declared(ColumnDefinition column, Origin origin) {
+    private static Column declared(ColumnDefinition column, Origin origin, boolean isOfSqlTable) {
         DeclaredType declared = DeclaredType.of(column);
-        SqlType named = TypeNames.find(declared.text());
-        SqlType type = named == null ? SqlType.of(column.type()) : named;
+        SqlType type = TypeNames.ofColumn(column, isOfSqlTable);
         return new Column(column.name(), type, declared.text(), origin, declared.isRequired(), column.byDefault());
     }
 }

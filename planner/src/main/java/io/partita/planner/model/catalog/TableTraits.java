@@ -4,6 +4,7 @@ import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.planner.model.expression.Hidden;
+import io.partita.planner.model.type.SqlType;
 
 /**
  * The kind of a table and whether it is closed, as the options of its schema record them. Their names do not begin with {@code partita:},
@@ -29,7 +30,18 @@ public final class TableTraits {
     /** Marks a table that has yet to get its rows back after a change of its key. */
     public static final String FILLING_TAG = "partita.filling";
 
+    /** Marks a SQL table whose TIMESTAMPTZ columns hold only instants. Release 0.3.0 also stored local times in them. */
+    public static final String INSTANTS_TAG = "partita.instants";
+
     private TableTraits() {}
+
+    /**
+     * The type to which a write converts the values of a column. TIMESTAMP leaves each value its kind. The local times of
+     * release 0.3.0 name no zone, so new instants beside them would change which rows are equal, and their order.
+     */
+    public static SqlType writtenAs(SqlType column, TableDefinition table) {
+        return column == SqlType.TIMESTAMPTZ && table.tags().containsKey(INSTANTS_TAG) ? column : column.general();
+    }
 
     /** A table that has lost its declarations has no declared order, so it counts as a document table. */
     public static boolean isSqlTable(TableDefinition table) {

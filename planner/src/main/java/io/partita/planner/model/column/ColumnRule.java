@@ -3,12 +3,15 @@ package io.partita.planner.model.column;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.ScalarText;
+import io.partita.planner.model.expression.TimeValues;
 import io.partita.planner.model.expression.TypedText;
+import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueJson;
@@ -19,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class ColumnRule {
     /** An attribute that is not declared, or a path into one. */
     public static final ColumnRule ANY =
-            new ColumnRule("", new DeclaredType("ANY", false, false), SqlType.ANY, null, Role.PLAIN, false);
+            new ColumnRule(new ColumnDefinition("", AttributeType.NULL, "ANY"), SqlType.ANY, Role.PLAIN, false, null);
 
     /** Where an attribute stands in the keys of a table. */
     enum Role {
@@ -36,19 +39,16 @@ public final class ColumnRule {
     private final @Nullable Bound bound;
     private final boolean isJson;
     private final @Nullable TypedText canonical;
+    private final @Nullable Warning ofLocalTime;
 
-    ColumnRule(
-            String name,
-            DeclaredType declared,
-            SqlType type,
-            @Nullable AttributeType stored,
-            Role role,
-            boolean isOfSqlTable) {
+    /** @param ofLocalTime the warning for a local time that is stored as one, or null */
+    ColumnRule(ColumnDefinition column, SqlType type, Role role, boolean isOfSqlTable, @Nullable Warning ofLocalTime) {
+        this.name = column.name();
+        this.declared = DeclaredType.of(column);
         this.canonical = isOfSqlTable ? TypedText.of(declared) : null;
-        this.name = name;
-        this.declared = declared;
+        this.ofLocalTime = ofLocalTime;
         this.type = type;
-        this.stored = stored;
+        this.stored = column.type() == AttributeType.NULL ? null : column.type();
         this.role = role;
         this.bound = declared.isKept() ? Bound.of(declared, type) : null;
         this.isJson = declared.name().equals("JSON")
@@ -106,7 +106,7 @@ public final class ColumnRule {
     }
 
     private boolean isTemporal() {
-        return type == SqlType.DATE || type == SqlType.TIME || type == SqlType.TIMESTAMP;
+        return type.isTemporal();
     }
 
     /**
@@ -136,6 +136,9 @@ public final class ColumnRule {
             return value;
         }
         AttributeValue converted = converted(value, arguments);
+        if (ofLocalTime != null && arguments.execution() != null && !TimeValues.isInstant(converted)) {
+            arguments.execution().warn(ofLocalTime);
+        }
         return value.type() == AttributeType.N && role == Role.PLAIN ? value : converted;
     }
 

@@ -1,6 +1,5 @@
 package io.partita.planner.model.column;
 
-import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.ColumnDefinition;
@@ -9,16 +8,18 @@ import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.column.ColumnRule.Role;
+import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Hidden;
-import io.partita.planner.model.type.DeclaredType;
+import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** What the attributes of a table take from a write: its declared columns, and the keys of the table and its indexes. */
 public final class ColumnRules {
@@ -30,8 +31,7 @@ public final class ColumnRules {
     private ColumnRules(TableDefinition table) {
         this.tableName = table.name();
         this.isClosed = TableTraits.isClosed(table);
-        table.columns()
-                .forEach(column -> rules.put(column.name(), rule(column, Role.PLAIN, TableTraits.isSqlTable(table))));
+        table.columns().forEach(column -> rules.put(column.name(), rule(column, Role.PLAIN, table)));
         for (IndexDefinition index : table.indexes()) {
             index.key().attributes().forEach(attribute -> addKey(table, attribute, Role.INDEX_KEY));
         }
@@ -49,29 +49,43 @@ public final class ColumnRules {
                 .findFirst()
                 .orElseGet(() -> new ColumnDefinition(
                         key.name(), key.type(), SqlType.of(key.type()).sqlName()));
-        rules.put(key.name(), rule(column, role, TableTraits.isSqlTable(table)));
+        rules.put(key.name(), rule(column, role, table));
     }
 
-    private static ColumnRule rule(ColumnDefinition column, Role role, boolean isOfSqlTable) {
-        DeclaredType declared = DeclaredType.of(column);
-        SqlType type = TypeNames.find(declared.name());
+    private static ColumnRule rule(ColumnDefinition column, Role role, TableDefinition table) {
+        boolean isSql = TableTraits.isSqlTable(table);
+        SqlType declared = TypeNames.ofColumn(column, isSql);
+        SqlType written = TableTraits.writtenAs(declared, table);
         return new ColumnRule(
-                column.name(),
-                declared,
-                type == null ? SqlType.of(column.type()) : type,
-                column.type() == AttributeType.NULL ? null : column.type(),
+                column,
+                written,
                 role,
-                isOfSqlTable);
+                isSql,
+                declared == SqlType.TIMESTAMPTZ && written != declared ? keptLocalTimes(table) : null);
+    }
+
+    private static Warning keptLocalTimes(TableDefinition table) {
+        String changes = table.columns().stream()
+                .filter(column -> TypeNames.find(column.typeName()) == SqlType.TIMESTAMPTZ)
+                .map(column -> RuleText.ofName(column.name()))
+                .map(name -> "ALTER COLUMN " + name + " TYPE TIMESTAMPTZ USING " + name)
+                .collect(Collectors.joining(", "));
+        return new Warning(
+                Warning.OTHER_TYPE,
+                "table \"" + table.name()
+                        + "\" is of release 0.3.0, so its TIMESTAMPTZ columns keep local times, whose moment depends on the reader's time zone;"
+                        + " to make instants of them, run in the time zone of their writers: ALTER TABLE "
+                        + RuleText.ofName(table.name()) + " " + changes);
     }
 
     /** What a column takes that is in no key. */
     public static ColumnRule ofPlain(ColumnDefinition column) {
-        return rule(column, Role.PLAIN, false);
+        return new ColumnRule(column, TypeNames.ofColumn(column, false), Role.PLAIN, false, null);
     }
 
     /** The same in a SQL table. */
     public static ColumnRule ofDeclared(ColumnDefinition column) {
-        return rule(column, Role.PLAIN, true);
+        return new ColumnRule(column, TypeNames.ofColumn(column, false), Role.PLAIN, true, null);
     }
 
     /** What an attribute takes. */

@@ -91,7 +91,7 @@ public final class Conversions {
             case BIGINT -> AttributeValue.of(TypeBounds.integer(number(value, type), IntegerRange.BIGINT));
             case BOOLEAN -> AttributeValue.of(bool(value));
             case BINARY -> binary(value);
-            case DATE, TIME, TIMESTAMP -> time(value, type, arguments);
+            case DATE, TIME, TIMESTAMP, LOCAL_TIMESTAMP, TIMESTAMPTZ -> time(value, type, arguments);
             case INTERVAL -> Interval.of(value).value();
             case MAP, LIST -> document(value, type);
             case STRING_SET, NUMBER_SET, BINARY_SET -> set(value, type);

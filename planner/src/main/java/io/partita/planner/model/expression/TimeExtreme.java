@@ -21,8 +21,8 @@ public record TimeExtreme(boolean greatest, SqlType resultType) implements Scala
                 continue;
             }
             AttributeValue key = operand.isConstant()
-                    ? TimeValues.constant(value, resultType, arguments)
-                    : TimeValues.comparable(value, resultType, arguments);
+                    ? TimeValues.constant(value, resultType.general(), arguments)
+                    : TimeValues.comparable(value, resultType.general(), arguments);
             if (key == null) {
                 arguments.reportType(row, operands, operand, value, resultType.sqlName());
             } else if (extremeKey == null || ValueOrder.ASCENDING.compare(key, extremeKey) * (greatest ? 1 : -1) > 0) {

@@ -34,6 +34,7 @@ public final class TimeValues {
     private static final char AGAIN = '~';
 
     private static final int DATE_LENGTH = 10;
+    private static final int LONGEST_INSTANT = "2024-05-17T07:30:00.123456789Z".length();
 
     private static final Pattern LEADING_TIME =
             Pattern.compile("\\d{4}-\\d\\d-\\d\\d([T ]\\d\\d:\\d\\d(:\\d\\d(\\.\\d{1,9})?)?(Z|[+-]\\d\\d:\\d\\d)?)?");
@@ -46,18 +47,41 @@ public final class TimeValues {
      * does, by an offset or because it is a number of seconds or milliseconds since 1970. What only shows the date or the
      * time of a moment is read in the zone of the session.
      *
-     * @param type DATE, TIME or TIMESTAMP
+     * @param type of dates or times; LOCAL_TIMESTAMP and TIMESTAMPTZ convert the other kind in the zone of the session
      * @throws QueryException INVALID_VALUE if it is no such date or time
      */
     public static AttributeValue stored(AttributeValue value, SqlType type, Arguments arguments) {
         Temporal read =
                 value instanceof StringValue text ? StoredTimeText.parse(text.value(), type) : Moments.of(value);
-        Temporal temporal = type == SqlType.TIMESTAMP ? read : Moments.inSessionZone(read, arguments);
+
         try {
-            return AttributeValue.of(StoredTimeText.of(temporal, type));
+            return AttributeValue.of(StoredTimeText.of(ofKind(read, type, arguments), type));
         } catch (DateTimeException unfit) {
             String shown = value instanceof StringValue text ? text.value() : ((NumberValue) value).text();
             throw Conversions.invalid(shown, type);
+        }
+    }
+
+    private static Temporal ofKind(Temporal time, SqlType type, Arguments arguments) {
+        if (type == SqlType.TIMESTAMP) {
+            return time;
+        } else if (time instanceof OffsetDateTime moment) {
+            return type == SqlType.TIMESTAMPTZ
+                    ? moment
+                    : moment.atZoneSameInstant(arguments.timeZone()).toLocalDateTime();
+        } else if (type != SqlType.TIMESTAMPTZ) {
+            return time;
+        }
+        return (time instanceof LocalDate date ? date.atStartOfDay() : LocalDateTime.from(time))
+                .atZone(arguments.timeZone());
+    }
+
+    /** Whether a value is a time with an offset, or a number since 1970. */
+    public static boolean isInstant(AttributeValue value) {
+        try {
+            return Moments.of(value) instanceof OffsetDateTime;
+        } catch (QueryException noTime) {
+            return false;
         }
     }
 
@@ -168,6 +192,8 @@ public final class TimeValues {
         String name = ((StringValue) ((Scalar.Constant) operands.get(1)).value()).value();
         return switch (name) {
             case "TIMESTAMP" -> SqlType.TIMESTAMP;
+            case "TIMESTAMPTZ" -> SqlType.TIMESTAMPTZ;
+            case "LOCAL_TIMESTAMP" -> SqlType.LOCAL_TIMESTAMP;
             case "DATE" -> SqlType.DATE;
             case "INTERVAL" -> SqlType.INTERVAL;
             default -> SqlType.TIME;
@@ -210,7 +236,7 @@ public final class TimeValues {
 
     /**
      * Operand and type: the same value for all that name one time. What is no date or time is left as it is, or NULL if
-     * there is a third operand.
+     * there is a third operand. With it, an instant has all nine digits, because {@code .123Z} would sort after {@code .1234Z}.
      */
     static @Nullable AttributeValue form(List<Scalar> operands, Row row, Arguments arguments) {
         AttributeValue value = operands.get(0).evaluate(row, arguments);
@@ -218,20 +244,34 @@ public final class TimeValues {
             Interval interval = interval(value);
             return interval == null ? value : interval.normalized().value();
         }
-        AttributeValue time = Truth.isKnown(value) ? comparable(value, type(operands), arguments) : null;
+        SqlType type = type(operands);
+        boolean hasKind = type != type.general();
+        AttributeValue time = !Truth.isKnown(value)
+                ? null
+                : hasKind ? tryStored(value, type, arguments) : comparable(value, type, arguments);
         if (time == null) {
             if (operands.size() == 2) {
                 return value;
             }
-            arguments.reportType(
-                    row, operands, operands.get(0), value, type(operands).sqlName());
+            arguments.reportType(row, operands, operands.get(0), value, type.sqlName());
             return Truth.UNKNOWN;
         }
         String text = ((StringValue) time).value();
-        if (type(operands) == SqlType.DATE && text.endsWith(MIDNIGHT)) {
+        if (type == SqlType.TIMESTAMPTZ && operands.size() > 2) {
+            return AttributeValue.of(
+                    text.substring(0, text.length() - 1) + "0".repeat(LONGEST_INSTANT - text.length()) + "Z");
+        } else if (type == SqlType.DATE && text.endsWith(MIDNIGHT)) {
             return AttributeValue.of(text.substring(0, text.length() - MIDNIGHT.length()));
         }
         return text.indexOf(AGAIN) < 0 ? time : AttributeValue.of(StoredTimeText.of(Moments.of(value)));
+    }
+
+    private static @Nullable AttributeValue tryStored(AttributeValue value, SqlType type, Arguments arguments) {
+        try {
+            return stored(value, type, arguments);
+        } catch (QueryException noTime) {
+            return null;
+        }
     }
 
     /** What a date or time is sorted by; of anything else the value. */

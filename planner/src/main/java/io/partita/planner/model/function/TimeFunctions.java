@@ -44,6 +44,10 @@ final class TimeFunctions {
                     "the beginning of its year, month, week, day, hour, ...",
                     TimeShifts::truncated),
             strict(
+                    "TRUNC_IN_ZONE(unit UNIT, moment TIMESTAMP, zone STRING) TIMESTAMP",
+                    "the instant at which its unit begins in a zone, also DATE_TRUNC(unit, moment, zone)",
+                    TimeZones::truncated),
+            strict(
                     "DATE_ADD(unit UNIT, count NUMBER, moment TIMESTAMP) TIMESTAMP",
                     "so many units later, also DATE_ADD(moment, INTERVAL 'count' unit) and moment + INTERVAL 'count'"
                             + " unit",

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Converts between moments and the clocks of a zone. */
-final class TimeZones {
+public final class TimeZones {
     /** These abbreviations mean one offset all year, as in PostgreSQL. */
     private static final Map<String, Integer> HOURS = Map.of(
             "EST", -5, "EDT", -4, "CST", -6, "CDT", -5, "MST", -7, "MDT", -6, "PST", -8, "PDT", -7, "CET", 1, "CEST",
@@ -37,7 +37,17 @@ final class TimeZones {
                         : TimeShifts.zoned(time, in).withZoneSameInstant(zone).toLocalDateTime());
     }
 
-    private static ZoneId zone(String name) {
+    static AttributeValue truncated(Inputs in) {
+        Temporal there = TimeShifts.zoned(in.moment(1), in).withZoneSameInstant(zone(in.text(2)));
+        return TimeFunctions.text(TimeShifts.truncated(there, TimeUnit.valueOf(in.text(0))));
+    }
+
+    /**
+     * The zone of a name in any case, or of an offset.
+     *
+     * @throws QueryException INVALID_VALUE if there is none
+     */
+    public static ZoneId zone(String name) {
         String capitals = name.strip().toUpperCase(Locale.ROOT);
         if (HOURS.containsKey(capitals)) {
             return ZoneOffset.ofHours(HOURS.get(capitals));

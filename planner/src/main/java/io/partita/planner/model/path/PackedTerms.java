@@ -106,7 +106,7 @@ public final class PackedTerms {
     /** The values of which a part equals one; none if that is unknown. A timestamp has two spellings, and so is a range. */
     private List<Scalar> values(KeyPart part) {
         return terms(part)
-                .filter(term -> term instanceof KeyTerm.Equality && part.type() != SqlType.TIMESTAMP)
+                .filter(term -> term instanceof KeyTerm.Equality && !part.type().isTimestamp())
                 .map(term -> ((KeyTerm.Equality) term).values())
                 .min(Comparator.comparingInt(KeyMatch::count))
                 .orElse(List.of());
@@ -131,7 +131,7 @@ public final class PackedTerms {
             if (value != null) {
                 List<Scalar> values = new ArrayList<>(fixed);
                 values.add(
-                        part.type() == SqlType.TIMESTAMP
+                        part.type().isTimestamp()
                                 ? (isLower ? Packing.EARLIER : Packing.LATER).of(List.of(value))
                                 : value);
                 return (term instanceof KeyTerm.Prefix

@@ -63,7 +63,7 @@ public sealed interface ComputedKey {
         return scalar instanceof Scalar.Call call
                         && (call.function() == ScalarFunctions.TIME_ORDER
                                 || call.function() == ScalarFunctions.TIME_FORM)
-                ? call.operands().get(0)
+                ? unordered(call.operands().get(0))
                 : scalar;
     }
 

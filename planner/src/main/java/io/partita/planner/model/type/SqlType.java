@@ -15,7 +15,12 @@ public enum SqlType {
     /** Stored as ISO-8601 text. */
     DATE(AttributeType.S),
     TIME(AttributeType.S),
+    /** A local time or an instant, as each value is spelt: that of document tables, and of text that is read as a time. */
     TIMESTAMP(AttributeType.S),
+    /** TIMESTAMP in a SQL table. An instant among its values counts as the local time of the session. */
+    LOCAL_TIMESTAMP(AttributeType.S),
+    /** An instant. A local time among its values counts as one of the session. */
+    TIMESTAMPTZ(AttributeType.S),
     /** A duration, held as text. Expressions have this type; columns cannot declare it. */
     INTERVAL(AttributeType.S),
     MAP(AttributeType.M),
@@ -55,6 +60,20 @@ public enum SqlType {
 
     /** As the language spells it: {@code STRING SET}. */
     public String sqlName() {
-        return name().replace('_', ' ');
+        return (this == LOCAL_TIMESTAMP ? TIMESTAMP : this).name().replace('_', ' ');
+    }
+
+    public boolean isTimestamp() {
+        return general() == TIMESTAMP;
+    }
+
+    /** Whether it is DATE, TIME or a timestamp. */
+    public boolean isTemporal() {
+        return this == DATE || this == TIME || isTimestamp();
+    }
+
+    /** TIMESTAMP for every type of timestamps, which all have one order; otherwise this type. */
+    public SqlType general() {
+        return this == LOCAL_TIMESTAMP || this == TIMESTAMPTZ ? TIMESTAMP : this;
     }
 }

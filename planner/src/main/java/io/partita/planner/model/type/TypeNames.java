@@ -1,6 +1,8 @@
 package io.partita.planner.model.type;
 
+import io.partita.engine.api.table.ColumnDefinition;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The names of types: the language's own, the standard's, and the letters of the protocol. */
@@ -52,8 +54,8 @@ public final class TypeNames {
             Map.entry("TIME WITHOUT TIME ZONE", SqlType.TIME),
             Map.entry("TIMESTAMP", SqlType.TIMESTAMP),
             Map.entry("TIMESTAMP WITHOUT TIME ZONE", SqlType.TIMESTAMP),
-            Map.entry("TIMESTAMP WITH TIME ZONE", SqlType.TIMESTAMP),
-            Map.entry("TIMESTAMPTZ", SqlType.TIMESTAMP),
+            Map.entry("TIMESTAMP WITH TIME ZONE", SqlType.TIMESTAMPTZ),
+            Map.entry("TIMESTAMPTZ", SqlType.TIMESTAMPTZ),
             Map.entry("DATETIME", SqlType.TIMESTAMP),
             Map.entry("MAP", SqlType.MAP),
             Map.entry("STRUCT", SqlType.MAP),
@@ -83,5 +85,14 @@ public final class TypeNames {
         int arguments = declared.indexOf('(');
         return TYPES.get(
                 arguments < 0 ? declared : declared.substring(0, arguments).strip());
+    }
+
+    /** The type of a declared column. In a document table, other programs choose the kind of each timestamp. */
+    public static SqlType ofColumn(ColumnDefinition column, boolean isOfSqlTable) {
+        SqlType type = Objects.requireNonNullElse(find(column.typeName()), SqlType.of(column.type()));
+        if (!isOfSqlTable) {
+            return type.general();
+        }
+        return type == SqlType.TIMESTAMP ? SqlType.LOCAL_TIMESTAMP : type;
     }
 }

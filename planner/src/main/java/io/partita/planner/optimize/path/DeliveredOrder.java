@@ -14,7 +14,6 @@ import io.partita.planner.model.path.QueryRange;
 import io.partita.planner.model.predicate.KeyTerm;
 import io.partita.planner.model.predicate.KnownValues;
 import io.partita.planner.model.predicate.Presence;
-import io.partita.planner.model.type.SqlType;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -28,7 +27,7 @@ import java.util.stream.IntStream;
  * @param merged whether the branches of a fan-out are merged for it
  */
 record DeliveredOrder(boolean wanted, boolean ascending, boolean merged) {
-    private static final Set<SqlType> TIMES = Set.of(SqlType.DATE, SqlType.TIME, SqlType.TIMESTAMP);
+
     private static final DeliveredOrder OTHER = new DeliveredOrder(false, true, false);
 
     /** Of at most one item: any order. */
@@ -96,7 +95,8 @@ record DeliveredOrder(boolean wanted, boolean ascending, boolean merged) {
                                         && terms.get(i).ascending()
                                                 == terms.get(0).ascending())
                 && target.table().columns().stream()
-                        .noneMatch(column -> target.key().contains(column.name()) && TIMES.contains(column.type()));
+                        .noneMatch(column -> target.key().contains(column.name())
+                                && column.type().isTemporal());
     }
 
     /** Whether the terms are the next columns of a packed key, which is never cut off and has no NULL in them. */

@@ -136,7 +136,7 @@ class FunctionsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
                     CURRENT_DATE | DATE
-                    NOW() | TIMESTAMP
+                    NOW() | TIMESTAMPTZ
                     CURRENT_DATE + 1 | DATE
                     CURRENT_DATE + INTERVAL '1' HOUR | TIMESTAMP
                     DATE_TRUNC('month', text) | TIMESTAMP
