@@ -80,9 +80,9 @@ public enum ConnectionProperty {
     ATOMIC_STATEMENTS(
             "atomicStatements",
             "auto",
-            "auto|true|false",
+            "auto|true|false|always",
             "Whether a statement that writes several rows with autocommit is one transaction; auto says yes on"
-                    + " Partita's engine, and no where transactions cost double."),
+                    + " Partita's engine, and no where transactions cost double; always refuses a statement that is too large for one."),
     LIMITS(
             "limits",
             "store",

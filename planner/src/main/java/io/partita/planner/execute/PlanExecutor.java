@@ -194,7 +194,11 @@ public final class PlanExecutor {
 
     private ConstrainedWrites constrained(WritePlan write, Arguments arguments, Execution execution) {
         return new ConstrainedWrites(
-                write, transactions, catalog, definitions::defaultsOf, context(arguments, execution, true));
+                write, atomic(execution), catalog, definitions::defaultsOf, context(arguments, execution, true));
+    }
+
+    private AtomicStatement atomic(Execution execution) {
+        return new AtomicStatement(transactions, clock, workers.pause(), execution);
     }
 
     private BatchResult batchResult(WritePlan write, WriteResult result, Execution execution) {
@@ -342,11 +346,10 @@ public final class PlanExecutor {
         if (ConstrainedWrites.areNeeded(plan.write())) {
             ConstrainedWrites constrained = constrained(plan.write(), arguments, execution);
             outcome = transaction == null
-                    ? constrained.alone(statement)
+                    ? constrained.alone(transactions.store(), statement)
                     : constrained.inTransaction(transaction, store, statement);
         } else if (needsTransaction(plan.write(), execution)) {
-            outcome = new AtomicStatement(transactions, clock, workers.pause(), execution)
-                    .execute(plan.write(), statement);
+            outcome = atomic(execution).execute(plan.write(), null, statement);
         } else {
             return writeItems(plan, arguments, execution);
         }

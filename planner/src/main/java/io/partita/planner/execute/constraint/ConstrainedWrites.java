@@ -8,13 +8,12 @@ import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
-import io.partita.planner.execute.read.CapacityWait;
 import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.execute.read.UndoingStore;
-import io.partita.planner.execute.transaction.OwnTransaction;
+import io.partita.planner.execute.transaction.AtomicStatement;
 import io.partita.planner.execute.transaction.Savepoint;
+import io.partita.planner.execute.transaction.StatementRules;
 import io.partita.planner.execute.transaction.Transaction;
-import io.partita.planner.execute.transaction.Transactions;
 import io.partita.planner.execute.write.WriteExecutor;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
@@ -23,7 +22,6 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.session.Execution;
-import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.session.TransactionOptions;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -36,12 +34,12 @@ import org.jspecify.annotations.Nullable;
  * Executes a write that constraints or hidden attributes have to follow. It gives the write a store on which each request
  * joins a transaction: the statement's, or one for a few rows at a time. For one execution.
  */
-public final class ConstrainedWrites {
+public final class ConstrainedWrites implements StatementRules {
     /** A row with a few constraints takes about so many items of a transaction. */
     private static final int ITEMS_OF_A_ROW = 8;
 
     private final WritePlan plan;
-    private final Transactions transactions;
+    private final AtomicStatement atomic;
     private final SqlCatalog catalog;
     private final Function<SqlTable, RowDefaults> defaults;
     private final ReadContext context;
@@ -51,12 +49,12 @@ public final class ConstrainedWrites {
     /** @param defaults binds those of a table, for ON DELETE SET DEFAULT */
     public ConstrainedWrites(
             WritePlan plan,
-            Transactions transactions,
+            AtomicStatement atomic,
             SqlCatalog catalog,
             Function<SqlTable, RowDefaults> defaults,
             ReadContext context) {
         this.plan = plan;
-        this.transactions = transactions;
+        this.atomic = atomic;
         this.catalog = catalog;
         this.defaults = defaults;
         this.context = context;
@@ -69,63 +67,49 @@ public final class ConstrainedWrites {
         return Watched.concerns(plan);
     }
 
-    /** Executes the statement in an open transaction, which takes it back if it fails. */
+    @Override
     public <T> T inTransaction(Transaction transaction, ItemStore store, Function<ItemStore, T> statement) {
-        return asStatement(transaction, store, statement, false);
+        Step step = begin(transaction);
+        T result = statement.apply(new Routing(store, true, step::writeEach));
+        step.finish();
+        return result;
     }
 
-    /** Executes the statement with autocommit: as one transaction if it fits into one, and otherwise in parts. */
-    public <T> T alone(Function<ItemStore, T> statement) {
-        boolean isOneRow = WriteExecutor.writesOneItem(plan);
-        if (isOneRow && plan.failsOnDuplicates()) {
-            return statement.apply(forEachRow(null, transactions.store()));
-        } else if (isOneRow
-                || execution.options().transactions().atomicStatements() != TransactionOptions.AtomicStatements.FALSE) {
-            try {
-                return own().execute((transaction, store) -> asStatement(transaction, store, statement, true));
-            } catch (QueryException failure) {
-                if (isOneRow || !isTooLarge(failure)) {
-                    throw failure;
-                }
-                execution.warn(
-                        new Warning(
-                                Warning.NOT_ATOMIC,
-                                "the statement is written in parts, which others may see one by one, because its rows and their guards do not fit into one transaction"));
-            }
+    /** Executes the statement with autocommit. Its rows need transactions anyway, so it is atomic on every store unless the session says no. */
+    public <T> T alone(ItemStore store, Function<ItemStore, T> statement) {
+        if (WriteExecutor.writesOneItem(plan)) {
+            return plan.failsOnDuplicates()
+                    ? statement.apply(forEachRow(null, store))
+                    : atomic.executeWhole(plan, this, statement);
         }
-        return statement.apply(forEachRow(null, transactions.store()));
+        return execution.options().transactions().atomicStatements() == TransactionOptions.AtomicStatements.FALSE
+                ? statement.apply(forEachRow(null, store))
+                : atomic.execute(plan, this, statement);
     }
 
-    private OwnTransaction own() {
-        return new OwnTransaction(transactions, context.workers().pause(), execution);
+    @Override
+    public boolean areRowsIndependent() {
+        return !Watched.relatesRows(plan);
     }
 
-    private static boolean isTooLarge(QueryException failure) {
-        return failure.code() == QueryErrorCode.TRANSACTION_TOO_LARGE
-                || failure.code() == QueryErrorCode.TRANSACTION_REFUSED
-                || (failure.getCause() instanceof StoreException refusal && CapacityWait.isBeyondCapacity(refusal));
-    }
-
-    private <T> T asStatement(
-            Transaction transaction, ItemStore store, Function<ItemStore, T> statement, boolean boundsHeap) {
-        Enforcement enforcement = enforcement(transaction);
-        T result = statement.apply(new Routing(store, true, requests -> {
-            if (boundsHeap && enforcement.heapBytes() > execution.options().maxIntermediateBytes() / ITEMS_OF_A_ROW) {
-                throw new QueryException(
-                        QueryErrorCode.TRANSACTION_TOO_LARGE,
-                        "the rows take more memory than maxIntermediateBytes allows");
-            }
-            return guarded(() -> enforcement.writeEach(requests));
-        }));
-        return guarded(() -> {
-            enforcement.finish();
-            return result;
-        });
-    }
-
-    private Enforcement enforcement(Transaction transaction) {
-        return new Enforcement(
+    @Override
+    public Step begin(Transaction transaction) {
+        Enforcement enforcement = new Enforcement(
                 plan, transaction.current(), relatives, defaults, context.arguments(), execution, writeId());
+        return new Step() {
+            @Override
+            public List<WriteOutcome> writeEach(List<WriteRequest> requests) {
+                return guarded(() -> enforcement.writeEach(requests));
+            }
+
+            @Override
+            public void finish() {
+                guarded(() -> {
+                    enforcement.finish();
+                    return enforcement;
+                });
+            }
+        };
     }
 
     private long writeId() {
@@ -151,14 +135,9 @@ public final class ConstrainedWrites {
         return failure;
     }
 
-    /**
-     * A store on which each write has its own outcome, as the entries of a batch have.
-     *
-     * @param transaction that the writes join, or null for autocommit
-     */
+    @Override
     public ItemStore forEachRow(@Nullable Transaction transaction, ItemStore store) {
-        boolean isSingly =
-                Watched.movesRows(plan) || !transactions.store().capabilities().transactions();
+        boolean isSingly = Watched.movesRows(plan) || !store.capabilities().transactions();
         int most = isSingly
                 ? 1
                 : execution.options().transactions().limit(store.capabilities()).items() / ITEMS_OF_A_ROW;
@@ -176,7 +155,7 @@ public final class ConstrainedWrites {
         try {
             return transaction == null ? commit(group) : undoing(transaction, group);
         } catch (QueryException failure) {
-            boolean isOfRows = isTooLarge(failure)
+            boolean isOfRows = AtomicStatement.isTooLarge(failure)
                     || failure.code().sqlState().startsWith("2")
                     || failure.code() == QueryErrorCode.TYPE_MISMATCH;
             if (group.size() == 1 || !isOfRows) {
@@ -195,28 +174,22 @@ public final class ConstrainedWrites {
         List<WriteRequest> expected = plan.failsOnDuplicates()
                 ? guarded(() -> new NewRows(plan.table(), relatives, writeId()).writes(group))
                 : null;
-        return expected != null && own().tryCommit(expected)
+        return expected != null && atomic.tryCommit(expected)
                 ? Collections.nCopies(group.size(), new WriteOutcome.Done(new WriteResponse(null, Consumed.NOTHING)))
-                : own().execute((own, store) -> enforce(own, group));
+                : atomic.executeWhole(plan, this, store -> store.writeEach(group));
     }
 
     private List<WriteOutcome> undoing(Transaction transaction, List<WriteRequest> group) {
         Savepoint before = transaction.save();
         try {
-            return enforce(transaction, group);
+            Step step = begin(transaction);
+            List<WriteOutcome> outcomes = step.writeEach(group);
+            step.finish();
+            return outcomes;
         } catch (QueryException failure) {
             transaction.restore(before);
             throw failure;
         }
-    }
-
-    private List<WriteOutcome> enforce(Transaction transaction, List<WriteRequest> group) {
-        return guarded(() -> {
-            Enforcement enforcement = enforcement(transaction);
-            List<WriteOutcome> outcomes = enforcement.writeEach(group);
-            enforcement.finish();
-            return outcomes;
-        });
     }
 
     /** Reads from a store, and hands its writes to a function. */

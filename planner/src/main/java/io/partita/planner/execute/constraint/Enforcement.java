@@ -121,8 +121,4 @@ final class Enforcement {
         foreignKeys.finish();
         execution.addCapacity(items.takeConsumed());
     }
-
-    long heapBytes() {
-        return items.heapBytes();
-    }
 }

@@ -193,6 +193,8 @@ final class ForeignKeys {
                     ids.stream().map(ItemId::key).toList()));
         }
         newChildren.forEach(this::checkParent);
+        lostParents.clear();
+        newChildren.clear();
     }
 
     private void checkChildless(Found lost) {

@@ -6,8 +6,10 @@ import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.constraint.KeyParts;
 import io.partita.planner.model.constraint.RowRules;
 import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.predicate.AttributePaths;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -67,6 +69,26 @@ final class Watched {
         return assigned.isEmpty()
                 ? table.rules().needGuards() || !table.rules().referrers().isEmpty()
                 : isAssigned;
+    }
+
+    /** Whether a row may take a key or value that another row of the statement gives up, or be related to it by foreign keys. */
+    static boolean relatesRows(WritePlan write) {
+        SqlTable table = write.table();
+        TableRules rules = table.rules();
+        Set<String> assigned = write.assigned();
+        Collection<KeyParts> uniques = table.rowRules().uniques().values();
+        if (movesRows(write)
+                || uniques.stream().anyMatch(key -> !Collections.disjoint(key.attributes(), assigned))
+                || rules.all(TableConstraint.ForeignKey.class).stream()
+                        .anyMatch(key -> key.isEnforced() && key.parent().equals(table.name()))) {
+            return true;
+        } else if (write instanceof WritePlan.Steps) {
+            return rules.needGuards() || !rules.referrers().isEmpty();
+        } else if ((write instanceof WritePlan.PutEach each ? each.put() : write) instanceof WritePlan.Put put) {
+            // A later row with the same key may replace the value that breaks a constraint.
+            return rules.needGuards() && (put.conflict() == WritePlan.Conflict.REPLACE || put.update() != null);
+        }
+        return assigned.isEmpty() && !rules.referrers().isEmpty();
     }
 
     static boolean movesRows(WritePlan write) {

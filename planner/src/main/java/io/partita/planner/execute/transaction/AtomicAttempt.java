@@ -1,54 +1,96 @@
 package io.partita.planner.execute.transaction;
 
 import io.partita.engine.api.ForwardingStore;
+import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
+import io.partita.planner.execute.read.Contention;
 import io.partita.planner.execute.read.UndoingStore;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.session.Isolation;
+import io.partita.planner.model.session.SessionOptions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store of one attempt at an atomic statement. It keeps the writes in a transaction. If they outgrow it, it commits
+ * The store of one attempt at an atomic statement. It keeps the writes in a transaction. If they outgrow it and may be divided, it commits
  * those that it has, and passes the others to the store one by one. Writes come from one thread.
  */
 final class AtomicAttempt extends ForwardingStore implements UndoingStore {
-    /** An estimate of the heap that a kept write takes beside its item, in the transaction and in its commit. */
-    private static final int WRITE_HEAP = 800;
-
     private final Transactions transactions;
     private final Transaction transaction;
     private final StatementWrites writes;
+    private final Work work;
+    private final StatementRules.@Nullable Step step;
+    private final Contention contention;
     private final Execution execution;
-    private @Nullable String outgrown;
-    private @Nullable QueryException commitFailure;
-    private boolean hasCommitted;
+    private @Nullable QueryException outgrown;
+    private @Nullable QueryException failure;
+    private boolean hasTriedCommit;
 
-    static AtomicAttempt begin(
-            Transactions transactions, StatementOrigin origin, boolean isOptimistic, Execution execution) {
+    /** Takes the writes after the first rows were committed; null until then. */
+    private @Nullable ItemStore parts;
+
+    /** What the writes are, and so what happens if they outgrow the transaction. */
+    enum Extent {
+        /** A statement that goes on in parts. */
+        DIVISIBLE,
+        /** A statement whose attempt fails. */
+        WHOLE,
+        /** A few rows with their cascades. The attempt fails, but only at the limits of the store. */
+        PART
+    }
+
+    /** @param isOptimistic whether writes leave their conditions to the commit */
+    record Work(WritePlan plan, @Nullable StatementRules rules, Extent extent, boolean isOptimistic) {}
+
+    static AtomicAttempt begin(Transactions transactions, Work work, Contention contention, Execution execution) {
         Transaction transaction = transactions.begin(Isolation.READ_COMMITTED);
-        StatementStore store =
-                transaction.begin(origin, isOptimistic, execution.options().transactions());
-        return new AtomicAttempt(transactions, transaction, store, execution);
+        SessionOptions options = execution.options();
+        StatementStore store = transaction.begin(
+                new StatementOrigin(1, "", work.plan().failsOnDuplicates()),
+                work.isOptimistic(),
+                options.transactions());
+        if (work.extent() != Extent.PART) {
+            transaction.limitTo(options.transactions().limit(store.capabilities()), options.maxIntermediateBytes());
+        }
+        return new AtomicAttempt(transactions, transaction, store, work, contention, execution);
     }
 
     private AtomicAttempt(
-            Transactions transactions, Transaction transaction, StatementStore store, Execution execution) {
+            Transactions transactions,
+            Transaction transaction,
+            StatementStore store,
+            Work work,
+            Contention contention,
+            Execution execution) {
         super(store);
         this.transactions = transactions;
         this.transaction = transaction;
         this.writes = store.writes();
+        this.work = work;
+        this.step = work.rules() == null ? null : work.rules().begin(transaction);
+        this.contention = contention;
         this.execution = execution;
+    }
+
+    /** Warns that a statement is not atomic, and returns the store for its remaining rows. */
+    static ItemStore storeOfParts(
+            Transactions transactions, @Nullable StatementRules rules, Execution execution, String reason) {
+        execution.warn(new Warning(
+                Warning.NOT_ATOMIC,
+                "the statement is written in parts, which others may see one by one, because " + reason));
+        return rules == null ? transactions.store() : rules.forEachRow(null, transactions.store());
     }
 
     @Override
@@ -58,31 +100,67 @@ final class AtomicAttempt extends ForwardingStore implements UndoingStore {
 
     @Override
     public List<WriteOutcome> writeEach(List<WriteRequest> requests) {
-        List<WriteOutcome> outcomes = new ArrayList<>(requests.size());
-        if (!hasCommitted) {
-            if (isHeapFull()) {
-                outgrown = "its rows take more memory than maxIntermediateBytes allows";
-            } else {
-                outcomes.addAll(writes.writeUntil(requests, this::outgrows));
-            }
-            if (outgrown == null) {
-                return outcomes;
-            }
-            if (outcomes.stream().anyMatch(AtomicAttempt::failsStatement)) {
-                // The statement fails before it has written anything, so the remaining writes only need an outcome.
-                WriteOutcome failed = outcomes.stream()
-                        .filter(AtomicAttempt::failsStatement)
-                        .findFirst()
-                        .orElseThrow();
-                outcomes.addAll(Collections.nCopies(requests.size() - outcomes.size(), failed));
-                return outcomes;
-            }
-            commit();
-            execution.warn(new Warning(
-                    Warning.NOT_ATOMIC,
-                    "the statement is written in parts, which others may see one by one, because " + outgrown));
+        if (parts != null) {
+            return parts.writeEach(requests);
+        } else if (failure != null) {
+            throw failure;
         }
-        outcomes.addAll(transactions.store().writeEach(requests.subList(outcomes.size(), requests.size())));
+        try {
+            List<WriteOutcome> kept =
+                    step == null ? writes.writeUntil(requests, this::outgrows) : enforce(step, requests);
+            return outgrown == null ? kept : divide(requests, kept, outgrown);
+        } catch (QueryException ofAll) {
+            failure = ofAll;
+            throw ofAll;
+        }
+    }
+
+    private boolean outgrows(StoreException refused) {
+        if (refused.getCause() instanceof QueryException refusal
+                && refusal.code() == QueryErrorCode.TRANSACTION_TOO_LARGE) {
+            outgrown = refusal;
+        }
+        return outgrown != null;
+    }
+
+    /** Keeps all of the writes, or none if they do not fit. Rows that may be committed without later ones are checked at once. */
+    private List<WriteOutcome> enforce(StatementRules.Step rules, List<WriteRequest> requests) {
+        Savepoint before = transaction.save();
+        try {
+            List<WriteOutcome> outcomes = rules.writeEach(requests);
+            // The statement itself reports a duplicate key, with its row.
+            boolean hasDuplicate = work.plan().failsOnDuplicates()
+                    && outcomes.stream().anyMatch(WriteOutcome.Failed.class::isInstance);
+            if (work.extent() == Extent.DIVISIBLE && !hasDuplicate) {
+                rules.finish();
+            }
+            return outcomes;
+        } catch (QueryException refusal) {
+            if (!AtomicStatement.isTooLarge(refusal)) {
+                throw refusal;
+            }
+            transaction.restore(before);
+            outgrown = refusal;
+            return List.of();
+        }
+    }
+
+    /** @param kept the outcomes of the first writes, which have fitted */
+    private List<WriteOutcome> divide(List<WriteRequest> requests, List<WriteOutcome> kept, QueryException tooLarge) {
+        List<WriteOutcome> outcomes = new ArrayList<>(kept);
+        List<WriteRequest> rest = requests.subList(kept.size(), requests.size());
+        Optional<WriteOutcome> failed =
+                kept.stream().filter(AtomicAttempt::failsStatement).findFirst();
+        if (failed.isPresent()) {
+            // The statement fails before it has written anything, so the remaining writes only need an outcome.
+            outcomes.addAll(Collections.nCopies(rest.size(), failed.get()));
+            return outcomes;
+        } else if (work.extent() != Extent.DIVISIBLE) {
+            throw tooLarge;
+        }
+        commit();
+        parts = storeOfParts(transactions, work.rules(), execution, TransactionRefusals.excess(tooLarge));
+        outcomes.addAll(parts.writeEach(rest));
         return outcomes;
     }
 
@@ -91,53 +169,49 @@ final class AtomicAttempt extends ForwardingStore implements UndoingStore {
                 && failed.failure().code() != ErrorCode.CONDITIONAL_CHECK_FAILED;
     }
 
-    private boolean isHeapFull() {
-        return heapBytes(transaction) > execution.options().maxIntermediateBytes();
-    }
-
-    /** A transaction that Amazon would take counts for nothing. */
-    static long heapBytes(Transaction transaction) {
-        TrackedItems items = transaction.save().items();
-        return items.size() > TransactWriteRequest.MAX_WRITES
-                ? items.heapBytes() + (long) WRITE_HEAP * items.size()
-                : 0;
-    }
-
-    private boolean outgrows(StoreException failure) {
-        if (failure.getCause() instanceof QueryException refusal
-                && refusal.code() == QueryErrorCode.TRANSACTION_TOO_LARGE) {
-            String message = String.valueOf(refusal.getMessage());
-            outgrown = message.substring(0, message.lastIndexOf(':'));
-        }
-        return outgrown != null;
-    }
-
-    /** Commits the writes that it keeps, unless it has done so. */
-    void commit() {
-        if (hasCommitted) {
-            return;
-        }
-        execution.checkRunning();
-        try {
-            Commit commit = transaction.end(transactions.tokens().get());
-            if (commit != null) {
-                execution.addCapacity(execution.apply(() -> commit.sendCheaply(transactions.store(), () -> false)));
+    /** Checks and commits the writes that it keeps, when the statement has ended. */
+    void finish() {
+        if (parts == null) {
+            if (step != null) {
+                step.finish();
             }
-            hasCommitted = true;
-        } catch (QueryException failure) {
-            commitFailure = failure;
-            throw failure;
+            commit();
         }
     }
 
-    /** Why the commit has failed, or null if it has not. */
+    private void commit() {
+        execution.checkRunning();
+        Commit commit = end();
+        if (commit != null) {
+            hasTriedCommit = true;
+            execution.addCapacity(execution.apply(() -> commit.sendCheaply(transactions.store(), contention::pause)));
+        }
+    }
+
+    /** The only conflict before a commit is sent is a table that was altered. That takes a new plan, not another attempt. */
+    private @Nullable Commit end() {
+        try {
+            return transaction.end(transactions.tokens().get());
+        } catch (QueryException refusal) {
+            throw refusal.code() == QueryErrorCode.TRANSACTION_CONFLICT
+                    ? QueryException.of(
+                            StoreException.schemaChanged(work.plan().table().name()))
+                    : refusal;
+        }
+    }
+
+    /** The failure of several writes together, which the statement may have blamed on its rows; or null. */
     @Nullable
-    QueryException commitFailure() {
-        return commitFailure;
+    QueryException failure() {
+        return failure;
+    }
+
+    boolean hasTriedCommit() {
+        return hasTriedCommit;
     }
 
     @Override
     public boolean undoesFailures() {
-        return !hasCommitted;
+        return parts == null;
     }
 }

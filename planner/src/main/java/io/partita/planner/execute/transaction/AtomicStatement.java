@@ -1,68 +1,97 @@
 package io.partita.planner.execute.transaction;
 
+import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.RefusalReason;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.request.RequestToken;
+import io.partita.engine.api.request.TransactWriteRequest;
+import io.partita.engine.api.request.TransactionLimit;
+import io.partita.engine.api.request.WriteRequest;
 import io.partita.planner.execute.read.CapacityWait;
 import io.partita.planner.execute.read.Contention;
 import io.partita.planner.execute.read.Workers;
+import io.partita.planner.execute.transaction.AtomicAttempt.Extent;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.session.Execution;
-import io.partita.planner.model.session.Execution.Warning;
-import io.partita.planner.model.session.TransactionOptions;
+import io.partita.planner.model.session.TransactionOptions.AtomicStatements;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Executes a write with autocommit as one transaction, and again if it loses a conflict. For one execution. */
+/**
+ * Executes a write with autocommit as one transaction, and again if it loses a conflict. It alone decides whether a statement that
+ * cannot be one transaction fails or is written in parts. For one execution.
+ */
 public final class AtomicStatement {
     private final Transactions transactions;
     private final InstantSource clock;
     private final Execution execution;
-    private final Contention contention;
+    private final Workers.Pause pause;
 
     public AtomicStatement(Transactions transactions, InstantSource clock, Workers.Pause pause, Execution execution) {
         this.transactions = transactions;
         this.clock = clock;
         this.execution = execution;
-        this.contention = new Contention(pause, execution);
+        this.pause = pause;
     }
 
     /**
-     * Executes the statement.
+     * Executes a statement of several rows.
      *
+     * @param rules null if the writes entail nothing
      * @param statement executes the plan on a store; may be called several times
      */
-    public <T> T execute(WritePlan plan, Function<ItemStore, T> statement) {
-        StatementOrigin origin = new StatementOrigin(1, "", plan.failsOnDuplicates());
-        boolean isOptimistic = expectsItsConditions(plan);
+    public <T> T execute(WritePlan plan, @Nullable StatementRules rules, Function<ItemStore, T> statement) {
+        boolean mayDivide = setting() != AtomicStatements.ALWAYS && (rules == null || rules.areRowsIndependent());
+        return attempts(plan, rules, mayDivide ? Extent.DIVISIBLE : Extent.WHOLE, statement);
+    }
+
+    /** Executes the writes of one row, or of one part of a statement, which are never divided here. */
+    public <T> T executeWhole(WritePlan plan, StatementRules rules, Function<ItemStore, T> work) {
+        return attempts(plan, rules, Extent.PART, work);
+    }
+
+    private <T> T attempts(
+            WritePlan plan, @Nullable StatementRules rules, Extent extent, Function<ItemStore, T> statement) {
+        Contention contention = new Contention(pause, execution);
+        boolean isOptimistic = rules == null && expectsItsConditions(plan);
+        QueryException cause;
+        boolean isLost;
         while (true) {
             Instant begin = clock.instant();
-            AtomicAttempt attempt = AtomicAttempt.begin(transactions, origin, isOptimistic, execution);
+            AtomicAttempt attempt = AtomicAttempt.begin(
+                    transactions, new AtomicAttempt.Work(plan, rules, extent, isOptimistic), contention, execution);
             try {
                 T result = statement.apply(attempt);
-                attempt.commit();
+                attempt.finish();
                 return result;
             } catch (QueryException failure) {
                 if (!attempt.undoesFailures()) {
                     throw failure;
                 }
-                QueryException cause = Objects.requireNonNullElse(attempt.commitFailure(), failure);
-                boolean isLost = attempt.commitFailure() != null && isRace(cause);
-                contention.spend(Duration.between(begin, clock.instant()));
-                if (isOptimistic && attempt.commitFailure() != null && isRefusal(cause)) {
-                    isOptimistic = false;
-                } else if (!isLost || !contention.pause()) {
-                    return withoutTransaction(statement, cause, isLost);
-                }
+                cause = Objects.requireNonNullElse(attempt.failure(), failure);
+            }
+            isLost = attempt.hasTriedCommit() && isRace(cause);
+            contention.spend(Duration.between(begin, clock.instant()));
+            if (isOptimistic && attempt.hasTriedCommit() && isRefusal(cause)) {
+                isOptimistic = false;
+            } else if (!isLost || !contention.pause()) {
+                break;
             }
         }
+        return inParts(rules, statement, reasonForParts(rules, extent, cause, isLost));
+    }
+
+    private AtomicStatements setting() {
+        return execution.options().transactions().atomicStatements();
     }
 
     /**
@@ -81,7 +110,7 @@ public final class AtomicStatement {
     }
 
     /** Whether a commit has failed for what others did since the statement read, or are doing now. */
-    static boolean isRace(QueryException failure) {
+    private static boolean isRace(QueryException failure) {
         return failure.code() == QueryErrorCode.TRANSACTION_CONFLICT
                 || failure.code() == QueryErrorCode.DUPLICATE_KEY
                 || failure.code() == QueryErrorCode.FOREIGN_KEY_VIOLATION
@@ -90,16 +119,56 @@ public final class AtomicStatement {
                                 || (refusal.code() == ErrorCode.THROTTLED && !CapacityWait.isBeyondCapacity(refusal))));
     }
 
-    /** By default, a statement that can only succeed row by row is written so. Nothing has been written before. */
-    private <T> T withoutTransaction(Function<ItemStore, T> statement, QueryException cause, boolean isLost) {
+    /** Whether fewer rows in a transaction may cure a failure. */
+    public static boolean isTooLarge(QueryException failure) {
+        return failure.code() == QueryErrorCode.TRANSACTION_TOO_LARGE
+                || failure.code() == QueryErrorCode.TRANSACTION_REFUSED
+                || (failure.getCause() instanceof StoreException refusal
+                        && refusal.refusalReason() == RefusalReason.BEYOND_CAPACITY);
+    }
+
+    /**
+     * Why a statement whose last attempt has written nothing is written in parts. Rows with rules need transactions in any case, so only
+     * their size is a reason.
+     *
+     * @throws QueryException if the statement has to fail instead
+     */
+    private String reasonForParts(@Nullable StatementRules rules, Extent extent, QueryException cause, boolean isLost) {
+        boolean isPart = extent == Extent.PART;
+        if (isPart || setting() == AtomicStatements.ALWAYS) {
+            if (cause.code() != QueryErrorCode.TRANSACTION_TOO_LARGE) {
+                throw cause;
+            }
+            String excess = TransactionRefusals.excess(cause);
+            throw isPart
+                    ? TransactionRefusals.indivisible(
+                            excess,
+                            "a row is written together with its cascades",
+                            "change or delete the children first",
+                            cause)
+                    : TransactionRefusals.indivisible(
+                            excess, "atomicStatements=always allows no parts", "write fewer rows at a time", cause);
+        } else if (rules != null && isTooLarge(cause)) {
+            return TransactionRefusals.excess(cause);
+        }
         String reason =
                 isLost ? "it has lost conflicts with other writers for longer than lockTimeout" : obstacle(cause);
-        if (reason == null
-                || execution.options().transactions().atomicStatements() != TransactionOptions.AtomicStatements.AUTO) {
+        if (reason == null || rules != null || setting() != AtomicStatements.AUTO) {
             throw cause;
         }
-        execution.warn(new Warning(Warning.NOT_ATOMIC, "the statement is written row by row, because " + reason));
-        return statement.apply(transactions.store());
+        return reason;
+    }
+
+    private <T> T inParts(@Nullable StatementRules rules, Function<ItemStore, T> statement, String reason) {
+        boolean isRehearsed = rules != null && !rules.areRowsIndependent();
+        if (isRehearsed) {
+            new Rehearsal(transactions, rules, execution).check(statement, reason);
+        }
+        try {
+            return statement.apply(AtomicAttempt.storeOfParts(transactions, rules, execution, reason));
+        } catch (QueryException failure) {
+            throw isRehearsed ? Rehearsal.ofParts(failure) : failure;
+        }
     }
 
     /** What keeps the store from committing a transaction, but perhaps not from writing its rows; null if nothing does. */
@@ -114,5 +183,40 @@ public final class AtomicStatement {
         boolean isOlderNode = refusal.code() == ErrorCode.NOT_SUPPORTED
                 || refusal.refusalReason() == RefusalReason.NO_TRANSACTIONS_YET;
         return isOlderNode ? "a node of an older release cannot commit it" : null;
+    }
+
+    /**
+     * Commits writes that carry all their conditions, if the store takes them as they are.
+     *
+     * @return false if nothing was written, and the work is to be {@linkplain #executeWhole executed}
+     * @throws QueryException OUTCOME_UNKNOWN, or a failure of the store itself
+     */
+    public boolean tryCommit(List<WriteRequest> writes) {
+        ItemStore store = transactions.store();
+        Capabilities capabilities = store.capabilities();
+        TransactionLimit limit = execution.options().transactions().limit(capabilities);
+        if (!capabilities.transactions()
+                || writes.size() > limit.items()
+                || writes.stream().mapToLong(WriteRequest::writtenBytes).sum() > limit.bytes()) {
+            return false;
+        }
+        execution.checkRunning();
+        // A token is one more write, and only a request that crosses a network is ever repeated.
+        RequestToken token = capabilities.isEmbedded()
+                ? null
+                : new RequestToken(transactions.tokens().get());
+        try {
+            execution.addCapacity(execution.apply(() -> writes.size() == 1
+                    ? store.write(writes.get(0)).consumed()
+                    : store.commit(new TransactWriteRequest(writes, token))));
+            return true;
+        } catch (StoreException failure) {
+            if (CommitFailures.isUnknown(failure)) {
+                throw CommitFailures.unknown(failure);
+            } else if (failure.code().fault() == ErrorCode.Fault.STORE) {
+                throw QueryException.of(failure);
+            }
+            return false;
+        }
     }
 }

@@ -134,11 +134,6 @@ public final class CurrentItems {
         } while (start != null);
     }
 
-    /** An estimate of the heap that the items of the transaction take, also in its commit. */
-    public long heapBytes() {
-        return AtomicAttempt.heapBytes(transaction);
-    }
-
     /** What reading has cost since this was asked last. */
     public Consumed takeConsumed() {
         Consumed taken = queried.plus(stored.takeConsumed());

@@ -58,6 +58,7 @@ public final class Transaction {
     private volatile boolean checksRanges;
     private volatile Isolation isolation;
     private volatile TransactionLimit limit = TransactionLimit.AMAZON;
+    private volatile long maxHeapBytes = Long.MAX_VALUE;
     private volatile int statements;
     private volatile StatementOrigin latest = new StatementOrigin(0, "", false);
     private volatile boolean ended;
@@ -115,6 +116,12 @@ public final class Transaction {
             snapshot = new TransactionSnapshot(store, options.snapshotAge());
         }
         return new StatementStore(store, this, save(), new StatementWrites(store, this, origin, isOptimistic));
+    }
+
+    /** Replaces the limits of a transaction of one statement, after that has begun. */
+    void limitTo(TransactionLimit ofItems, long heapBytes) {
+        limit = ofItems;
+        maxHeapBytes = heapBytes;
     }
 
     /** Whether a statement has been executed in it. */
@@ -368,7 +375,7 @@ public final class Transaction {
         boolean isKept = checksReads() || lockedItems.contains(id);
         TrackedItem old = isKept ? items.get(id) : null;
         TrackedItems next = items.with(item, tables.indexed(id.table()));
-        new TransactionLimits(store.capabilities(), limit, tables).check(next, lockCount(), item);
+        new TransactionLimits(store.capabilities(), limit, maxHeapBytes, tables).check(next, lockCount(), item);
         items = next;
         if (isKept && (old == null || !old.seen().equals(item.seen()))) {
             keptReads.add(id);

@@ -4,11 +4,15 @@ import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.ConditionLimits;
+import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.TransactionLimit;
 
 /** What one request can commit. A statement that would pass it is refused, so that no commit is. */
-record TransactionLimits(Capabilities capabilities, TransactionLimit limit, UsedTables tables) {
-    private static final String CURE = ": commit after fewer of them, or leave autocommit on";
+record TransactionLimits(Capabilities capabilities, TransactionLimit limit, long maxHeapBytes, UsedTables tables) {
+    private static final String CURE = "commit after fewer of them, or leave autocommit on";
+
+    /** An estimate of the heap that a kept write takes beside its item, in the transaction and in its commit. */
+    private static final long WRITE_HEAP = 800;
 
     /**
      * Checks the items of a transaction.
@@ -22,11 +26,18 @@ record TransactionLimits(Capabilities capabilities, TransactionLimit limit, Used
                     + " has no transactions of several items, so that a transaction can have one item; this one has "
                     + text(items.all().get(0)) + ", and the statement would add " + text(changed));
         } else if (items.size() + locks > limit.items()) {
-            throw TransactionRefusals.tooLarge("the transaction would have " + (items.size() + locks)
-                    + " items, and it can have " + limit.items() + CURE);
+            throw TransactionRefusals.tooLarge(
+                    "the transaction would have " + (items.size() + locks) + " items, and it can have " + limit.items(),
+                    CURE);
         } else if (items.bytes() > limit.bytes()) {
-            throw TransactionRefusals.tooLarge("the items of the transaction would have " + items.bytes()
-                    + " bytes together, and they can have " + limit.bytes() + CURE);
+            throw TransactionRefusals.tooLarge(
+                    "the items of the transaction would have " + items.bytes() + " bytes together, and they can have "
+                            + limit.bytes(),
+                    CURE);
+        } else if (items.size() > TransactWriteRequest.MAX_WRITES
+                && items.heapBytes() + WRITE_HEAP * items.size() > maxHeapBytes) {
+            // A transaction that Amazon would take always has room.
+            throw TransactionRefusals.tooLarge("its rows take more memory than maxIntermediateBytes allows", CURE);
         }
         checkCondition(changed);
     }
@@ -39,7 +50,8 @@ record TransactionLimits(Capabilities capabilities, TransactionLimit limit, Used
         } else if (items > limit.items()) {
             throw TransactionRefusals.tooLarge(
                     "the transaction would have " + items + " items, two for each locked row, and it can have "
-                            + limit.items() + ": lock fewer rows, with WHERE or LIMIT");
+                            + limit.items(),
+                    "lock fewer rows, with WHERE or LIMIT");
         }
     }
 
@@ -54,8 +66,10 @@ record TransactionLimits(Capabilities capabilities, TransactionLimit limit, Used
         try {
             ConditionLimits.check(condition, "ConditionExpression");
         } catch (StoreException tooLarge) {
-            throw TransactionRefusals.tooLarge("the transaction depends on too many attributes of " + text(item)
-                    + " to check them when it commits: read and change fewer of them, or commit in between");
+            throw TransactionRefusals.tooLarge(
+                    "the transaction depends on too many attributes of " + text(item)
+                            + " to check them when it commits",
+                    "read and change fewer of them, or commit in between");
         }
     }
 

@@ -21,7 +21,10 @@ public record TransactionOptions(
     public enum AtomicStatements {
         /** On Partita's engine. A statement that cannot commit there is written row by row, with a warning. */
         AUTO,
+        /** On every store, up to the limits of a transaction. */
         TRUE,
+        /** On every store. A statement that cannot be one transaction fails. */
+        ALWAYS,
         FALSE
     }
 
@@ -34,7 +37,7 @@ public record TransactionOptions(
     public boolean areStatementsAtomic(Capabilities store) {
         return atomicStatements == AtomicStatements.AUTO
                 ? !limit(store).equals(TransactionLimit.AMAZON)
-                : atomicStatements == AtomicStatements.TRUE;
+                : atomicStatements != AtomicStatements.FALSE;
     }
 
     /** Whether the reads of the session can use snapshots on a store. */
