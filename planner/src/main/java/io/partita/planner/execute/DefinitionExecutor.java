@@ -24,6 +24,7 @@ final class DefinitionExecutor {
     private final InstantSource clock;
     private final TableChanges changes;
     private final TableLifecycle lifecycle;
+    private final OtherRegions regions;
     private final Function<View, List<String>> tablesOfView;
     private final Function<Plan.Filling, RowSource> queries;
 
@@ -45,6 +46,7 @@ final class DefinitionExecutor {
         this.changes = new TableChanges(catalog, clock, context);
         this.lifecycle = new TableLifecycle(store, catalog, changes);
         this.queries = queries;
+        this.regions = new OtherRegions(store, catalog, context.execution());
     }
 
     void execute(Plan.Defining plan) {
@@ -101,11 +103,13 @@ final class DefinitionExecutor {
     }
 
     private void change(Plan.ChangingTable plan) {
+        regions.check(plan);
+        plan.switches().check(plan.before().name(), store);
         String name = plan.after().name();
         String sequence = plan.sequence() == null ? null : catalog.sequences().createUnderFreeName(plan.sequence());
         try {
             changes.change(plan, sequence == null ? plan.after() : TableLifecycle.withSequence(plan.after(), sequence));
-            plan.switches().updates(name, store).forEach(store::updateTable);
+            plan.switches().apply(name, store);
             if (plan.switches().recoveryDays() != null) {
                 store.backups().keepHistory(name, plan.switches().recoveryDays());
             }
@@ -135,6 +139,9 @@ final class DefinitionExecutor {
                     plan.adds()
                             ? new TableUpdate.AddReplica(name, plan.region())
                             : new TableUpdate.DropReplica(name, plan.region()));
+            if (plan.adds()) {
+                regions.added(plan.table());
+            }
         } finally {
             catalog.invalidate(name);
         }

@@ -9,11 +9,15 @@ import io.partita.planner.model.column.IdentityColumn;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.plan.Plan;
 import java.util.Objects;
 
 /** What a table with replicas in other regions cannot have. Each region checks only its own writes. */
 final class ReplicaRules {
+    private static final String HIDDEN_KEYS =
+            "hidden keys at this endpoint, where other regions would not fill them; give the primary key and each index one or two plain columns";
+
     private ReplicaRules() {}
 
     /** @param alterations how many the statement has */
@@ -22,11 +26,29 @@ final class ReplicaRules {
             throw Refusal.invalid("ADD REPLICA and DROP REPLICA need a statement of their own", change.position());
         } else if (change.adds()) {
             check(table.definition(), table.rules(), change.position());
-            if (!catalog.isOnPartita() && IdentityColumn.of(table.definition()) != null) {
-                throw refusal(table.name(), "an identity column at this endpoint; use a UUID", change.position());
+            if (!catalog.isOnPartita()) {
+                checkUndeclaredReplica(table, change.position());
             }
         }
         return new Plan.ChangingReplica(table, change.adds(), change.region());
+    }
+
+    /** At another product, the replica has no schema record. Rows that SQL writes there would break these rules here. */
+    private static void checkUndeclaredReplica(SqlTable table, Position position) {
+        TableRules rules = table.rules();
+        if (IdentityColumn.of(table.definition()) != null) {
+            throw refusal(table.name(), "an identity column at this endpoint; use a UUID", position);
+        } else if (!rules.packed().isEmpty()
+                || table.definition().key().attributes().stream().anyMatch(key -> Hidden.isName(key.name()))) {
+            throw refusal(table.name(), HIDDEN_KEYS, position);
+        } else if (rules.constraints().stream().anyMatch(TableConstraint::isEnforced)
+                || !rules.stamped().isEmpty()
+                || table.definition().columns().stream().anyMatch(column -> column.byDefault() != null)) {
+            throw Refusal.invalid(
+                    "this endpoint would not replicate the checks and defaults of \"" + table.name()
+                            + "\"; drop them, add the replica, and then declare them in each region",
+                    position);
+        }
     }
 
     private static void check(TableDefinition table, TableRules rules, Position position) {
@@ -71,6 +93,13 @@ final class ReplicaRules {
         } else if (identity != null && (former == null || !Objects.equals(identity.range(), former.range()))) {
             throw refusal(
                     draft.name, "a new identity column, or one of another type; drop its replicas first", position);
+        } else if (!draft.binding.catalog().isOnPartita()
+                && !draft.before
+                        .rules()
+                        .packed()
+                        .keySet()
+                        .containsAll(TableRules.of(after.schema()).packed().keySet())) {
+            throw refusal(draft.name, HIDDEN_KEYS, position);
         }
     }
 

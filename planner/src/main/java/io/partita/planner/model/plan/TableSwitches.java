@@ -1,12 +1,14 @@
 package io.partita.planner.model.plan;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.table.StreamSettings;
-import io.partita.engine.api.table.StreamView;
 import io.partita.engine.api.table.TimeToLive;
-import java.util.ArrayList;
-import java.util.List;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import java.util.Objects;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,29 +34,67 @@ public record TableSwitches(
                 earlier.capacity.and(capacity));
     }
 
-    /** The updates of capacity, time to live and stream. A store changes neither of the last two in place, so another view or attribute takes two. */
-    public List<TableUpdate> updates(String table, ItemStore store) {
-        List<TableUpdate> updates = new ArrayList<>(capacity.updates(table));
+    /** Refuses another attribute of expiry where the store would switch the old one off, and then refuse the new one. */
+    public void check(String table, ItemStore store) {
+        String wanted = timeToLive == null ? null : timeToLive.attribute();
+        String now = wanted != null && store.capabilities().spacesExpiryChanges()
+                ? store.timeToLive(table).attribute()
+                : null;
+        if (now != null && !now.equals(wanted)) {
+            throw new QueryException(
+                    QueryErrorCode.NOT_SUPPORTED_YET,
+                    "rows of \"" + table + "\" expire by " + now
+                            + ", and this endpoint takes no two changes of ttl in a row; use SET (ttl = NULL) now, and SET (ttl = "
+                            + wanted + ") later, at Amazon after an hour");
+        }
+    }
+
+    /** Changes capacity, time to live and stream. A store changes neither of the last two in place, so another view or attribute takes two requests. */
+    public void apply(String table, ItemStore store) {
+        capacity.updates(table).forEach(store::updateTable);
         if (timeToLive != null) {
-            String now = store.timeToLive(table).attribute();
-            if (now != null && !now.equals(timeToLive.attribute())) {
-                updates.add(new TableUpdate.SwitchTimeToLive(table, now, false));
-            }
-            if (timeToLive.attribute() != null && !timeToLive.attribute().equals(now)) {
-                updates.add(new TableUpdate.SwitchTimeToLive(table, timeToLive.attribute(), true));
-            }
+            switchOver(
+                    store,
+                    "ttl",
+                    store.timeToLive(table).attribute(),
+                    timeToLive.attribute(),
+                    (attribute, isOn) -> new TableUpdate.SwitchTimeToLive(table, attribute, isOn));
         }
         if (stream != null) {
-            StreamView now =
-                    store.describeKeys(table).definition().settings().stream().view();
-            if (now != null && now != stream.view()) {
-                updates.add(new TableUpdate.SwitchStream(table, null));
-            }
-            if (stream.isOn() && now != stream.view()) {
-                updates.add(new TableUpdate.SwitchStream(table, stream.view()));
-            }
+            switchOver(
+                    store,
+                    "stream",
+                    store.describeKeys(table).definition().settings().stream().view(),
+                    stream.view(),
+                    (view, isOn) -> new TableUpdate.SwitchStream(table, isOn ? view : null));
         }
-        return updates;
+    }
+
+    /** Switches the old value of an option off and the wanted one on. Null stands for none. */
+    private static <T> void switchOver(
+            ItemStore store,
+            String option,
+            @Nullable T old,
+            @Nullable T wanted,
+            BiFunction<T, Boolean, TableUpdate> switching) {
+        if (Objects.equals(old, wanted)) {
+            return;
+        } else if (old != null) {
+            store.updateTable(switching.apply(old, false));
+        }
+        try {
+            if (wanted != null) {
+                store.updateTable(switching.apply(wanted, true));
+            }
+        } catch (StoreException failure) {
+            throw old == null
+                    ? failure
+                    : new StoreException(
+                            failure.code(),
+                            failure.getMessage() + "; the former " + option
+                                    + " has been switched off, so set the option again",
+                            failure);
+        }
     }
 
     public TableSwitches with(CapacityPlan more) {

@@ -294,6 +294,9 @@ public final class Execution extends CallLimit {
 
         /** A change of a column that a view may read. */
         public static final String VIEW_AFFECTED = "01P17";
+
+        /** A definition has not reached the rows or the declarations of the other regions. */
+        public static final String OTHER_REGIONS = "01P40";
     }
 
     /**

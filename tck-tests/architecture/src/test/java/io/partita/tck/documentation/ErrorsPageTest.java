@@ -47,6 +47,7 @@ class ErrorsPageTest {
                 Warning.NOT_LOCKED,
                 Warning.THROTTLED,
                 Warning.SHORT_NAME,
+                Warning.OTHER_REGIONS,
                 Warning.IMPLIED_KEY,
                 Warning.WITHOUT_EFFECT,
                 Warning.VIEW_AFFECTED,

@@ -175,4 +175,59 @@ class GlobalTablesOverHttpTest {
                 (sql, text) -> assertThatThrownBy(() -> run(us, sql), sql).hasMessageContaining(text));
         run(us, "ALTER TABLE shared ADD CONSTRAINT loose UNIQUE (n) NOT ENFORCED");
     }
+
+    @Test
+    void aTextIsNoSequence() throws SQLException {
+        run(
+                us,
+                "CREATE TABLE hints (id INT PRIMARY KEY, a TEXT DEFAULT 'see nextval(x)', b TEXT DEFAULT 'it''s the next value for you')",
+                "ALTER TABLE hints ADD REPLICA 'eu'",
+                "CREATE SEQUENCE hinted");
+
+        assertThat(run(eu, "INSERT INTO hints (id) VALUES (1) RETURNING a")).containsExactly("see nextval(x)");
+        for (String drawing : List.of(
+                "'it''s' || NEXTVAL('hinted')",
+                "'\"' || NEXT VALUE FOR hinted || '\"'",
+                "/* ' */ nextval /* */ ('hinted') || ''")) {
+            assertThatThrownBy(() -> run(us, "ALTER TABLE hints ALTER COLUMN a SET DEFAULT (" + drawing + ")"), drawing)
+                    .hasMessageContaining("a default from a sequence");
+        }
+    }
+
+    @Test
+    void noRowsAreRewrittenWhileARegionIsAway() throws Exception {
+        int port = FreePorts.consecutive(2);
+        Connection near = region("near", port, "far=http://127.0.0.1:" + (port + 1));
+        int staying = opened.size();
+        region("far", port + 1, "near=http://127.0.0.1:" + port);
+        run(
+                near,
+                "CREATE TABLE t (id INT PRIMARY KEY, u INT)",
+                "INSERT INTO t VALUES (1, 1)",
+                "ALTER TABLE t ADD REPLICA 'far'");
+        try (Statement statement = near.createStatement()) {
+            statement.execute("ALTER TABLE t RENAME COLUMN u TO v");
+            assertThat(statement.getWarnings().getSQLState()).isEqualTo("01P40");
+        }
+        while (opened.size() > staying) {
+            opened.pop().close();
+        }
+        Eventually.holds(() -> assertThat(run(near, "SHOW REPLICAS t")).contains("stalled"));
+
+        for (String change : List.of(
+                "ALTER TABLE t RENAME COLUMN v TO w",
+                "ALTER TABLE t ALTER COLUMN v TYPE BIGINT USING v * 100",
+                "ALTER TABLE t ADD COLUMN w INT DEFAULT 1",
+                "ALTER TABLE t DROP COLUMN v",
+                "CREATE INDEX doubled ON t ((v * 2))")) {
+            assertThatThrownBy(() -> run(near, change), change).hasMessageContaining("the stalled region far");
+        }
+        assertThat(run(
+                        near,
+                        "ALTER TABLE t ADD COLUMN x INT",
+                        "ALTER TABLE t DROP REPLICA 'far'",
+                        "ALTER TABLE t RENAME COLUMN v TO w",
+                        "SELECT w FROM t"))
+                .containsExactly("1");
+    }
 }

@@ -33,6 +33,9 @@ public record TableSchema(
     /** The option with the highest range that any region has had. */
     public static final String LAST_IDENTITY_RANGE = "partita.last_identity_range";
 
+    /** A text, a name or an Ion value in its quotes. One with a doubled quote counts as two. */
+    private static final Pattern QUOTED = Pattern.compile("'[^']*'|\"[^\"]*\"|`[^`]*`");
+
     private static final Pattern NEXT_VALUE = Pattern.compile("(?i)\\bNEXTVAL\\s*\\(|\\bNEXT VALUE FOR\\b");
 
     /** That of a table which the protocol has made. */
@@ -111,7 +114,9 @@ public record TableSchema(
         return columns.stream()
                 .map(ColumnDefinition::byDefault)
                 .anyMatch(byDefault -> byDefault != null
-                        && NEXT_VALUE.matcher(byDefault.clause()).find());
+                        && NEXT_VALUE
+                                .matcher(QUOTED.matcher(byDefault.clause()).replaceAll("?"))
+                                .find());
     }
 
     public boolean hasIdentity() {
