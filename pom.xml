@@ -91,6 +91,12 @@
     <postgresql.version>42.7.13</postgresql.version>
     <prometheus.version>1.10.0</prometheus.version>
     <re2j.version>1.8</re2j.version>
+    <!-- LogPadding and LogRepair depend on these habits of RocksDB. LogAssumptionsTest checks most; read the release notes too.
+         1. A new log is opened without O_APPEND, and only the committing thread writes it.
+         2. Logs are not recycled.
+         3. Logs have only the record kinds 1 to 4. Compression and track_and_verify_wals add others.
+         4. The file with the highest number is the live log. async_wal_precreate would end that.
+         5. Sequence numbers have no gaps between two logs, as long as no store mixes logged and unlogged writes. -->
     <rocksdb.version>11.8.1</rocksdb.version>
     <s3proxy.version>4.1.0</s3proxy.version>
     <slf4j.version>2.0.20</slf4j.version>
