@@ -1,11 +1,15 @@
 package io.partita.planner.execute.reduction;
 
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.reduction.Decline;
 import io.partita.engine.api.reduction.Reducer;
+import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
+import java.lang.System.Logger.Level;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
@@ -36,12 +40,24 @@ record PlanReducer(PagePlan plan, List<@Nullable AttributeValue> values, Instant
                             () -> clock.millis() - begin < MOST_MILLIS
                                     && watched.reasonToStop(0) == null
                                     && watched.warnings().isEmpty());
-            return watched.warnings().isEmpty() ? result.items() : null;
-        } catch (RuntimeException failure) {
-            // Bytes from outside may call a function with any operands. A failure of the store happens again without
-            // this.
-            return null;
+            if (watched.warnings().isEmpty()) {
+                return result.items();
+            }
+            Decline.WARNING.count();
+        } catch (QueryException failure) {
+            Decline.ERROR.count();
+        } catch (StoreException failure) {
+            // It happens again without the reducer.
+            Decline.STORE.count();
+        } catch (RuntimeException defect) {
+            // Bytes from outside may call a function with any operands, and must not fill the log.
+            System.getLogger(PlanReducer.class.getName())
+                    .log(
+                            Decline.DEFECT.count() == 1 ? Level.WARNING : Level.DEBUG,
+                            "A reducer failed unexpectedly; the driver computes the page instead",
+                            defect);
         }
+        return null;
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.reduction.Decline;
 import io.partita.engine.api.reduction.Reducer;
 import io.partita.planner.model.expression.AggregateFunction;
 import io.partita.planner.model.expression.Scalar;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -137,5 +139,20 @@ class ReducerEncodingTest {
         assertThat(computing(deep)).isNull();
         assertThat(computing(new Scalar.Constant(AttributeValue.of("x".repeat(Reducer.MAX_BYTES)))))
                 .isNull();
+    }
+
+    @Test
+    void declinesAreCountedByTheirCause() {
+        assertCounted(Decline.ERROR, () -> computing(ScalarFunctions.DIVIDE.of(N, N)));
+        assertCounted(Decline.WARNING, () -> computing(ScalarFunctions.PLUS.of(N, new Scalar.Attribute(Path.of("s")))));
+        assertCounted(Decline.UNREADABLE, () -> received(new byte[] {-1}));
+        // An item has no numbered columns.
+        assertCounted(Decline.DEFECT, () -> computing(FIRST));
+    }
+
+    private static void assertCounted(Decline cause, Supplier<@Nullable List<Item>> reduction) {
+        long before = cause.total();
+        assertThat(reduction.get()).isNull();
+        assertThat(cause.total()).as(cause.name()).isGreaterThan(before);
     }
 }

@@ -10,6 +10,7 @@ import io.partita.engine.regions.message.Peers;
 import io.partita.engine.server.ServerOptions;
 import io.partita.engine.server.metrics.ArchiveMetrics;
 import io.partita.engine.server.metrics.CapacityMetrics;
+import io.partita.engine.server.metrics.ReductionMetrics;
 import io.partita.engine.server.metrics.RegionMetrics;
 import io.partita.engine.server.table.TableStates.Delays;
 import io.partita.shell.options.CreationNotice;
@@ -91,6 +92,7 @@ abstract class EngineCommand extends ServingCommand {
         ItemStore store = new RegionalStore(engine, others, RegionalStore.TOMBSTONES);
         ArchiveMetrics.register(metrics(), store.archive());
         CapacityMetrics.register(metrics(), store.capacity());
+        ReductionMetrics.register(metrics());
         RegionMetrics.register(metrics(), store);
         notice.report(this::note);
         return store;

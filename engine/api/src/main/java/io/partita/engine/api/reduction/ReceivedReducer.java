@@ -27,7 +27,11 @@ final class ReceivedReducer implements Reducer {
         Reducer reducer = encoded.length > MAX_BYTES
                 ? null
                 : PROVIDER.map(provider -> provider.decode(encoded)).orElse(null);
-        List<Item> result = reducer == null ? null : reducer.reduce(items);
+        if (reducer == null) {
+            Decline.UNREADABLE.count();
+            return null;
+        }
+        List<Item> result = reducer.reduce(items);
         try {
             return result == null
                     ? null
@@ -37,6 +41,7 @@ final class ReceivedReducer implements Reducer {
                             .toList();
         } catch (StoreException cannotTravel) {
             // A computed value may be nested deeper than an item allows.
+            Decline.ERROR.count();
             return null;
         }
     }
