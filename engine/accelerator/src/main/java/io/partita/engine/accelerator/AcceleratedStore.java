@@ -23,6 +23,7 @@ import io.partita.engine.api.request.TransactWriteResponse;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
+import io.partita.engine.api.stream.StreamTags;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.cache.Cache;
@@ -119,6 +120,10 @@ final class AcceleratedStore extends ForwardingStore {
     public TableDescription updateTable(TableUpdate update) {
         if (update instanceof TableUpdate.SetPolicy) {
             throw notHere("resource policies");
+        } else if (update instanceof TableUpdate.Alter alter
+                && alter.otherTags() != null
+                && StreamTags.areAmong(alter.otherTags())) {
+            throw notHere("tags of streams");
         }
         return super.updateTable(update);
     }

@@ -6,6 +6,7 @@ import io.partita.engine.api.capacity.ScalingTarget;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.stream.StreamTags;
 import io.partita.engine.api.table.ResourcePolicy;
 import io.partita.engine.api.table.SchemaAttempts;
 import io.partita.engine.api.table.TableDefinition;
@@ -92,7 +93,8 @@ public final class RemoteTableControl {
         if (!targets.isEmpty()) {
             capacity.requireScaling();
         }
-        Map<String, String> others = keepsTags() ? TableSchema.otherTags(definition.tags()) : Map.of();
+        Map<String, String> others =
+                keepsTags() ? TableSchema.otherTags(StreamTags.without(definition.tags())) : Map.of();
         Map<String, String> all =
                 keepsTags() && SchemaTags.fit(schema, others) ? SchemaTags.of(schema, others) : others;
         software.amazon.awssdk.services.dynamodb.model.TableDescription created =

@@ -111,7 +111,8 @@ final class KeyTermsReader {
         if (before != null) {
             throw invalidCondition("Multiple attribute names used in one condition");
         } else if (!path.isTopLevel()) {
-            throw ServiceException.validation("KeyConditionExpressions cannot have conditions on nested attributes");
+            throw ServiceException.validation(
+                    "Invalid KeyConditionExpression: KeyConditionExpressions cannot have conditions on nested attributes");
         }
         return path;
     }

@@ -50,7 +50,7 @@ final class DescribeStream implements Operation {
     @Override
     public Answer answer(Call call) throws IOException {
         Parameters request = StreamMembers.read(call, REQUEST);
-        int limit = StreamMembers.listed(request);
+        int limit = StreamMembers.listed(request, "maximum");
         String absence = "Stream: " + request.require(STREAM_ARN) + " not found";
         StreamDescription stream = describe(
                 StreamMembers.authorized(call, this, request.require(STREAM_ARN), resources, absence), absence);

@@ -47,7 +47,7 @@ final class ListStreams implements Operation {
             throw ServiceException.validation(
                     "TableName must be at least 3 characters long and at most 255 characters long");
         }
-        int limit = StreamMembers.listed(request);
+        int limit = StreamMembers.listed(request, "maximum allowed size");
         String arn = request.get(START);
         StreamId start = arn == null
                 ? null

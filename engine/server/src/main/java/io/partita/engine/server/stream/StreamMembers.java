@@ -39,11 +39,12 @@ final class StreamMembers {
         return structure.checkedWithoutValues(call.readUnchecked(structure));
     }
 
-    /** How many streams or shards an answer lists. */
-    static int listed(Parameters request) {
+    /** How many streams or shards an answer lists. The two operations have their own words for the maximum. */
+    static int listed(Parameters request, String maximum) {
         long limit = request.get(LIMIT, (long) MAX_LISTED);
         if (limit > MAX_LISTED) {
-            throw ServiceException.validation(INVALID + "Limit cannot be greater than the maximum: " + MAX_LISTED);
+            throw ServiceException.validation(
+                    INVALID + "Limit cannot be greater than the " + maximum + ": " + MAX_LISTED);
         }
         return (int) limit;
     }

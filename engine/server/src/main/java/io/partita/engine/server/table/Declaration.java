@@ -4,7 +4,6 @@ import io.partita.engine.api.billing.CapacityRules;
 import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.capacity.ServiceQuotas;
 import io.partita.engine.api.item.AttributeType;
-import io.partita.engine.api.item.ItemSize;
 import io.partita.engine.api.table.ColumnTags;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.IndexDefinition.Scope;
@@ -31,7 +30,6 @@ import org.jspecify.annotations.Nullable;
 /** What a request says of a table and of its indexes; what is wrong in it is said in the order of the service. */
 final class Declaration {
     static final String INVALID = "One or more parameter values were invalid: ";
-    private static final int MAX_INCLUDED_NAME_BYTES = 255;
 
     private final Map<String, AttributeType> types;
 
@@ -188,6 +186,19 @@ final class Declaration {
         }
     }
 
+    /** Refuses the key of a new index if one of its attributes has another type in an existing key. */
+    void checkUnchanged(TableDefinition table, KeySchema added) {
+        List<KeyAttribute> existing = new ArrayList<>(table.key().attributes());
+        table.indexes().forEach(index -> existing.addAll(index.key().attributes()));
+        for (KeyAttribute attribute : existing) {
+            AttributeType type = types.getOrDefault(attribute.name(), attribute.type());
+            if (added.contains(attribute.name()) && type != attribute.type()) {
+                throw ServiceException.validation(INVALID + "Attributes cannot be redefined. The key attribute "
+                        + attribute.name() + " has the type " + attribute.type() + ", not " + type);
+            }
+        }
+    }
+
     /** An index of CreateTable or UpdateTable. */
     IndexDefinition index(Parameters index, Scope scope) {
         KeySchema key = key(keyOf(index, scope), scope == Scope.GLOBAL);
@@ -247,11 +258,6 @@ final class Declaration {
                     INVALID + "ProjectionType is INCLUDE, but NonKeyAttributes is not specified");
         } else if (included != null && Set.copyOf(included).size() < included.size()) {
             throw ServiceException.validation(INVALID + "Duplicate element in NonKeyAttributes");
-        } else if (included != null
-                && included.stream()
-                        .anyMatch(name -> name.isEmpty() || ItemSize.utf8Length(name) > MAX_INCLUDED_NAME_BYTES)) {
-            throw ServiceException.validation(
-                    INVALID + "A name in NonKeyAttributes must have from 1 to " + MAX_INCLUDED_NAME_BYTES + " bytes");
         }
         return included != null
                 ? IndexProjection.include(new LinkedHashSet<>(included))

@@ -7,6 +7,7 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.stream.StreamTags;
 import io.partita.engine.api.table.SchemaEncoding;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSchema;
@@ -47,7 +48,7 @@ final class DescribeSchema implements Operation {
         call.permission().require("ListTagsOfResource", resources.table(name));
         TableDescription table = withRecord(store.describeTable(name));
         Map<String, AttributeValue> tags = new TreeMap<>();
-        TableSchema.otherTags(table.definition().tags())
+        TableSchema.otherTags(StreamTags.without(table.definition().tags()))
                 .forEach((key, value) -> tags.put(key, AttributeValue.of(value)));
         Map<String, AttributeValue> item = new TreeMap<>();
         item.put("schema", SchemaEncoding.encode(table.definition().schema()));

@@ -11,7 +11,7 @@ import io.partita.engine.server.wire.Shapes;
 import io.partita.engine.server.wire.Structure;
 import java.io.IOException;
 
-/** The tags of a table, all in one page. */
+/** The tags of a table or stream, all in one page. */
 final class ListTagsOfResource implements Operation {
     private static final Member<String> NEXT = Member.of("NextToken", Shapes.TEXT);
     private static final Structure REQUEST = Structure.of("ListTagsOfResourceInput", TagResource.RESOURCE, NEXT);

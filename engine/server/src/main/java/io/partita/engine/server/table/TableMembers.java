@@ -27,8 +27,10 @@ final class TableMembers {
             "AttributeDefinitions",
             ListShape.of(Structure.element("AttributeDefinition", ATTRIBUTE_NAME, ATTRIBUTE_TYPE)));
 
-    static final Member<String> KEY_ATTRIBUTE =
-            Member.of("AttributeName", Shapes.TEXT).notNull();
+    static final Member<String> KEY_ATTRIBUTE = Member.of("AttributeName", Shapes.TEXT)
+            .notNull()
+            .with(Constraint.minLength(1))
+            .with(Constraint.ATTRIBUTE_BYTES);
     static final Member<String> KEY_TYPE =
             Member.of("KeyType", Shapes.TEXT).notNull().with(Constraint.oneOf("HASH", "RANGE"));
     static final Member<List<Parameters>> KEY_SCHEMA = Member.of(
@@ -69,8 +71,9 @@ final class TableMembers {
             .with(Constraint.maxLength(255));
     static final Member<String> PROJECTION_TYPE =
             Member.of("ProjectionType", Shapes.TEXT).with(Constraint.oneOf("ALL", "INCLUDE", "KEYS_ONLY"));
-    static final Member<List<String>> NON_KEY_ATTRIBUTES =
-            Member.of("NonKeyAttributes", ListShape.of(Shapes.TEXT)).with(Constraint.minLength(1));
+    static final Member<List<String>> NON_KEY_ATTRIBUTES = Member.of("NonKeyAttributes", ListShape.of(Shapes.TEXT))
+            .with(Constraint.minLength(1))
+            .with(Constraint.elements(List.of(Constraint.ATTRIBUTE_BYTES, Constraint.minLength(1))));
     static final Member<Parameters> PROJECTION = Member.of(
                     "Projection", Structure.of("Projection", PROJECTION_TYPE, NON_KEY_ATTRIBUTES))
             .notNull();

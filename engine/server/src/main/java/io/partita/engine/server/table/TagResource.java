@@ -14,7 +14,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/** Gives a table tags, or other values of those it has. */
+/** Gives a table or stream tags, or other values of those it has. */
 final class TagResource implements Operation {
     static final Member<String> RESOURCE = Member.of("ResourceArn", Shapes.TEXT).required("Invalid TableArn");
     private static final Member<List<Parameters>> GIVEN = TAGS.notNull();

@@ -4,6 +4,8 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.stream.StreamId;
+import io.partita.engine.api.stream.StreamTags;
 import io.partita.engine.api.table.ColumnTags;
 import io.partita.engine.api.table.SchemaAttempts;
 import io.partita.engine.api.table.TableDefinition;
@@ -15,15 +17,18 @@ import io.partita.engine.server.error.ServiceException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The tags of tables. They include a view of the schema record, through which drivers of releases 0.1.0 and 0.2.0 read and
+ * The tags of tables and streams. Those of a table include a view of the schema record, through which drivers of releases 0.1.0 and 0.2.0 read and
  * change it.
  */
 final class Tags {
     private static final int MAX_TAGS = 50;
-    private static final Pattern RESOURCE = Pattern.compile("arn:aws:dynamodb:.+:\\d+:table/[^/]+");
+    private static final Pattern RESOURCE =
+            Pattern.compile("arn:aws:dynamodb:.+:\\d+:table/([^/]+)(?:/stream/([^/]+))?");
 
     private static final Pattern TEXT = Pattern.compile("[\\p{L}\\p{Z}\\p{N}+=._:/@-]*");
 
@@ -35,25 +40,36 @@ final class Tags {
         this.resources = resources;
     }
 
-    /**
-     * The table that a resource is.
-     *
-     * @throws ServiceException VALIDATION if it is none, RESOURCE_NOT_FOUND if it is not one of ours
-     */
-    String table(String resource) {
-        check(resource);
-        String table = resources.tableOf(resource);
-        if (table == null) {
-            throw notFound(resource);
+    /** @param stream null if the resource is the table itself */
+    private record Subject(TableDescription table, @Nullable StreamId stream) {
+        Map<String, String> tags() {
+            return stream == null
+                    ? shown(table.definition())
+                    : StreamTags.of(stream, table.definition().tags());
         }
-        return table;
     }
 
-    /** @throws ServiceException VALIDATION if it is not the name of a table's resource */
-    static void check(String resource) {
-        if (!RESOURCE.matcher(resource).matches()) {
+    /** @throws ServiceException VALIDATION if it is no table or stream, RESOURCE_NOT_FOUND if it is not one of ours */
+    private Subject subject(String resource) {
+        Matcher parts = check(resource);
+        if (resources.tableOf(resource) == null) {
+            throw notFound(resource);
+        }
+        TableDescription table = describe(parts.group(1), resource);
+        StreamId stream = parts.group(2) == null ? null : new StreamId(table.name(), parts.group(2));
+        if (stream != null && !store.streams().list(table.name()).contains(stream)) {
+            throw notFound(resource);
+        }
+        return new Subject(table, stream);
+    }
+
+    /** @throws ServiceException VALIDATION if it is not the ARN of a table or stream */
+    static Matcher check(String resource) {
+        Matcher parts = RESOURCE.matcher(resource);
+        if (!parts.matches()) {
             throw ServiceException.validation("Invalid TableArn: Invalid ResourceArn provided as input " + resource);
         }
+        return parts;
     }
 
     static ServiceException notFound(String resource) {
@@ -63,30 +79,42 @@ final class Tags {
 
     /** All tags, with those that show the declared columns if they fit. */
     Map<String, String> of(String resource) {
-        return shown(describe(table(resource), resource).definition());
+        return subject(resource).tags();
     }
 
     private static Map<String, String> shown(TableDefinition table) {
-        return ColumnTags.fit(table.columns(), table.tags())
-                ? ColumnTags.with(table.columns(), table.tags())
-                : table.tags();
+        Map<String, String> own = StreamTags.without(table.tags());
+        return ColumnTags.fit(table.columns(), own) ? ColumnTags.with(table.columns(), own) : own;
     }
 
     /** Changes of other tags have no version, so this server makes them one after the other. */
     synchronized void change(String resource, UnaryOperator<Map<String, String>> change) {
-        String table = table(resource);
         SchemaAttempts.repeat(() -> {
-            TableDescription now = describe(table, resource);
-            Map<String, String> before = shown(now.definition());
+            Subject subject = subject(resource);
+            TableDefinition table = subject.table().definition();
+            Map<String, String> before = subject.tags();
             Map<String, String> after = change.apply(new LinkedHashMap<>(before));
             checkCount(after);
             return store.updateTable(new TableUpdate.Alter(
-                    table,
-                    table,
-                    schema(now.definition(), before, after),
-                    TableSchema.otherTags(after),
-                    now.schemaStatus().version()));
+                    table.name(),
+                    table.name(),
+                    subject.stream() == null ? schema(table, before, after) : table.schema(),
+                    stored(subject, after),
+                    subject.table().schemaStatus().version()));
         });
+    }
+
+    /** What the table stores when the subject has these tags. The tags of expired streams are left out. */
+    private Map<String, String> stored(Subject subject, Map<String, String> tags) {
+        Map<String, String> old = subject.table().definition().tags();
+        Map<String, String> stored = TableSchema.otherTags(subject.stream() == null ? tags : StreamTags.without(old));
+        if (subject.stream() != null || StreamTags.areAmong(old)) {
+            for (StreamId stream : store.streams().list(subject.table().name())) {
+                stored.putAll(
+                        StreamTags.stored(stream, stream.equals(subject.stream()) ? tags : StreamTags.of(stream, old)));
+            }
+        }
+        return stored;
     }
 
     private static TableSchema schema(TableDefinition table, Map<String, String> before, Map<String, String> after) {
@@ -128,7 +156,7 @@ final class Tags {
 
     /** @throws ServiceException VALIDATION if a table cannot have so many */
     static void checkCount(Map<String, String> tags) {
-        if (tags.size() > MAX_TAGS) {
+        if (StreamTags.without(tags).size() > MAX_TAGS) {
             throw ServiceException.validation(Declaration.INVALID + "Too many tags: a table has at most " + MAX_TAGS);
         }
     }

@@ -12,7 +12,7 @@ import io.partita.engine.server.wire.Structure;
 import java.io.IOException;
 import java.util.List;
 
-/** Takes tags from a table. */
+/** Takes tags from a table or stream. */
 final class UntagResource implements Operation {
     private static final Member<List<String>> KEYS =
             Member.of("TagKeys", ListShape.of(Shapes.TEXT)).notNull();

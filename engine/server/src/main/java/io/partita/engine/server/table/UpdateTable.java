@@ -226,8 +226,9 @@ final class UpdateTable implements Operation {
             return new TableUpdate.DropIndex(now.name(), name);
         }
         Declaration.checkIndexBilling(name, created.get(THROUGHPUT), isOnDemand);
-        IndexDefinition index = new Declaration(request.get(ATTRIBUTE_DEFINITIONS, List.of()))
-                .index(created, IndexDefinition.Scope.GLOBAL);
+        Declaration declaration = new Declaration(request.get(ATTRIBUTE_DEFINITIONS, List.of()));
+        IndexDefinition index = declaration.index(created, IndexDefinition.Scope.GLOBAL);
+        declaration.checkUnchanged(now.definition(), index.key());
         return new TableUpdate.AddIndex(now.name(), index, DeclaredCapacity.of(created, name));
     }
 

@@ -1,5 +1,6 @@
 package io.partita.engine.server.wire;
 
+import io.partita.engine.api.item.ItemSize;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,10 @@ public record Constraint<T>(Predicate<? super T> holds, Predicate<? super T> hol
     /** The characters of the name of a table or index. */
     public static final Constraint<String> NAME_CHARACTERS =
             new Constraint<>(Constraint::isName, pattern("[a-zA-Z0-9_.-]+").text());
+
+    /** The name of an attribute in the definition of a table is measured in bytes. */
+    public static final Constraint<String> ATTRIBUTE_BYTES = new Constraint<>(
+            name -> ItemSize.utf8Length(name) <= 255, maxLength(255).text());
 
     /** One that is the same for every client. */
     public Constraint(Predicate<? super T> holds, String text) {
@@ -57,6 +62,13 @@ public record Constraint<T>(Predicate<? super T> holds, Predicate<? super T> hol
 
     public static Constraint<Long> atMost(long bound) {
         return new Constraint<>(value -> value <= bound, "Member must have value less than or equal to " + bound);
+    }
+
+    /** Of a list: what must hold for each of its elements. */
+    public static <V> Constraint<List<V>> elements(List<Constraint<V>> constraints) {
+        return new Constraint<>(
+                list -> constraints.stream().allMatch(each -> list.stream().allMatch(each.holds)),
+                "Member must satisfy constraint: " + texts(constraints));
     }
 
     /** Of a map: what must hold for each of its keys. */
