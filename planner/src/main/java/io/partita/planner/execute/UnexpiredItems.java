@@ -151,7 +151,11 @@ final class UnexpiredItems extends ForwardingStore implements UndoingStore {
             // The index lacks the attribute, so the table has to say which of its entries have expired.
             for (Item entry : read.items()) {
                 GetResponse item = get(new GetRequest(
-                        table, KeyValues.of(definition.key(), entry), projection(attribute), asked.consistent()));
+                        table,
+                        KeyValues.of(definition.key(), entry),
+                        projection(attribute),
+                        asked.consistent(),
+                        asked.snapshot()));
                 consumed = consumed.plus(item.consumed());
                 if (item.item() != null) {
                     items.add(asked.projection().apply(entry));
