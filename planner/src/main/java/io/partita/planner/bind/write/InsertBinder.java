@@ -22,6 +22,7 @@ import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.expression.KeyType;
 import io.partita.planner.bind.table.HintBinder;
 import io.partita.planner.bind.table.TableScope;
+import io.partita.planner.model.catalog.DefinitionText;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.column.ColumnRules;
@@ -37,6 +38,7 @@ import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.plan.WritePlan.Assignment;
 import io.partita.planner.model.plan.WritePlan.Conflict;
 import io.partita.planner.model.plan.WritePlan.ConflictUpdate;
+import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -89,9 +91,24 @@ public final class InsertBinder {
                         .orElse(WritePlan.ConflictTarget.KEY),
                 conflict == Conflict.UPDATE ? conflictUpdate() : null,
                 returning.bind(insert.returning(), ReturningBinder.WriteKind.INSERT));
+        warnIfNothingConflicts(put);
         return insert.source() instanceof InsertQuery query
                 ? new InsertQueryBinder(binding.under(insert.hints()), query, scope, put).bind()
                 : BoundStatement.of(put);
+    }
+
+    private void warnIfNothingConflicts(WritePlan.Put put) {
+        if (put.conflict() != Conflict.FAIL
+                && table.primaryKey().isEmpty()
+                && put.target().uniques().isEmpty()) {
+            binding.warnings()
+                    .add(new Warning(
+                            Warning.IMPLIED_KEY,
+                            "table \"" + table.name()
+                                    + "\" has no primary key by which to find an existing row, so every row is added;"
+                                    + " declare one: ALTER TABLE " + DefinitionText.name(table.name())
+                                    + " ADD PRIMARY KEY (…)"));
+        }
     }
 
     private Conflict conflict() {

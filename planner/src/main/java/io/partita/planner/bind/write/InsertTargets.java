@@ -30,6 +30,10 @@ import org.jspecify.annotations.Nullable;
 final class InsertTargets {
     private static final Pattern NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_$]*");
 
+    /** Expressions whose text looks like a name. */
+    private static final Pattern VALUE_KEYWORD =
+            Pattern.compile("(?i)NULL|MISSING|TRUE|FALSE|CURRENT_DATE|(CURRENT_|LOCAL)TIME(STAMP)?");
+
     private final Binding binding;
     private final WritePlan.Put put;
     private final SqlTable table;
@@ -56,6 +60,7 @@ final class InsertTargets {
                 .map(column -> find(column).map(Column::name).orElse(column.label()))
                 .toList();
         if (goesByName(fixed, byName, star != null)) {
+            warnIfPositionsDiffer(fixed, star != null);
             return byName;
         } else if (fixed.size() > declared.size()) {
             throw BindingRefusals.invalid(
@@ -64,13 +69,7 @@ final class InsertTargets {
                             + DefinitionText.name(table.name()) + " (a, b) SELECT …",
                     query.position());
         }
-        misplaced(fixed)
-                .ifPresent(place -> binding.warnings()
-                        .add(new Warning(
-                                Warning.UNKNOWN_NAME,
-                                "the columns of the query go by position, so \""
-                                        + fixed.get(place).label() + "\" fills \"" + declared.get(place)
-                                        + "\"; list the columns after the table to choose others")));
+        warnIfNamesDiffer(fixed, byName);
         List<String> attributes = new ArrayList<>();
         Iterator<String> next = declared.iterator();
         for (int i = 0; i < columns.size(); i++) {
@@ -80,10 +79,8 @@ final class InsertTargets {
     }
 
     private boolean goesByName(List<ColumnDescription> fixed, List<String> byName, boolean isStar) {
-        boolean hasKey = table.primaryKey().stream()
-                .allMatch(key -> byName.contains(key) || put.defaults().fills(key));
         boolean fitsByPosition = fixed.size() <= declared.size();
-        if (!hasKey || Set.copyOf(byName).size() < byName.size()) {
+        if (!fitsByName(byName)) {
             // If neither way fits, the error about the names is the more helpful one.
             return fixed.size() != declared.size() && !(table.isSqlTable() && fitsByPosition);
         } else if (fixed.stream().allMatch(column -> find(column).isPresent())) {
@@ -94,6 +91,51 @@ final class InsertTargets {
         return isStar
                 || (areNames(fixed)
                         && (fixed.size() != declared.size() || misplaced(fixed).isPresent()));
+    }
+
+    private boolean fitsByName(List<String> byName) {
+        return Set.copyOf(byName).size() == byName.size()
+                && table.primaryKey().stream()
+                        .allMatch(key -> byName.contains(key) || put.defaults().fills(key));
+    }
+
+    /** For a document table, positions mean something only if the query spells out as many columns as it declares. */
+    private void warnIfPositionsDiffer(List<ColumnDescription> fixed, boolean isStar) {
+        if (table.isSqlTable() ? fixed.size() <= declared.size() : !isStar && fixed.size() == declared.size()) {
+            IntStream.range(0, fixed.size())
+                    .filter(place -> !isInPlace(fixed, place))
+                    .findFirst()
+                    .ifPresent(place -> warn("by name, so \"" + fixed.get(place).label() + "\" does not fill \""
+                            + declared.get(place) + "\""));
+        }
+    }
+
+    /** A name that the table lacks counts only where the query could have been meant by name. */
+    private void warnIfNamesDiffer(List<ColumnDescription> fixed, List<String> byName) {
+        boolean mayMeanNames = fitsByName(byName) && byName.stream().anyMatch(declared::contains);
+        IntStream renamed = IntStream.range(0, fixed.size())
+                .filter(place -> mayMeanNames && !isInPlace(fixed, place) && hasChosenName(fixed.get(place)));
+        IntStream.concat(misplaced(fixed).stream(), renamed)
+                .findFirst()
+                .ifPresent(place -> warn(
+                        "by position, so \"" + fixed.get(place).label() + "\" fills \"" + declared.get(place) + "\""));
+    }
+
+    private void warn(String matching) {
+        binding.warnings()
+                .add(new Warning(
+                        Warning.UNKNOWN_NAME,
+                        "the columns of the query go " + matching
+                                + "; list the columns after the table to choose others"));
+    }
+
+    private boolean isInPlace(List<ColumnDescription> fixed, int place) {
+        return find(fixed.get(place)).map(Column::name).equals(Optional.of(declared.get(place)));
+    }
+
+    private boolean hasChosenName(ColumnDescription column) {
+        return areNames(List.of(column))
+                && !VALUE_KEYWORD.matcher(column.label()).matches();
     }
 
     /** The first column that has the name of a declared column at another position. */
