@@ -232,7 +232,11 @@ final class StatementDispatch {
     }
 
     private void restore(Statement.Restore restore) {
-        sql.add("RESTORE TABLE ").name(restore.source()).add(" AS ").name(restore.target());
+        String before = "RESTORE TABLE ";
+        for (Statement.RestoredTable table : restore.tables()) {
+            sql.add(before).name(table.source()).add(" AS ").name(table.target());
+            before = ", ";
+        }
         restore.time().ifPresent(time -> {
             sql.add(" AT TIMESTAMP ");
             formatters.expressions().inParentheses(time);

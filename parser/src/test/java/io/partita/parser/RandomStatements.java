@@ -137,14 +137,18 @@ final class RandomStatements {
                                 NONE);
             case 3 ->
                 new Statement.Restore(
-                        dice.name(),
-                        dice.name(),
+                        List.of(new Statement.RestoredTable(dice.name(), dice.name())),
                         Optional.empty(),
                         dice.maybe(70, () -> dice.chance(50) ? "" : "it's"),
                         NONE);
             default ->
                 new Statement.Restore(
-                        dice.name(), dice.name(), Optional.of(expressions.expression(DEPTH)), Optional.empty(), NONE);
+                        List.of(
+                                new Statement.RestoredTable(dice.name(), dice.name()),
+                                new Statement.RestoredTable(dice.name(), dice.name())),
+                        Optional.of(expressions.expression(DEPTH)),
+                        Optional.empty(),
+                        NONE);
         };
     }
 

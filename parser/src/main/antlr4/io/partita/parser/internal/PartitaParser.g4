@@ -588,7 +588,8 @@ backup
     ;
 
 restore
-    : RESTORE TABLE source=identifier AS target=identifier (AT RESTORE_TIME? arithmetic | FROM BACKUP STRING?)?
+    : RESTORE TABLE sources+=identifier AS targets+=identifier (COMMA sources+=identifier AS targets+=identifier)*
+        (AT RESTORE_TIME? arithmetic | FROM BACKUP STRING?)?
     ;
 
 show

@@ -41,7 +41,7 @@ final class ContextualWords {
                 if (tokens.type(at + 1) != PartitaLexer.STRING && !isTimeZone(tokens, at)) {
                     boolean isOfRestore = type == PartitaLexer.TIMESTAMP
                             && tokens.type(at - 1) == PartitaLexer.AT
-                            && tokens.type(at - 6) == PartitaLexer.RESTORE;
+                            && followsRestoredTables(tokens, at - 1);
                     tokens.setType(at, isOfRestore ? PartitaLexer.RESTORE_TIME : PartitaLexer.IDENTIFIER);
                 }
             }
@@ -371,5 +371,14 @@ final class ContextualWords {
             table--;
         }
         return tokens.type(table - 1) == PartitaLexer.INTO && tokens.type(table - 2) == PartitaLexer.MERGE;
+    }
+
+    /** Whether {@code RESTORE TABLE a AS b, c AS d} stands before a token. */
+    private static boolean followsRestoredTables(TokenList tokens, int at) {
+        int before = at - 4;
+        while (tokens.type(before) == PartitaLexer.COMMA) {
+            before -= 4;
+        }
+        return tokens.type(before - 1) == PartitaLexer.RESTORE;
     }
 }

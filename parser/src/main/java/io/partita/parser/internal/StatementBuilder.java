@@ -24,6 +24,7 @@ import io.partita.parser.syntax.Statement.ShowTables;
 import io.partita.parser.syntax.Statement.ShowViews;
 import java.math.BigInteger;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.tree.TerminalNode;
 import org.jspecify.annotations.Nullable;
@@ -143,8 +144,10 @@ final class StatementBuilder {
 
     private Statement restore(PartitaParser.RestoreContext context) {
         return new Statement.Restore(
-                name(context.source),
-                name(context.target),
+                IntStream.range(0, context.sources.size())
+                        .mapToObj(i ->
+                                new Statement.RestoredTable(name(context.sources.get(i)), name(context.targets.get(i))))
+                        .toList(),
                 Optional.ofNullable(context.arithmetic()).map(builders.expressions()::arithmetic),
                 context.BACKUP() == null
                         ? Optional.empty()

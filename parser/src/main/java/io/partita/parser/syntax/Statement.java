@@ -540,13 +540,19 @@ public sealed interface Statement extends Node {
     record DropBackup(boolean ifExists, String name, Position position) implements Statement {}
 
     /**
-     * {@code RESTORE TABLE source AS target}, with {@code AT TIMESTAMP time} or {@code FROM BACKUP 'name'}.
+     * {@code RESTORE TABLE source AS target, ..}, with {@code AT TIMESTAMP time} or {@code FROM BACKUP 'name'}.
      *
      * @param backup empty without FROM BACKUP; the empty text if no name follows it
      */
-    record Restore(
-            Identifier source, Identifier target, Optional<Expression> time, Optional<String> backup, Position position)
-            implements Statement {}
+    record Restore(List<RestoredTable> tables, Optional<Expression> time, Optional<String> backup, Position position)
+            implements Statement {
+        public Restore {
+            tables = List.copyOf(tables);
+        }
+    }
+
+    /** {@code source AS target} in a RESTORE. */
+    record RestoredTable(Identifier source, Identifier target) {}
 
     record Describe(Identifier table, Position position) implements Statement {}
 

@@ -15,6 +15,7 @@ import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.execute.read.ReadState;
 import io.partita.planner.execute.read.StatementScans;
 import io.partita.planner.execute.read.Workers;
+import io.partita.planner.execute.restore.TableAdoption;
 import io.partita.planner.execute.transaction.AtomicStatement;
 import io.partita.planner.execute.transaction.Transaction;
 import io.partita.planner.execute.transaction.Transactions;
@@ -128,7 +129,8 @@ public final class PlanExecutor {
             execution.checkRunning();
             ShortNames.check(defining, execution);
             if (defining instanceof Plan.OfBackups backups) {
-                new BackupExecutor(store, catalog, arguments, execution).execute(backups);
+                new BackupExecutor(catalog, context(store, arguments, execution, true), changes(execution))
+                        .execute(backups);
                 ShortNames.warn(defining, execution);
                 return new Outcome.Done();
             }
@@ -147,8 +149,8 @@ public final class PlanExecutor {
         } else if (plan instanceof Plan.TakingNumber taking) {
             return new Outcome.Rows(ListedRows.of(allRows(taking.query(), context(arguments, execution)), execution));
         } else if (plan instanceof Plan.CheckingTable checking) {
-            return new Outcome.Rows(
-                    ShownRows.of(translating(() -> changes(execution).check(checking.table()))));
+            return new Outcome.Rows(ShownRows.of(
+                    translating(() -> changesOf(checking.table(), execution).check(checking.table()))));
         } else if (plan instanceof Plan.Showing showing) {
             return new Outcome.Rows(ShownRows.of(showing, catalog, store));
         } else if (plan instanceof Plan.Describing describing) {
@@ -210,16 +212,24 @@ public final class PlanExecutor {
     }
 
     private TableChanges changes(Execution execution) {
-        return new TableChanges(
-                catalog,
-                clock,
-                context(transactions.store(), Arguments.of(List.of(), clock.instant(), execution), execution, true));
+        return new TableChanges(catalog, clock, upkeep(execution));
+    }
+
+    /** The same for one table, which is adopted first if it has just been restored. */
+    private TableChanges changesOf(String table, Execution execution) {
+        TableChanges changes = changes(execution);
+        new TableAdoption(catalog, upkeep(execution), changes).adoptIfMarked(table);
+        return changes;
+    }
+
+    private ReadContext upkeep(Execution execution) {
+        return context(transactions.store(), Arguments.of(List.of(), clock.instant(), execution), execution, true);
     }
 
     /** Does what {@link TableUpkeep#settle} says. */
     public void settle(String table, boolean writes, SessionOptions options) {
         translating(() -> {
-            changes(Execution.of(options)).settle(table, writes);
+            changesOf(table, Execution.of(options)).settle(table, writes);
             return table;
         });
     }

@@ -5,7 +5,8 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Execution.Warning;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** Warns of the name of a table that this store has taken, and that Amazon DynamoDB would not. */
 final class ShortNames {
@@ -15,20 +16,17 @@ final class ShortNames {
 
     /** Refuses such a name beforehand if the session has Amazon's limits. */
     static void check(Plan.Defining plan, Execution execution) {
-        String name = given(plan);
-        if (name != null
-                && name.length() < SHORTEST
-                && execution.options().transactions().hasAmazonLimits()) {
+        List<String> names = tooShort(plan);
+        if (!names.isEmpty() && execution.options().transactions().hasAmazonLimits()) {
             throw new QueryException(
                     QueryErrorCode.INVALID_STATEMENT,
-                    "the name " + name + " is too short for limits=amazon; a table name there has at least " + SHORTEST
-                            + " characters");
+                    "the name " + names.get(0) + " is too short for limits=amazon; a table name there has at least "
+                            + SHORTEST + " characters");
         }
     }
 
     static void warn(Plan.Defining plan, Execution execution) {
-        String name = given(plan);
-        if (name != null && name.length() < SHORTEST) {
+        for (String name : tooShort(plan)) {
             execution.warn(new Warning(
                     Warning.SHORT_NAME,
                     "the name " + name + " works here; Amazon DynamoDB and its SDKs want at least " + SHORTEST
@@ -36,16 +34,20 @@ final class ShortNames {
         }
     }
 
-    /** The name that the plan gives to a table, or null. */
-    private static @Nullable String given(Plan.Defining plan) {
+    private static List<String> tooShort(Plan.Defining plan) {
+        return given(plan).filter(name -> name.length() < SHORTEST).toList();
+    }
+
+    /** The names that the plan gives to tables. */
+    private static Stream<String> given(Plan.Defining plan) {
         if (plan instanceof Plan.CreatingTable creating) {
-            return creating.definition().name();
+            return Stream.of(creating.definition().name());
         } else if (plan instanceof Plan.Restoring restoring) {
-            return restoring.target();
+            return restoring.tables().stream().map(Plan.RestoredTable::target);
         }
         return plan instanceof Plan.ChangingTable changing
                         && !changing.after().name().equals(changing.before().name())
-                ? changing.after().name()
-                : null;
+                ? Stream.of(changing.after().name())
+                : Stream.empty();
     }
 }

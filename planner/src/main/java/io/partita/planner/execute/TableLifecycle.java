@@ -4,6 +4,7 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.restore.RestoreMark;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.TableDefinition;
@@ -82,7 +83,7 @@ final class TableLifecycle {
         } catch (StoreException failure) {
             QueryException refusal = QueryException.of(failure);
             try {
-                drop(new Plan.DroppingTable(table, true, Dependents.IGNORE, List.of()), view -> List.of());
+                discard(table);
             } catch (QueryException kept) {
                 throw QueryException.of(
                         refusal.code(),
@@ -92,6 +93,11 @@ final class TableLifecycle {
             }
             throw refusal;
         }
+    }
+
+    /** Drops the table of a statement that has failed. */
+    void discard(String table) {
+        drop(new Plan.DroppingTable(table, true, Dependents.IGNORE, List.of()), view -> List.of());
     }
 
     /** Drops the new sequence of a definition that has failed, unless its table has it or may yet get it. */
@@ -126,6 +132,8 @@ final class TableLifecycle {
 
     void drop(Plan.DroppingTable plan, Function<View, List<String>> tablesOf) {
         String sequence = sequenceOf(plan.table());
+        boolean isOfSource = sequence != null
+                && RestoreMark.in(catalog.table(plan.table()).definition().rules()) != null;
         List<String> owned = catalog.hasTable(plan.table())
                 ? catalog.table(plan.table()).rules().sequences()
                 : List.of();
@@ -157,12 +165,12 @@ final class TableLifecycle {
         }
         catalog.samples().discard(plan.table());
         owned.forEach(catalog.sequences()::drop);
-        if (sequence != null && !isShared(sequence)) {
+        if (sequence != null && !isOfSource && !isShared(sequence)) {
             catalog.sequences().drop(sequence);
         }
     }
 
-    /** A table that Partita has restored over the protocol draws from the sequence of its source. */
+    /** A table that release 0.3.0 has restored over the protocol draws from the sequence of its source. */
     private boolean isShared(String sequence) {
         return store.capabilities().tableChanges()
                 && catalog.tableNames().stream().anyMatch(other -> draws(other, sequence));

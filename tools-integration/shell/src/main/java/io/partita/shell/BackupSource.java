@@ -87,6 +87,10 @@ final class BackupSource {
         });
     }
 
+    DatabaseAddress address() {
+        return database.address(Objects.requireNonNull(url));
+    }
+
     ObjectStore openArchive() {
         return ObjectStores.at(Objects.requireNonNull(archive));
     }

@@ -7,6 +7,7 @@ import io.partita.engine.api.objects.ObjectStore;
 import io.partita.engine.partitions.archive.ArchivedDatabase;
 import io.partita.engine.partitions.archive.ArchivedDatabase.Restorable;
 import io.partita.shell.backup.DatabaseRestore;
+import io.partita.shell.backup.RestoredConstraints;
 import io.partita.shell.progress.Progress;
 import io.partita.shell.transfer.SqlName;
 import java.sql.Connection;
@@ -21,7 +22,6 @@ import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.TemporalAccessor;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
@@ -85,14 +85,17 @@ final class RestoreCommand implements Callable<Integer> {
         source.require(target == null || table != null, "--as needs the TABLE that it renames");
         try (ObjectStore objects = source.openArchive()) {
             ArchivedDatabase database = source.archived(objects);
-            List<Restorable> tables = chosen(
-                    backup == null
-                            ? database.at(Objects.requireNonNullElse(at, Instant.MAX))
-                            : database.inBackup(backup));
+            ArchivedDatabase.Contents contents = backup == null
+                    ? database.at(Objects.requireNonNullElse(at, Instant.MAX))
+                    : database.inBackup(backup);
+            List<Restorable> tables = chosen(contents);
             source.changing(
                     true,
-                    (connection, store) -> continueSequences(
-                            connection, new DatabaseRestore(store, Progress.onErrors("restoring")).run(tables)));
+                    (connection, store) -> new DatabaseRestore(store, Progress.onErrors("restoring"))
+                            .run(
+                                    tables,
+                                    contents.tables(),
+                                    () -> new RestoredConstraints(source.address(), source::print).build(tables)));
             tables.forEach(
                     each -> source.print(each.name() + ": as at " + each.time().truncatedTo(ChronoUnit.MILLIS)
                             + (each.backup() == null
@@ -132,16 +135,6 @@ final class RestoreCommand implements Callable<Integer> {
         return contents.tables();
     }
 
-    /** A table that comes without the sequences of its database gets one that goes on after its highest number. */
-    private static void continueSequences(Connection connection, Map<String, Long> highest) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            for (Map.Entry<String, Long> sequence : highest.entrySet()) {
-                statement.execute("CREATE SEQUENCE IF NOT EXISTS " + SqlName.quoted(sequence.getKey()) + " START WITH "
-                        + (sequence.getValue() + 1));
-            }
-        }
-    }
-
     /** The statement also gives the new table a sequence of its own. */
     private void restoreTable(Connection connection, ItemStore store, @Nullable Instant at) throws SQLException {
         String name = Objects.requireNonNull(target);
@@ -157,6 +150,7 @@ final class RestoreCommand implements Callable<Integer> {
                 Future<?> unused =
                         watch.scheduleWithFixedDelay(() -> progress.at(-1, items(store, name)), 1, 1, TimeUnit.SECONDS);
                 statement.execute(sql);
+                RestoredConstraints.reportWarnings(statement, source::print);
             } finally {
                 watch.shutdownNow();
             }

@@ -128,6 +128,37 @@ final class BackupCommandTest {
     }
 
     @Test
+    void theTablesOfAPrefixComeBackWithTheirSequencesAndConstraints() {
+        sql(data + "&tablePrefix=shop_", """
+                CREATE TABLE owners (id SERIAL PRIMARY KEY, mail TEXT UNIQUE) WITH (pitr = true);
+                CREATE TABLE pets (id SERIAL PRIMARY KEY, owner INT REFERENCES owners ON DELETE CASCADE) WITH (pitr = true);
+                CREATE VIEW mails AS SELECT id, mail FROM owners;
+                INSERT INTO owners (mail) VALUES ('ann'), ('bob');
+                INSERT INTO pets (owner) VALUES (1);
+                DELETE FROM owners WHERE id = 2""");
+        String restored = "jdbc:partita:file:" + directory.resolve("restored") + "?tablePrefix=shop_";
+
+        assertThat(done("backup", "restore", "--archive", archive, "--skip-missing", "--url", restored))
+                .doesNotContain("guards", "warning", "not checked");
+        assertThat(done(
+                        "backup",
+                        "restore",
+                        "shop_pets",
+                        "--as",
+                        "shop_saved",
+                        "--archive",
+                        archive,
+                        "--url",
+                        restored))
+                .contains("lacks the foreign key");
+
+        assertThat(sql(restored, """
+                DELETE FROM owners WHERE id = 1;
+                INSERT INTO owners (mail) VALUES ('cy');
+                SELECT id, (SELECT COUNT(*) FROM pets) AS a, (SELECT COUNT(*) FROM saved) AS b FROM mails""")).contains("3,0,1");
+    }
+
+    @Test
     void aTableThatIsRestoredAloneGoesOnWithItsNumbers() {
         Path restored = directory.resolve("restored");
         done("backup", "restore", "orders", "--archive", archive, "--url", restored);

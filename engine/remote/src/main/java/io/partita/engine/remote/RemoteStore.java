@@ -42,6 +42,7 @@ import io.partita.engine.remote.item.RemoteTransactions;
 import io.partita.engine.remote.item.WritePages;
 import io.partita.engine.remote.probe.EndpointProbe;
 import io.partita.engine.remote.stream.RemoteStreams;
+import io.partita.engine.remote.table.BackedUpSchemas;
 import io.partita.engine.remote.table.Backoff;
 import io.partita.engine.remote.table.KnownKeys;
 import io.partita.engine.remote.table.RemoteRegions;
@@ -73,7 +74,7 @@ final class RemoteStore implements ItemStore {
     private final RemoteSnapshots snapshots;
     private final RemoteTableControl tables;
     private final Streams streams;
-    private final Backups backups;
+    private final RemoteBackups backups;
     private final Regions regions;
 
     /**
@@ -96,7 +97,8 @@ final class RemoteStore implements ItemStore {
         this.snapshots = new RemoteSnapshots(nodes, probe, nanoTime);
         this.streams = new RemoteStreams(nodes, probe);
         this.regions = new RemoteRegions(nodes, probe);
-        this.backups = new RemoteBackups(nodes, probe, backoff);
+        this.backups =
+                new RemoteBackups(nodes, probe, backoff, new BackedUpSchemas(nodes, backoff, schemaPrefix, this));
         this.tables = new RemoteTableControl(nodes, knownKeys, probe, backoff, nanoTime, schemaPrefix);
     }
 
@@ -222,6 +224,7 @@ final class RemoteStore implements ItemStore {
 
     @Override
     public void deleteTable(String table) {
+        backups.beforeDrop(table);
         tables.delete(table);
     }
 

@@ -11,6 +11,8 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution.Warning;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +54,36 @@ public final class BackupBinder {
     }
 
     private Plan restore(Statement.Restore restore) {
+        List<Plan.RestoredTable> tables = new ArrayList<>();
+        for (Statement.RestoredTable written : restore.tables()) {
+            Plan.RestoredTable table = restored(written, restore.time().isPresent());
+            for (Plan.RestoredTable other : tables) {
+                if (isSame(written.target(), table.target(), other.target())) {
+                    throw twice(written.target(), "give each table a name of its own");
+                } else if (isSame(written.source(), table.source(), other.source())) {
+                    throw twice(written.source(), "make the second copy with another statement");
+                }
+            }
+            tables.add(table);
+        }
+        return new Plan.Restoring(
+                List.copyOf(tables),
+                restore.time().map(times).orElse(null),
+                restore.backup().orElse(null));
+    }
+
+    private static boolean isSame(Identifier written, String name, String other) {
+        return written.quoted() ? name.equals(other) : name.equalsIgnoreCase(other);
+    }
+
+    private static QueryException twice(Identifier name, String cure) {
+        return new QueryException(
+                QueryErrorCode.INVALID_STATEMENT,
+                "the restore names \"" + name.text() + "\" twice; " + cure,
+                name.position());
+    }
+
+    private Plan.RestoredTable restored(Statement.RestoredTable restore, boolean needsHistory) {
         Named taken = names.colliding(restore.target());
         if (taken != null) {
             throw new QueryException(
@@ -60,13 +92,8 @@ public final class BackupBinder {
                             + "\" already; a restore needs a new name",
                     restore.target().position());
         }
-        String source =
-                restore.time().isPresent() ? catalog.table(restore.source()).name() : source(restore.source());
-        return new Plan.Restoring(
-                source,
-                !restore.source().quoted(),
-                restore.target().text(),
-                restore.time().map(times).orElse(null),
-                restore.backup().orElse(null));
+        String source = needsHistory ? catalog.table(restore.source()).name() : source(restore.source());
+        return new Plan.RestoredTable(
+                source, !restore.source().quoted(), restore.target().text());
     }
 }

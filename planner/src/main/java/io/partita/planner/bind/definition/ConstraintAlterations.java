@@ -234,7 +234,8 @@ final class ConstraintAlterations {
                 referenced,
                 rule.onDelete(),
                 rule.onUpdate(),
-                true);
+                true,
+                false);
         checkTypes(key, draft.scope(), parent.scope(), clause.position());
         return key;
     }

@@ -70,7 +70,10 @@ final class PlanOutline {
         } else if (plan instanceof Plan.DroppingBackup dropping) {
             return Outline.of("DeleteBackup " + dropping.backup());
         } else if (plan instanceof Plan.Restoring restoring) {
-            return Outline.of("RestoreTable " + restoring.source() + " as " + restoring.target());
+            return Outline.of("RestoreTable "
+                    + restoring.tables().stream()
+                            .map(table -> table.source() + " as " + table.target())
+                            .collect(Collectors.joining(", ")));
         } else if (plan instanceof Plan.Unchanged) {
             return Outline.of("Nothing");
         } else if (plan instanceof Plan.Transacting transacting) {

@@ -47,6 +47,12 @@ public final class KeptRules {
         }
     }
 
+    /** Whether the rules were decoded from a record. They are not if they belong to a prefix, or to a later release. */
+    @SuppressWarnings("ReferenceEquality")
+    boolean isDecoded() {
+        return stored != TableRules.NONE;
+    }
+
     TableRules stored() {
         return stored;
     }

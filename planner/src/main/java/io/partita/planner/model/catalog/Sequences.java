@@ -33,6 +33,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The sequences of a store: one item each in an ordinary table, so that they work over any endpoint. Nothing is cached
@@ -71,6 +72,20 @@ public final class Sequences {
                 .map(Sequences::sequence)
                 .sorted(Comparator.comparing(Sequence::name))
                 .toList();
+    }
+
+    /** The sequence of a name, or null. */
+    public @Nullable Sequence find(String name) {
+        try {
+            Item item = store.get(new GetRequest(TABLE, key(name), Projection.ALL, true))
+                    .item();
+            return item == null ? null : sequence(item);
+        } catch (StoreException failure) {
+            if (failure.code() == ErrorCode.RESOURCE_NOT_FOUND) {
+                return null;
+            }
+            throw QueryException.of(failure);
+        }
     }
 
     /** Creates a sequence; false if its name is taken. */
@@ -145,9 +160,7 @@ public final class Sequences {
 
     /** Makes a sequence go on after a number, unless it does so already. */
     public void pass(String name, long number) {
-        Item item = ask(() -> store.get(new GetRequest(TABLE, key(name), Projection.ALL, true)))
-                .item();
-        Sequence now = item == null ? null : sequence(item);
+        Sequence now = find(name);
         long missing = now == null
                 ? 0
                 : now.numbers(now.start(), number)
@@ -194,8 +207,8 @@ public final class Sequences {
         return PrimaryKey.of(AttributeValue.of(name.toLowerCase(Locale.ROOT)));
     }
 
-    /** Drivers before 0.3.0 store no limits. */
-    private static Sequence sequence(Item item) {
+    /** The sequence of an item. Drivers before 0.3.0 store no limits. */
+    public static Sequence sequence(Item item) {
         StoredMap map = new StoredMap(item.attributes());
         try {
             Sequence plain = new Sequence(map.text(NAME), map.number(START), map.number(INCREMENT), map.number(TAKEN));

@@ -1,8 +1,11 @@
 package io.partita.planner.model.catalog;
 
 import io.partita.engine.api.request.WriteOptions;
+import io.partita.engine.api.restore.RestoreMark;
+import io.partita.engine.api.restore.SavedSequences;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.TableSchema;
 import io.partita.planner.model.constraint.PendingChange;
 import io.partita.planner.model.constraint.RowRules;
 import io.partita.planner.model.constraint.TableRules;
@@ -69,7 +72,18 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
         PendingChange change = rules().change();
         return (change != null && (writes || change.steps().hidesRows()))
                 || definition().tags().containsKey(TableTraits.FILLING_TAG)
-                || (writes && rules().lackGuards(description.created()));
+                || (writes && (rules().lackGuards(description.created()) || awaitsAdoption()));
+    }
+
+    /** Whether it was restored, and has yet to get its own sequences or its place among its relatives. */
+    public boolean awaitsAdoption() {
+        if (RestoreMark.in(definition().rules()) == null || !kept.isDecoded()) {
+            return false;
+        }
+        TableSchema schema = definition().schema();
+        return schema.spansRows()
+                || schema.isChanging()
+                || !SavedSequences.names(schema).isEmpty();
     }
 
     /** Whether CREATE TABLE made it without PARTITION KEY. Every other table is a document table. */

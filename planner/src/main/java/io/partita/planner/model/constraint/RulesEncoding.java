@@ -114,6 +114,9 @@ final class RulesEncoding {
             return members.put("kind", "check").put("condition", check.condition());
         }
         TableConstraint.ForeignKey key = (TableConstraint.ForeignKey) constraint;
+        if (key.isSuspended()) {
+            members.put("suspended", true);
+        }
         return members.put("kind", "foreignKey")
                 .put("columns", key.columns())
                 .put("parent", key.parent())
@@ -216,7 +219,8 @@ final class RulesEncoding {
                         texts(map, "referenced"),
                         Action.valueOf(map.text("onDelete")),
                         Action.valueOf(map.text("onUpdate")),
-                        map.flag("links"));
+                        map.flag("links"),
+                        map.has("suspended"));
             default -> throw new IllegalArgumentException("one is of the kind " + map.text("kind"));
         };
     }

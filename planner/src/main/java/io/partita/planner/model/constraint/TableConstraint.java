@@ -57,6 +57,7 @@ public sealed interface TableConstraint {
      * FOREIGN KEY.
      *
      * @param hasLinks whether the guard table lists the children of each parent. Otherwise they are a range of their table's key
+     * @param isSuspended whether it is not enforced only because its table was restored without its parent
      */
     record ForeignKey(
             String name,
@@ -67,7 +68,8 @@ public sealed interface TableConstraint {
             List<String> referenced,
             Action onDelete,
             Action onUpdate,
-            boolean hasLinks)
+            boolean hasLinks,
+            boolean isSuspended)
             implements TableConstraint {
         public ForeignKey {
             columns = List.copyOf(columns);
@@ -77,7 +79,7 @@ public sealed interface TableConstraint {
         @Override
         public ForeignKey with(String newName, int newId) {
             return new ForeignKey(
-                    newName, isEnforced, newId, columns, parent, referenced, onDelete, onUpdate, hasLinks);
+                    newName, isEnforced, newId, columns, parent, referenced, onDelete, onUpdate, hasLinks, isSuspended);
         }
 
         /** Its ON DELETE in the words of SQL. */
@@ -90,13 +92,23 @@ public sealed interface TableConstraint {
             return onUpdate.words();
         }
 
+        /** The same while it waits for its parent. Links serve whatever key the table has by then. */
+        public ForeignKey suspended() {
+            return new ForeignKey(name, false, NO_GUARDS, columns, parent, referenced, onDelete, onUpdate, true, true);
+        }
+
+        public ForeignKey resumed(int newId) {
+            return new ForeignKey(name, true, newId, columns, parent, referenced, onDelete, onUpdate, hasLinks, false);
+        }
+
         public ForeignKey from(List<String> newColumns, boolean newLinks) {
-            return new ForeignKey(name, isEnforced, id, newColumns, parent, referenced, onDelete, onUpdate, newLinks);
+            return new ForeignKey(
+                    name, isEnforced, id, newColumns, parent, referenced, onDelete, onUpdate, newLinks, isSuspended);
         }
 
         public ForeignKey to(String newParent, List<String> newReferenced) {
             return new ForeignKey(
-                    name, isEnforced, id, columns, newParent, newReferenced, onDelete, onUpdate, hasLinks);
+                    name, isEnforced, id, columns, newParent, newReferenced, onDelete, onUpdate, hasLinks, isSuspended);
         }
     }
 }

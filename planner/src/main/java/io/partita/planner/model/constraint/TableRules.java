@@ -1,10 +1,12 @@
 package io.partita.planner.model.constraint;
 
+import io.partita.engine.api.restore.RestoreMark;
 import io.partita.engine.api.table.TableSchema;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,12 +52,15 @@ public record TableRules(
     }
 
     /**
-     * Those of a table.
+     * Those of a table. If it has the record of the table that it was restored from, they are cut off from that source.
      *
      * @throws QueryException INVALID_DEFINITION if they are damaged, or of a later release
      */
     public static TableRules of(TableSchema schema) {
-        return RulesEncoding.decode(schema.rules());
+        RestoreMark mark = RestoreMark.in(schema.rules());
+        return mark == null
+                ? RulesEncoding.decode(schema.rules())
+                : new RestoredRules(mark).of(schema, UnaryOperator.identity());
     }
 
     /** A schema with these rules instead of its own. */
@@ -107,22 +112,8 @@ public record TableRules(
                 change);
     }
 
-    /** The rules of a copy of a table under another name. It owns no guards and no sequences, and refers to itself where its source did. */
-    public TableRules restored(String source, String target) {
-        return new TableRules(
-                constraints.stream()
-                        .map(each -> each instanceof TableConstraint.ForeignKey key
-                                        && key.parent().equals(source)
-                                ? key.to(target, key.referenced())
-                                : each)
-                        .toList(),
-                packed,
-                stamped,
-                List.of(),
-                source.equals(target) ? referrers : List.of(),
-                lastId,
-                null,
-                change);
+    public TableRules withSequences(List<String> others) {
+        return new TableRules(constraints, packed, stamped, others, referrers, lastId, guards, change);
     }
 
     public TableRules notReferredToBy(String table) {

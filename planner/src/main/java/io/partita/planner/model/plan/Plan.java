@@ -186,17 +186,21 @@ public sealed interface Plan {
     /**
      * RESTORE TABLE. Without a time and a backup, it restores the latest state that is kept.
      *
-     * @param source may have been dropped
-     * @param ignoresCase whether the name of a dropped source may have another case
      * @param time a constant scalar
      * @param backup a name or id; empty for the newest
      */
     record Restoring(
-            String source,
-            boolean ignoresCase,
-            String target,
+            List<RestoredTable> tables,
             @Nullable Scalar time,
             @Nullable String backup) implements OfBackups {}
+
+    /**
+     * A table of a restore.
+     *
+     * @param source may have been dropped
+     * @param ignoresCase whether the name of a dropped source may have another case
+     */
+    record RestoredTable(String source, boolean ignoresCase, String target) {}
 
     /** A definition that has nothing to do. */
     record Unchanged() implements Defining {}

@@ -5,22 +5,20 @@ import io.partita.engine.api.backup.SourceTable;
 import io.partita.engine.api.capacity.CapacityChange;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.request.TableUpdate;
-import io.partita.engine.api.system.SystemTable;
-import io.partita.engine.api.table.ColumnDefault;
-import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.engine.api.restore.RestoreMark;
+import io.partita.engine.api.restore.SavedSequences;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.Replication;
 import io.partita.engine.api.table.ResourcePolicy;
 import io.partita.engine.api.table.StreamSettings;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.partitions.archive.ArchivedDatabase.Restorable;
 import io.partita.engine.partitions.backup.ItemLoader;
 import io.partita.shell.progress.Progress;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
@@ -35,7 +33,7 @@ public final class DatabaseRestore {
 
     private final ItemStore store;
     private final Progress progress;
-    private final Map<String, Long> highest = new HashMap<>();
+
     private long items;
 
     public DatabaseRestore(ItemStore store, Progress progress) {
@@ -46,10 +44,11 @@ public final class DatabaseRestore {
     /**
      * Restores the tables.
      *
-     * @return the highest number in each identity column, by the name of its sequence; none if the sequences are among the tables
+     * @param archived all tables of the archive at that time, among which the sequences are found
+     * @param settle runs when the tables have their names, before their capacity and their policies limit it
      * @throws StoreException RESOURCE_IN_USE if one of them exists; CORRUPTION with the name of a file
      */
-    public Map<String, Long> run(List<Restorable> tables) {
+    public void run(List<Restorable> tables, List<Restorable> archived, Runnable settle) {
         if (!store.capabilities().tableChanges()) {
             throw new StoreException(
                     ErrorCode.NOT_SUPPORTED,
@@ -66,7 +65,8 @@ public final class DatabaseRestore {
                             ErrorCode.RESOURCE_IN_USE,
                             "The database has a table " + name + " already; restore into an empty one");
                 });
-        boolean hasSequences = tables.stream().anyMatch(table -> SystemTable.DEFINITIONS.contains(table.name()));
+        List<TableSchema> schemas =
+                tables.stream().map(table -> schema(table, tables, archived)).toList();
         dropFilled();
         try {
             for (int i = 0; i < tables.size(); i++) {
@@ -82,14 +82,35 @@ public final class DatabaseRestore {
             store.updateTable(new TableUpdate.Alter(
                     filled.name(),
                     tables.get(i).name(),
-                    hasSequences
-                            ? filled.definition().schema()
-                            : filled.definition().schema().withoutIdentityRanges(),
+                    schemas.get(i),
                     null,
                     filled.schemaStatus().version()));
         }
+        settle.run();
         tables.forEach(table -> switchOn(table.name(), table.table()));
-        return hasSequences ? Map.of() : highest;
+    }
+
+    /** The schema of a table with the sequences of its time and its mark. */
+    private static TableSchema schema(Restorable table, List<Restorable> restored, List<Restorable> archived) {
+        TableDefinition source =
+                (table.backup() == null ? table.table() : table.backup().source()).definition();
+        if (restored.size() > 1 && source.schema().isChanging()) {
+            // A whole database goes on with the change as it does after a crash.
+            return source.schema();
+        }
+        String sequences = SavedSequences.table(source.schema());
+        TableSchema schema = SavedSequences.with(
+                source.schema(),
+                reader -> archived.stream()
+                        .filter(other ->
+                                other.name().equals(sequences) && other.time().equals(table.time()))
+                        .forEach(other -> other.items().read(() -> {}, reader)));
+        RestoreMark.Kind kind = !archived.contains(table)
+                ? RestoreMark.Kind.COPY
+                : restored.stream().anyMatch(other -> other.name().equals(sequences))
+                        ? RestoreMark.Kind.WITH_DATABASE
+                        : RestoreMark.Kind.REPLACEMENT;
+        return RestoreMark.marked(schema, source.name(), table.name(), kind);
     }
 
     private void dropFilled() {
@@ -105,19 +126,7 @@ public final class DatabaseRestore {
                         .toList());
         ItemLoader loader = new ItemLoader(
                 store, store.createTable(plain), pause -> LockSupport.parkNanos(pause.toNanos()), Runnable::run);
-        Map<String, String> sequences = new HashMap<>();
-        for (ColumnDefinition column : source.columns()) {
-            if (column.byDefault() instanceof ColumnDefault.Identity identity) {
-                sequences.put(column.name(), identity.sequence());
-                highest.putIfAbsent(identity.sequence(), 0L);
-            }
-        }
         table.items().read(() -> {}, item -> {
-            sequences.forEach((column, sequence) -> {
-                if (item.get(column) instanceof AttributeValue.NumberValue number) {
-                    highest.merge(sequence, number.value().longValue(), Math::max);
-                }
-            });
             loader.accept(item);
             if (++items % ITEMS_BETWEEN_REPORTS == 0) {
                 progress.at(-1, items);

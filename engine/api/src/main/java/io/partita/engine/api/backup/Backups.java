@@ -39,7 +39,10 @@ public interface Backups {
     void delete(BackupId id);
 
     /**
-     * Begins to restore a table under a new name. The new table is CREATING, and takes no other calls, until it is whole.
+     * Begins to restore a table under a new name. The new table is CREATING, and takes no other calls, until it is whole. Its schema
+     * has a {@link io.partita.engine.api.restore.RestoreMark}.
+     *
+     * @return the new table. The fault in the status of its schema says why that may not be the schema of the restored time
      *
      * @throws StoreException RECOVERY_OFF, OUTSIDE_WINDOW; RESOURCE_IN_USE if the name is taken; CORRUPTION with the name of a missing or damaged file
      */

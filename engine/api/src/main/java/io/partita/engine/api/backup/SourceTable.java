@@ -2,6 +2,7 @@ package io.partita.engine.api.backup;
 
 import io.partita.engine.api.capacity.CapacitySettings;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.table.TableSettings;
 import java.time.Instant;
 import java.util.HashMap;
@@ -21,6 +22,10 @@ public record SourceTable(
         @Nullable String expiry,
         int recoveryDays,
         long items) {
+    public SourceTable withSchema(TableSchema schema) {
+        return new SourceTable(definition.withSchema(schema), created, expiry, recoveryDays, items);
+    }
+
     /** What a restore brings back: the key, the schema, the indexes and the throughput. */
     public TableDefinition restored(String name) {
         TableSettings settings = definition.settings();

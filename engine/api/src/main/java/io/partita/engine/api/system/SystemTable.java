@@ -51,13 +51,6 @@ public enum SystemTable {
     private static final Map<String, SystemTable> BY_NAME =
             Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(SystemTable::tableName, table -> table));
 
-    /** The tables of views and sequences. They have a history as long as another table has one. */
-    public static final List<String> DEFINITIONS = Arrays.stream(values())
-            .filter(table -> table.inBackups == InBackups.WITH_HISTORY)
-            .map(SystemTable::tableName)
-            .sorted()
-            .toList();
-
     private final String tableName;
     private final String partitionKey;
     private final String feature;
@@ -84,10 +77,18 @@ public enum SystemTable {
         return table.startsWith(GUARDS) || table.startsWith(NEXT) || table.startsWith(FORMER);
     }
 
-    /** Whether a table means nothing in a restored database: locks, samples, positions in streams, and guards, which are rebuilt. */
+    /** Whether a table, under any prefix, means nothing in a restored database: locks, samples, positions in streams, and guards, which are rebuilt. */
     public static boolean isPassing(String table) {
-        SystemTable known = BY_NAME.get(table);
-        return known == null ? table.startsWith(GUARDS) : known.inBackups == InBackups.LEFT_OUT;
+        return table.contains(GUARDS) || isUnderAnyPrefix(table, InBackups.LEFT_OUT);
+    }
+
+    /** Whether a table holds the views or sequences of any prefix. It has a history as long as another table has one. */
+    public static boolean holdsDefinitions(String table) {
+        return isUnderAnyPrefix(table, InBackups.WITH_HISTORY);
+    }
+
+    private static boolean isUnderAnyPrefix(String table, InBackups kind) {
+        return Arrays.stream(values()).anyMatch(known -> known.inBackups == kind && table.endsWith(known.tableName));
     }
 
     public String tableName() {

@@ -4,6 +4,7 @@ import io.partita.engine.api.backup.Backup;
 import io.partita.engine.api.backup.BackupId;
 import io.partita.engine.api.backup.SourceTable;
 import io.partita.engine.api.document.StoredMap;
+import io.partita.engine.api.table.TableSchema;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,20 @@ public record StoredBackup(
 
     public StoredBackup with(Backup.State state) {
         return new StoredBackup(backup.with(state), table, chain);
+    }
+
+    public StoredBackup withSchema(TableSchema schema) {
+        return new StoredBackup(
+                new Backup(
+                        backup.id(),
+                        backup.name(),
+                        backup.state(),
+                        backup.created(),
+                        backup.expires(),
+                        backup.bytes(),
+                        source().withSchema(schema)),
+                table,
+                chain);
     }
 
     /** Writes backups that were made together. Each names all their tables, so that a lost one is noticed. */

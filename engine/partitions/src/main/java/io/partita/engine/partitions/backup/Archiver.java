@@ -125,9 +125,9 @@ final class Archiver {
     void followWithDefinitions() {
         Catalog catalog = context.catalog();
         int days = longestPeriod(catalog);
-        for (String name : SystemTable.DEFINITIONS) {
-            Table table = catalog.table(name);
-            if (table != null && table.recovery().days() < days) {
+        for (Table table : catalog.visible().tables()) {
+            String name = table.name();
+            if (SystemTable.holdsDefinitions(name) && table.recovery().days() < days) {
                 context.engine
                         .changes()
                         .make(new CatalogCommand.KeepHistory(
@@ -139,7 +139,7 @@ final class Archiver {
 
     static int longestPeriod(Catalog catalog) {
         return catalog.tables().stream()
-                .filter(table -> !SystemTable.DEFINITIONS.contains(table.name()))
+                .filter(table -> !SystemTable.holdsDefinitions(table.name()))
                 .mapToInt(table -> table.recovery().days())
                 .max()
                 .orElse(0);

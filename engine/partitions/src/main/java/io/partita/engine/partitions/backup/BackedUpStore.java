@@ -111,7 +111,10 @@ public final class BackedUpStore extends ForwardingStore {
         Table table = engine.catalog().catalog().table(changed.name());
         if (table != null
                 && table.journal() != null
-                && (update instanceof TableUpdate.Alter || update instanceof TableUpdate.Redefine)) {
+                && (update instanceof TableUpdate.Alter
+                        || update instanceof TableUpdate.Redefine
+                        || update instanceof TableUpdate.AddIndex
+                        || update instanceof TableUpdate.DropIndex)) {
             service().afterChange(table);
         }
         return changed;

@@ -100,9 +100,17 @@ final class Histories {
             return context.bytes(table) <= BackupContext.SMALL_BYTES ? copy(table) : history;
         }
         ArchiveFiles archive = records.checkedFiles();
-        long time = close(List.of(table));
-        while (!history.needsBase() && history.complete() < time) {
-            history = archive(archive, table, history, time, backlogs().getOrDefault(history.journal(), List.of()));
+        long wanted = close(List.of(table));
+        long time = wanted;
+        Table described = table;
+        while (!history.needsBase() && history.complete() < wanted) {
+            // The history may have a newer definition than the caller, and a segment must not bring back an older one.
+            Table current = context.engine.catalog().catalog().table(table.id());
+            if (current != null && History.description(current) != History.description(described)) {
+                described = current;
+                time = close(List.of(current));
+            }
+            history = archive(archive, described, history, time, backlogs().getOrDefault(history.journal(), List.of()));
         }
         return history;
     }

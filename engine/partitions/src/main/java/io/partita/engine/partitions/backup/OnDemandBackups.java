@@ -8,8 +8,11 @@ import io.partita.engine.api.backup.Labels;
 import io.partita.engine.api.backup.RecoveryWindow;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.restore.SavedSequences;
 import io.partita.engine.api.system.SystemTable;
+import io.partita.engine.api.table.SchemaAttempts;
 import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.partitions.archive.ArchiveFiles;
 import io.partita.engine.partitions.archive.Segment;
 import io.partita.engine.partitions.archive.SegmentChain;
@@ -46,8 +49,12 @@ final class OnDemandBackups implements JobWork {
     /** By label, the snapshots that were opened before the callers got their answers. A further attempt opens a later one. */
     private final Map<String, Frozen> prepared = new ConcurrentHashMap<>();
 
-    /** A snapshot, and its tables with the names and definitions that they had when it was opened. */
-    private record Frozen(Cut cut, List<Table> tables) {}
+    /**
+     * A snapshot, and its tables with the names and definitions that they had when it was opened.
+     *
+     * @param schemas by the ids of the tables, with their sequences
+     */
+    private record Frozen(Cut cut, List<Table> tables, Map<Integer, TableSchema> schemas) {}
 
     OnDemandBackups(BackupContext context, BackupRecords records, JobRunner jobs, Archiver archiver) {
         this.context = context;
@@ -100,16 +107,33 @@ final class OnDemandBackups implements JobWork {
 
     /** Opens the snapshot of a job and reports it. It is released if anything fails. */
     private Frozen freeze(Job job, Consumer<Frozen> report) {
-        Cut cut = context.cutAtOneMoment(tables(job));
-        try {
-            // The definitions are read again, so that none is older than an item of the snapshot.
-            Frozen frozen = new Frozen(cut, tables(job));
-            report.accept(frozen);
-            return frozen;
-        } catch (RuntimeException failure) {
-            context.store.release(cut.snapshot());
-            throw failure;
-        }
+        return SchemaAttempts.repeat(() -> {
+            List<Table> before = tables(job);
+            Cut cut = context.cutAtOneMoment(before);
+            try {
+                // The items belong to a schema only if the table had it before and after the snapshot was opened.
+                List<Table> after = tables(job);
+                for (int i = 0; i < after.size(); i++) {
+                    if (!after.get(i)
+                            .definition()
+                            .schema()
+                            .equals(before.get(i).definition().schema())) {
+                        throw StoreException.schemaChanged(after.get(i).name());
+                    }
+                }
+                Frozen frozen = new Frozen(
+                        cut, after, after.stream().collect(Collectors.toMap(Table::id, this::withSequences)));
+                report.accept(frozen);
+                return frozen;
+            } catch (RuntimeException failure) {
+                context.store.release(cut.snapshot());
+                throw failure;
+            }
+        });
+    }
+
+    private TableSchema withSequences(Table table) {
+        return SavedSequences.withCurrent(table.definition().schema(), context.store);
     }
 
     @Override
@@ -159,10 +183,11 @@ final class OnDemandBackups implements JobWork {
                 SegmentWriter base = SegmentWriter.ofBase(
                         archive, stored(job, table, cut.time(), null).folder(), cut.time(), context.host.random());
                 copies.add(stored(
-                        job,
-                        table,
-                        cut.time(),
-                        TableScan.copy(context, table, cut, base, archive, () -> run.count(Job.ITEMS, 1))));
+                                job,
+                                table,
+                                cut.time(),
+                                TableScan.copy(context, table, cut, base, archive, () -> run.count(Job.ITEMS, 1)))
+                        .withSchema(frozen.schemas().get(table.id())));
             }
             jobs.checkOwned(job);
             StoredBackup.write(archive, copies);
@@ -248,7 +273,7 @@ final class OnDemandBackups implements JobWork {
                 time,
                 time.plus(Duration.ofDays(RecoveryWindow.MOST_DAYS)),
                 size.bytes(),
-                BackupContext.source(table, size.items()));
+                BackupContext.source(table, size.items()).withSchema(withSequences(table)));
         StoredBackup stored = new StoredBackup(backup, table.id(), history.chain());
         StoredBackup.write(records.files(), List.of(stored));
         records.put(stored);

@@ -48,7 +48,7 @@ final class PointsInTime {
             return;
         } else if (days > 0) {
             ArchiveFiles unused = records.checkedFiles();
-        } else if (SystemTable.DEFINITIONS.contains(name) && Archiver.longestPeriod(context.catalog()) > 0) {
+        } else if (SystemTable.holdsDefinitions(name) && Archiver.longestPeriod(context.catalog()) > 0) {
             throw StoreException.validation(
                     "Table " + name + " has point-in-time recovery as long as another table has it");
         }
@@ -62,9 +62,8 @@ final class PointsInTime {
         }
         Catalog catalog = context.catalog();
         if (Archiver.longestPeriod(catalog) == 0) {
-            SystemTable.DEFINITIONS.stream()
-                    .map(catalog::table)
-                    .filter(table -> table != null && table.journal() != null)
+            catalog.visible().tables().stream()
+                    .filter(table -> SystemTable.holdsDefinitions(table.name()) && table.journal() != null)
                     .forEach(table -> change(table.name(), 0));
         }
         // The process may end while the files are being deleted.

@@ -16,8 +16,8 @@ import io.partita.engine.remote.client.Nodes;
 import io.partita.engine.remote.client.OtherTarget;
 import io.partita.engine.remote.error.ServiceErrors;
 import io.partita.engine.remote.probe.EndpointProbe;
+import io.partita.engine.remote.table.BackedUpSchemas;
 import io.partita.engine.remote.table.Backoff;
-import io.partita.engine.remote.table.Descriptions;
 import io.partita.engine.remote.value.EngineValues;
 import io.partita.engine.remote.value.WireValues;
 import java.util.ArrayList;
@@ -25,12 +25,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.BackupDetails;
 import software.amazon.awssdk.services.dynamodb.model.BackupSummary;
 import software.amazon.awssdk.services.dynamodb.model.BackupType;
 import software.amazon.awssdk.services.dynamodb.model.BackupTypeFilter;
+import software.amazon.awssdk.services.dynamodb.model.ContinuousBackupsUnavailableException;
+import software.amazon.awssdk.services.dynamodb.model.DynamoDbResponse;
 import software.amazon.awssdk.services.dynamodb.model.ListBackupsResponse;
 import software.amazon.awssdk.services.dynamodb.model.PointInTimeRecoveryDescription;
 import software.amazon.awssdk.services.dynamodb.model.PointInTimeRecoveryStatus;
@@ -41,14 +46,19 @@ public final class RemoteBackups implements Backups {
     /** The pause before a job is looked at again grows up to that of this many looks at a table. */
     private static final int LOOKS = 6;
 
+    /** With the default pauses, about a minute. */
+    private static final int LOOKS_AT_A_NEW_TABLE = 38;
+
     private final Nodes nodes;
     private final EndpointProbe probe;
     private final Backoff backoff;
+    private final BackedUpSchemas schemas;
 
-    public RemoteBackups(Nodes nodes, EndpointProbe probe, Backoff backoff) {
+    public RemoteBackups(Nodes nodes, EndpointProbe probe, Backoff backoff, BackedUpSchemas schemas) {
         this.nodes = nodes;
         this.probe = probe;
         this.backoff = backoff;
+        this.schemas = schemas;
     }
 
     @Override
@@ -68,21 +78,21 @@ public final class RemoteBackups implements Backups {
 
     @Override
     public void keepHistory(String table, int days) {
-        nodes.call(
-                CallEffect.WRITE,
-                client -> client.updateContinuousBackups(request -> request.tableName(table)
-                        .pointInTimeRecoverySpecification(wanted -> wanted.pointInTimeRecoveryEnabled(days != 0)
-                                .recoveryPeriodInDays(days == 0 ? null : days))));
+        onceAvailable(client -> client.updateContinuousBackups(request -> request.tableName(table)
+                .pointInTimeRecoverySpecification(wanted ->
+                        wanted.pointInTimeRecoveryEnabled(days != 0).recoveryPeriodInDays(days == 0 ? null : days))));
     }
 
     @Override
     public List<Backup> create(@Nullable String table, String name) {
         if (table != null) {
-            return List.of(backup(nodes.call(
-                            CallEffect.WRITE,
-                            client -> client.createBackup(
-                                    request -> request.tableName(table).backupName(name)))
-                    .backupDetails()));
+            Backup begun = backup(onceAvailable(client -> client.createBackup(
+                            request -> request.tableName(table).backupName(name)))
+                    .backupDetails());
+            if (!probe.isPartita()) {
+                schemas.keep(begun.id());
+            }
+            return List.of(begun);
         }
         requirePartita("backs up all tables at one moment");
         String label = text(own(CallEffect.WRITE, "BackupDatabase", null, Map.of("name", name)), "label");
@@ -97,6 +107,42 @@ public final class RemoteBackups implements Backups {
                     ErrorCode.UNAVAILABLE, "The backup " + label + " has failed; see the server's log");
         }
         return begun;
+    }
+
+    /** Amazon refuses backups of a new table for some seconds after it has become active. */
+    private <T extends DynamoDbResponse> T onceAvailable(Function<DynamoDbClient, T> request) {
+        for (int looks = 1; ; looks++) {
+            try {
+                return nodes.call(CallEffect.WRITE, request);
+            } catch (StoreException failure) {
+                if (!(failure.getCause() instanceof ContinuousBackupsUnavailableException)) {
+                    throw failure;
+                } else if (looks == LOOKS_AT_A_NEW_TABLE) {
+                    throw new StoreException(
+                            ErrorCode.UNAVAILABLE,
+                            "The endpoint is still preparing the table for backups; try again later",
+                            failure);
+                }
+            }
+            backoff.pause(looks);
+        }
+    }
+
+    /** Keeps what the backups of a table need of it, which is about to be dropped. */
+    public void beforeDrop(String table) {
+        if (probe.isPartita()) {
+            return;
+        }
+        try {
+            schemas.keepDropped(
+                    table, () -> window(table) != null || !summaries(table).isEmpty());
+        } catch (StoreException failure) {
+            // A drop needs neither backups nor the permission to see them, and reports a missing table itself.
+            if (!Set.of(ErrorCode.ACCESS_DENIED, ErrorCode.NOT_SUPPORTED, ErrorCode.RESOURCE_NOT_FOUND)
+                    .contains(failure.code())) {
+                throw failure;
+            }
+        }
     }
 
     private static Backup backup(BackupDetails wire) {
@@ -171,6 +217,9 @@ public final class RemoteBackups implements Backups {
     public void delete(BackupId id) {
         String arn = find(id).backupArn();
         nodes.call(CallEffect.WRITE, client -> client.deleteBackup(request -> request.backupArn(arn)));
+        if (!probe.isPartita()) {
+            schemas.discard(id);
+        }
     }
 
     @Override
@@ -179,20 +228,28 @@ public final class RemoteBackups implements Backups {
             throw new StoreException(
                     ErrorCode.NOT_SUPPORTED, "Only a store in this process takes overrides for a restore");
         } else if (restore.label() != null) {
-            String arn = find(new BackupId(restore.source(), restore.label())).backupArn();
-            return Descriptions.ofKeys(nodes.call(
-                            CallEffect.WRITE,
-                            client -> client.restoreTableFromBackup(
-                                    request -> request.backupArn(arn).targetTableName(restore.target())))
-                    .tableDescription());
+            BackupSummary source = find(new BackupId(restore.source(), restore.label()));
+            String arn = source.backupArn();
+            BackedUpSchemas.Kept kept = probe.isPartita() ? null : schemas.ofBackup(backup(source), source.tableId());
+            return schemas.give(
+                    kept,
+                    nodes.call(
+                                    CallEffect.WRITE,
+                                    client -> client.restoreTableFromBackup(
+                                            request -> request.backupArn(arn).targetTableName(restore.target())))
+                            .tableDescription());
         }
-        return Descriptions.ofKeys(nodes.call(
-                        CallEffect.WRITE,
-                        client -> client.restoreTableToPointInTime(request -> request.sourceTableName(restore.source())
-                                .targetTableName(restore.target())
-                                .restoreDateTime(restore.time())
-                                .useLatestRestorableTime(restore.time() == null ? true : null)))
-                .tableDescription());
+        BackedUpSchemas.Kept kept = probe.isPartita() ? null : schemas.ofHistory(restore.source());
+        return schemas.give(
+                kept,
+                nodes.call(
+                                CallEffect.WRITE,
+                                client -> client.restoreTableToPointInTime(
+                                        request -> request.sourceTableName(restore.source())
+                                                .targetTableName(restore.target())
+                                                .restoreDateTime(restore.time())
+                                                .useLatestRestorableTime(restore.time() == null ? true : null)))
+                        .tableDescription());
     }
 
     @Override

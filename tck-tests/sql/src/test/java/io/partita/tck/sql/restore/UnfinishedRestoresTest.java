@@ -1,0 +1,130 @@
+package io.partita.tck.sql.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.backup.BackupId;
+import io.partita.engine.api.backup.Backups;
+import io.partita.engine.api.backup.RestoreRequest;
+import io.partita.engine.remote.doctored.Answer;
+import io.partita.engine.remote.doctored.DoctoredEndpoint;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Restores that no statement finishes, and backups of tables that a statement has not finished with. */
+class UnfinishedRestoresTest {
+    private final DoctoredEndpoint server = new DoctoredEndpoint();
+    private final Backups backups = server.store().backups();
+    private final Client client;
+
+    UnfinishedRestoresTest() throws SQLException {
+        client = Client.of("jdbc:partita://" + server.listen(), "");
+        client.run(Client.PETS);
+    }
+
+    @AfterEach
+    void close() throws SQLException, IOException {
+        client.close();
+        server.close();
+    }
+
+    private BackupId backUp(String table) {
+        return backups.create(table, "any").get(0).id();
+    }
+
+    @Test
+    void aCopyOverTheProtocolIsNotTiedToLiveTables() throws SQLException {
+        backups.restore(RestoreRequest.of(backUp("pets"), "saved"));
+        backups.restore(RestoreRequest.of(backUp("owners"), "unused"));
+        client.run("DROP TABLE unused; INSERT INTO saved VALUES (3, 1, 3); DELETE FROM owners");
+        assertThat(client.rows("SELECT id FROM saved")).containsExactlyInAnyOrder("1", "2", "3");
+        assertThat(client.rows("INSERT INTO owners (mail) VALUES ('cy') RETURNING id"))
+                .containsExactlyInAnyOrder("3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "DELETE FROM owners WHERE id = 1",
+                "BEGIN; DELETE FROM owners WHERE id = 1; COMMIT",
+                "INSERT INTO pets VALUES (3, 1, 3); DELETE FROM owners WHERE mail = 'ann'"
+            })
+    void theFirstWriteSettlesTablesThatTheProtocolHasReplaced(String script) throws SQLException {
+        List<BackupId> ids = List.of(backUp("pets"), backUp("owners"));
+        client.run("DROP TABLE pets, owners");
+        ids.forEach(id -> backups.restore(RestoreRequest.of(id, id.table())));
+        client.run(script);
+        assertThat(client.rows("SELECT id FROM pets")).containsExactlyInAnyOrder("2");
+        assertThat(client.rows("INSERT INTO owners (mail) VALUES ('cy') RETURNING id"))
+                .containsExactlyInAnyOrder("3");
+    }
+
+    @Test
+    void aFailureAfterTheFirstTableTakesBackAll() throws SQLException {
+        client.run("BACKUP DATABASE");
+        List<String> tables = server.store().listTables();
+        List<String> sequences = client.rows("SHOW SEQUENCES");
+        server.doctor(request -> request.is("CreateTable") && request.body().contains("guards_pets2")
+                ? Answer.error(400, "AccessDeniedException")
+                : server.forward(request));
+        client.assertRefused("RESTORE TABLE owners AS owners2, pets AS pets2", "28000");
+        assertThat(server.store().listTables()).isEqualTo(tables);
+        assertThat(client.rows("SHOW SEQUENCES")).isEqualTo(sequences);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ALTER TABLE owners ALTER COLUMN mail TYPE VARCHAR(9) USING mail || '!'",
+                "ALTER TABLE owners RENAME COLUMN mail TO address",
+                "ALTER TABLE owners RENAME COLUMN id TO num",
+                "ALTER TABLE owners DROP CONSTRAINT owners_mail_key",
+                "TRUNCATE owners CASCADE"
+            })
+    void aBackupAtEachStepOfAChangeGivesTheTableBeforeOrAfterIt(String change) throws SQLException {
+        List<String> before = client.rows("SELECT * FROM owners ORDER BY 1");
+        List<BackupId> steps = new CopyOnWriteArrayList<>();
+        server.doctor(request -> {
+            if (request.operation().matches("AlterSchema|WriteItems|UpdateItem|TruncateTable")
+                    && server.store().listTables().contains("owners")) {
+                steps.add(backUp("owners"));
+            }
+            return server.forward(request);
+        });
+        client.run(change);
+        server.doctor(server::forward);
+        List<String> after = client.rows("SELECT * FROM owners ORDER BY 1");
+        client.run("INSERT INTO owners VALUES (7, 'cy'); ALTER TABLE owners RENAME TO keepers");
+        List<String> live = state();
+
+        assertThat(steps).hasSizeGreaterThan(2);
+        for (BackupId step : steps) {
+            client.run("RESTORE TABLE owners AS one FROM BACKUP '" + step.label() + "'");
+            backups.restore(RestoreRequest.of(step, "two"));
+            backups.restore(RestoreRequest.of(step, "unused"));
+            for (String copy : List.of("one", "two")) {
+                assertThat(client.rows("SELECT * FROM " + copy + " ORDER BY 1")).isIn(before, after);
+                client.run("INSERT INTO " + copy + " VALUES (DEFAULT, 'dan')");
+            }
+            client.run("DROP TABLE one, two, unused");
+            assertThat(state()).isEqualTo(live);
+        }
+    }
+
+    /** All tables with their records and their numbers of items, and the sequences. */
+    private List<String> state() throws SQLException {
+        List<String> state = new ArrayList<>(client.rows("SHOW SEQUENCES"));
+        ItemStore store = server.store();
+        store.listTables()
+                .forEach(table -> state.add(table + " "
+                        + store.describeTable(table).schemaStatus() + " " + store.count(table, null, true)));
+        return state;
+    }
+}
