@@ -45,6 +45,11 @@
     </dependency>
     <dependency>
       <groupId>io.partita</groupId>
+      <artifactId>partita-shell</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.partita</groupId>
       <artifactId>partita-tck-cluster</artifactId>
       <scope>test</scope>
     </dependency>

@@ -12,16 +12,26 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
-/** A Partita server in this process, over a store in memory. */
+/** A Partita server in this process. */
 public final class ServerHome implements Home {
 
+    private final StoreLocation location;
     private @Nullable ItemStore store;
     private @Nullable PartitaServer server;
+
+    /** Over a store in memory. */
+    public ServerHome() {
+        this(new StoreLocation.Memory());
+    }
+
+    public ServerHome(StoreLocation location) {
+        this.location = location;
+    }
 
     @Override
     public String open() {
         InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        ItemStore opened = new EmbeddedItemStoreProvider().open(new StoreLocation.Memory());
+        ItemStore opened = new EmbeddedItemStoreProvider().open(location);
         store = opened;
         try {
             PartitaServer started = PartitaServer.open(opened, ServerOptions.of(anyPort, Authentication.NONE));
