@@ -28,8 +28,8 @@ record OtherRegions(ItemStore store, SqlCatalog catalog, Execution execution) {
             store.regions().replicas(table.name()).forEach(replica -> requireReach(table.name(), replica));
         }
         if (rewrites || plan.rows().dependsOnRows()) {
-            warn("only the rows that this region had of \"" + table.name()
-                    + "\" were changed or checked; check the rows that other regions have written meanwhile");
+            warn("this change reaches only the rows of \"" + table.name()
+                    + "\" that this region has; check the rows that other regions have written meanwhile");
         }
         if (!catalog.isOnPartita()
                 && !plan.after().schema().equals(table.definition().schema())) {

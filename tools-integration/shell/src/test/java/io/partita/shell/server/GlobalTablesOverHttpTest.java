@@ -186,6 +186,7 @@ class GlobalTablesOverHttpTest {
 
         assertThat(run(eu, "INSERT INTO hints (id) VALUES (1) RETURNING a")).containsExactly("see nextval(x)");
         for (String drawing : List.of(
+                "'' || \"nextval\"('hinted')",
                 "'it''s' || NEXTVAL('hinted')",
                 "'\"' || NEXT VALUE FOR hinted || '\"'",
                 "/* ' */ nextval /* */ ('hinted') || ''")) {

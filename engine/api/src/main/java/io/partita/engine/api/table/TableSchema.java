@@ -33,10 +33,9 @@ public record TableSchema(
     /** The option with the highest range that any region has had. */
     public static final String LAST_IDENTITY_RANGE = "partita.last_identity_range";
 
-    /** A text, a name or an Ion value in its quotes. One with a doubled quote counts as two. */
-    private static final Pattern QUOTED = Pattern.compile("'[^']*'|\"[^\"]*\"|`[^`]*`");
-
-    private static final Pattern NEXT_VALUE = Pattern.compile("(?i)\\bNEXTVAL\\s*\\(|\\bNEXT VALUE FOR\\b");
+    /** A call of a sequence, as group 1, or else something in quotes, which may only look like a call. */
+    private static final Pattern NEXT_VALUE =
+            Pattern.compile("(?i)((?:\\bNEXTVAL|\"NEXTVAL\")\\s*\\(|\\bNEXT VALUE FOR\\b)|'[^']*'|\"[^\"]*\"|`[^`]*`");
 
     /** That of a table which the protocol has made. */
     public static final TableSchema EMPTY = new TableSchema(List.of(), Map.of(), null);
@@ -114,9 +113,7 @@ public record TableSchema(
         return columns.stream()
                 .map(ColumnDefinition::byDefault)
                 .anyMatch(byDefault -> byDefault != null
-                        && NEXT_VALUE
-                                .matcher(QUOTED.matcher(byDefault.clause()).replaceAll("?"))
-                                .find());
+                        && NEXT_VALUE.matcher(byDefault.clause()).results().anyMatch(found -> found.group(1) != null));
     }
 
     public boolean hasIdentity() {
