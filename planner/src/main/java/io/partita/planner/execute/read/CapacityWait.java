@@ -3,6 +3,7 @@ package io.partita.planner.execute.read;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.RefusalReason;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.pace.GrowingPause;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.ThrottleOptions;
@@ -12,16 +13,14 @@ import java.util.Objects;
 
 /** The growing pauses of a request that was refused for lack of capacity. For one thread. */
 public final class CapacityWait {
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(30);
-
     /** The longest pause is shorter than the second for which an on-demand table keeps unused units. */
-    private static final int MOST_DOUBLINGS = 4;
+    private static final GrowingPause PAUSE = GrowingPause.ofMillis(30, 480);
 
     private final Workers.Pause pause;
     private final Execution execution;
     private final Duration patience;
     private Duration waited = Duration.ZERO;
-    private int doublings;
+    private int failures;
 
     /** @param isOfMany whether the request is about many items */
     public CapacityWait(Workers.Pause pause, Execution execution, boolean isOfMany) {
@@ -63,8 +62,7 @@ public final class CapacityWait {
                 Execution.Warning.THROTTLED,
                 "the statement has waited for the capacity of \"" + table
                         + "\"; SHOW CAPACITY and SHOW HOT KEYS say why"));
-        Duration next = pause.spread(FIRST_PAUSE.multipliedBy(1L << doublings));
-        doublings = Math.min(MOST_DOUBLINGS, doublings + 1);
+        Duration next = pause.spread(PAUSE.after(++failures));
         pause.inSteps(next, execution);
         waited = waited.plus(next);
         return true;

@@ -10,7 +10,6 @@ import io.partita.planner.execute.read.CapacityWait;
 import io.partita.planner.execute.read.Contention;
 import io.partita.planner.execute.read.MeteredStore;
 import io.partita.planner.execute.read.ReadContext;
-import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -155,13 +154,9 @@ final class HeldBackWrites {
             return false;
         }
         futileAttempts++;
-        try {
-            context.workers().pause().pause(PAUSE_STEP.multipliedBy(Math.min(futileAttempts, MAX_PAUSE_STEPS)));
-            return true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw QueryException.of(
-                    QueryErrorCode.CANCELLED, "the statement was interrupted while it waited for an index", e);
-        }
+        context.workers()
+                .pause()
+                .inSteps(PAUSE_STEP.multipliedBy(Math.min(futileAttempts, MAX_PAUSE_STEPS)), context.execution());
+        return true;
     }
 }

@@ -73,8 +73,8 @@ record SnapshotReads(ReplicaSets sets, SnapshotId id, int expected) implements S
     private SetReads view(int replicaSetId) {
         try {
             return sets.set(replicaSetId).view(id.view());
-        } catch (StoreException unknownSet) {
-            throw CatalogRefusals.moved();
+        } catch (StoreException failure) {
+            throw failure.code() == ErrorCode.UNAVAILABLE ? CatalogRefusals.moved() : failure;
         }
     }
 }

@@ -90,4 +90,18 @@ class PermissionsTest {
                         "line 1, column 1: the policy has 20481 characters; the limit is 20480: split it into several"
                                 + " policies");
     }
+
+    @Test
+    void aStreamIsNotRenamedOutOfADeny() {
+        Permissions permissions = Permissions.of(
+                ANNA,
+                List.of(
+                        BuiltInPolicies.byName().get("full-access"),
+                        Policy.parse("{\"Version\": \"2012-10-17\", \"Statement\": {\"Effect\": \"Deny\", \"Action\":"
+                                + " \"dynamodb:GetRecords\", \"Resource\": \"" + TABLE + "/stream/*\"}}")));
+
+        permissions.checkRenaming(TABLE + "/index/stream", TABLE + "2/index/stream");
+        assertThatThrownBy(() -> permissions.checkRenaming(TABLE + "/stream/1", TABLE + "2/stream/1"))
+                .hasMessageContaining("dynamodb:GetRecords under the new name");
+    }
 }
