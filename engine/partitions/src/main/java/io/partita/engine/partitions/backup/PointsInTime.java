@@ -87,8 +87,7 @@ final class PointsInTime {
         }
         RecoveryWindow exact =
                 window(table, Objects.requireNonNullElse(records.history(History.id(journal)), History.begun(journal)));
-        // The protocol has milliseconds, and callers send these times back.
-        Instant earliest = exact.earliest().plusNanos(999_999).truncatedTo(ChronoUnit.MILLIS);
+        Instant earliest = shownEarliest(exact);
         return new RecoveryWindow(
                 exact.days(), earliest, later(earliest, exact.latest().truncatedTo(ChronoUnit.MILLIS)));
     }
@@ -103,6 +102,11 @@ final class PointsInTime {
         Instant cutOff = context.host.now().minus(Duration.ofDays(days));
         return new RecoveryWindow(
                 days, later(TimedNames.instant(history.earliest()), cutOff.isAfter(latest) ? latest : cutOff), latest);
+    }
+
+    /** The protocol has milliseconds, and callers send this time back. */
+    private static Instant shownEarliest(RecoveryWindow exact) {
+        return exact.earliest().plusNanos(999_999).truncatedTo(ChronoUnit.MILLIS);
     }
 
     private static Instant later(Instant one, Instant other) {
@@ -125,7 +129,11 @@ final class PointsInTime {
         Instant time = wanted == null ? window.latest() : wanted.truncatedTo(ChronoUnit.MICROS);
         if (time.equals(window.earliest().truncatedTo(ChronoUnit.SECONDS))) {
             // Some clients cut off the fraction when they send the earliest time back.
-            time = window.earliest();
+            Instant shown = shownEarliest(window);
+            Instant latest = shown.isAfter(window.latest())
+                    ? window(table, histories.catchUp(table)).latest()
+                    : window.latest();
+            time = shown.isAfter(latest) ? latest : shown;
         } else if (time.isBefore(window.earliest()) || time.isAfter(window.latest())) {
             throw new StoreException(
                     ErrorCode.OUTSIDE_WINDOW,

@@ -32,6 +32,7 @@ import io.partita.tck.fixtures.MemoryObjects;
 import io.partita.tck.fixtures.Seeds;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -359,5 +360,18 @@ final class HistoryTest {
         assertThat(CatalogEncoding.read(bench.disk).tables()).hasSize(1);
         assertThat(JournalBacklog.in(bench.disk)).isEmpty();
         assertThat(bench.archive.objects()).isEmpty();
+    }
+
+    @Test
+    void theEarliestTimeWithoutItsFractionIsTheOneThatWasShown() {
+        bench.pass(Duration.ofNanos(123_456_000));
+        keep(1);
+        Instant shown = bench.service().window(TABLE).earliest();
+
+        assertThat(bench.store
+                        .archive()
+                        .moment(TABLE, shown.truncatedTo(ChronoUnit.SECONDS))
+                        .time())
+                .isEqualTo(shown);
     }
 }
