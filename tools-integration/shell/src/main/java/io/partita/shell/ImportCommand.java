@@ -137,7 +137,7 @@ final class ImportCommand implements Callable<Integer> {
         ImportOptions options = usable(() -> writing.options(table));
         NewTable newTable = newTable();
         CsvOptions given = usable(() -> csvOptions(Map.of(), Set.of()));
-        DatabaseAddress address = database.address(url);
+        DatabaseAddress address = database.address(url).shared("import");
         try (Connection connection = database.open(address)) {
             Optional<TableKey> found = TableKey.of(connection, table);
             TableKey tableKey = tableKey(found, newTable);

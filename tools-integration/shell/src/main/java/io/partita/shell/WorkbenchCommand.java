@@ -62,10 +62,7 @@ final class WorkbenchCommand implements Callable<Integer> {
         if (port < 0 || port > 65_535) {
             throw new ParameterException(specification.commandLine(), "--port must be from 0 to 65535, not " + port);
         }
-        DatabaseAddress written = database.address(url);
-        // The page has several connections, and a database in memory without a name has only one.
-        DatabaseAddress address = new DatabaseAddress(
-                written.url().replaceFirst("^(jdbc:partita:mem:)(?=$|\\?)", "$1workbench"), written.properties());
+        DatabaseAddress address = database.address(url).shared("workbench");
         // Without Nagle's algorithm, a small answer does not wait 40 ms after its headers.
         System.setProperty("sun.net.httpserver.nodelay", "true");
         try (Connection held = database.open(address);

@@ -70,6 +70,40 @@ class ImportExportTest {
     }
 
     @Test
+    void numbersRepeatedAndEmptyNamesOfAHeader() throws Exception {
+        execute("CREATE TABLE people (id STRING PARTITION KEY)");
+
+        assertThat(importPeople("id,why,,why,why_2\na,b,c,d,e\n"))
+                .contains(
+                        "column 3 has no name, so it is called column_3",
+                        "column 4 repeats the name why, so it is called why_3");
+        assertThat(items("people"))
+                .singleElement()
+                .asString()
+                .contains("\"why\":\"b\"", "\"column_3\":\"c\"", "\"why_3\":\"d\"", "\"why_2\":\"e\"");
+        importPeople("id,why,why,\nf,g,h,i\n", "--columns=id,why_2");
+        assertThat(items("people")).contains("{\"id\":\"f\",\"why_2\":\"h\"}");
+    }
+
+    @Test
+    void importsIntoMemoryWithoutAName() throws Exception {
+        assertThat(run("import", write("a.csv", "id,n\n1,2\n"), "--url=mem:", "--table=items", "--create"))
+                .isZero();
+        assertThat(output.toString()).isEqualTo("1 item written\n");
+    }
+
+    @Test
+    void exportsCsvInTheDeclaredOrder() throws Exception {
+        execute("CREATE TABLE orders (customer_id INT, id INT PRIMARY KEY, placed DATE, total INT, state TEXT)");
+        execute("INSERT INTO orders VALUE {'id': 1, 'customer_id': 2, 'total': 3, 'state': 'new', 'also': 4}");
+        Path file = directory.resolve("orders.csv");
+
+        assertThat(run("export", "--url", url, "--table=orders", "-o", file)).isZero();
+        assertThat(Files.readAllLines(file))
+                .containsExactly("customer_id,id,placed,total,state,also", "2,1,,3,\"new\",4");
+    }
+
+    @Test
     void saysThatTsvGetsCommas() {
         for (String name : List.of("a.tsv", "a.TSV.gz", "a.csv")) {
             CommandRun run = CommandRun.of("export", "--url", url, "--query=SELECT 1", "-o", directory.resolve(name));

@@ -65,6 +65,11 @@ public record DatabaseAddress(String url, Map<String, String> properties) {
         return new DatabaseAddress(url, all);
     }
 
+    /** The address for a command with several connections. Each would get its own database in memory, unless that has a name. */
+    public DatabaseAddress shared(String name) {
+        return new DatabaseAddress(url.replaceFirst("^(jdbc:partita:mem:)(?=$|[?;])", "$1" + name), properties);
+    }
+
     /** Opens a connection, in autocommit. */
     public Connection connect() throws SQLException {
         return DriverManager.getConnection(url, values());

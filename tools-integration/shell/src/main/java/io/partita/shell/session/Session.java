@@ -188,8 +188,10 @@ public final class Session {
         if (table.isEmpty()) {
             return runner.run("SHOW TABLES", place) && (names.views().isEmpty() || runner.run("SHOW VIEWS", place));
         }
-        String further = names.isView(table) ? "SHOW CREATE VIEW " : "SHOW INDEXES ON ";
-        return runner.run("DESCRIBE " + table, place) && runner.run(further + table, place);
+        List<String> statements = names.isView(table)
+                ? List.of("DESCRIBE ", "SHOW CREATE VIEW ")
+                : List.of("DESCRIBE ", "SHOW INDEXES ON ", "SHOW CREATE TABLE ");
+        return statements.stream().allMatch(statement -> runner.run(statement + table, place));
     }
 
     private boolean include(String argument, String place) {

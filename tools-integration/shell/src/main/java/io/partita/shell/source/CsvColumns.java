@@ -33,9 +33,9 @@ final class CsvColumns {
      */
     CsvColumns(List<String> names, CsvOptions options, CsvDialect dialect, Collection<CsvRecord> sample)
             throws IOException {
-        this.written = names;
+        this.written = options.header() ? distinct(names, sample) : names;
         this.options = options;
-        this.names = names.stream().map(this::spelled).toList();
+        this.names = written.stream().map(this::spelled).toList();
         this.dialect = dialect;
         nameColumns(sample);
         for (CsvRecord record : sample) {
@@ -44,6 +44,40 @@ final class CsvColumns {
             }
         }
         settle();
+    }
+
+    /** Numbers the names that the header repeats, and names the columns that have values but no name. Surveys have both. */
+    private List<String> distinct(List<String> header, Collection<CsvRecord> sample) {
+        Set<String> taken = new HashSet<>(header);
+        Set<String> seen = new HashSet<>();
+        List<String> distinct = new ArrayList<>(header);
+        for (int i = 0; i < header.size(); i++) {
+            String given = header.get(i);
+            if (given.isEmpty() ? hasData(i, sample) : !seen.add(given)) {
+                String stem = given.isEmpty() ? "column_" : given + "_";
+                int number = given.isEmpty() ? i + 1 : 2;
+                while (!taken.add(stem + number)) {
+                    number++;
+                }
+                distinct.set(i, stem + number);
+                notes.add("column " + (i + 1) + (given.isEmpty() ? " has no name" : " repeats the name " + given)
+                        + ", so it is called " + distinct.get(i) + "; --columns names the columns to read");
+            }
+        }
+        return distinct;
+    }
+
+    private static boolean hasData(int column, Collection<CsvRecord> sample) {
+        List<String> values = values(column, sample);
+        return !values.isEmpty() && !(column == 0 && areRowNumbers(values));
+    }
+
+    private static List<String> values(int column, Collection<CsvRecord> sample) {
+        return sample.stream()
+                .filter(record -> record.fields().size() > column)
+                .map(record -> record.fields().get(column).content())
+                .filter(value -> !value.isEmpty())
+                .toList();
     }
 
     /** Returns the table's spelling of a name, if only the case differs and the match is unambiguous. */
@@ -83,7 +117,7 @@ final class CsvColumns {
                 continue;
             }
             if (!seen.add(name)) {
-                throw new IOException("the header names the column \"" + name + "\" twice");
+                throw new IOException("--columns names the column \"" + name + "\" twice");
             }
             boolean isRead = wanted.isEmpty() || wanted.contains(name) || wanted.contains(written.get(i));
             ColumnType type = options.type(options.types().containsKey(written.get(i)) ? written.get(i) : name);
@@ -96,23 +130,12 @@ final class CsvColumns {
         }
     }
 
-    /** Leaves out a column without a name if it is empty, or has the numbers of the rows, as pandas and R write them. */
-    private void passOver(int column, Collection<CsvRecord> sample) throws IOException {
-        List<String> values = sample.stream()
-                .filter(record -> record.fields().size() > column)
-                .map(record -> record.fields().get(column).content())
-                .filter(value -> !value.isEmpty())
-                .toList();
-        if (values.isEmpty()) {
+    /** Leaves out a column without a name. It is empty, or has the numbers of the rows, as pandas and R write them. */
+    private void passOver(int column, Collection<CsvRecord> sample) {
+        if (values(column, sample).isEmpty()) {
             nameless.add(column);
-        } else if (column == 0 && areRowNumbers(values)) {
-            notes.add("the first column has no name and was left out; it numbers the rows");
         } else {
-            throw new IOException("the header gives no name to column " + (column + 1) + " of " + names
-                    + ", which has values, such as " + ColumnEvidence.excerpt(values.get(0))
-                    + "; name it, or name the columns to read: --columns "
-                    + String.join(
-                            ",", names.stream().filter(name -> !name.isEmpty()).toList()));
+            notes.add("the first column has no name and was left out; it numbers the rows");
         }
     }
 

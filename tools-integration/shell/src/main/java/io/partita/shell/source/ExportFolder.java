@@ -20,6 +20,9 @@ import java.util.stream.Stream;
 record ExportFolder(List<Path> files, long size) {
     private static final String MANIFEST = "manifest-files.json";
 
+    /** All incremental exports under a prefix share this folder. */
+    private static final String INCREMENTAL_DATA = "AWSDynamoDB/data/";
+
     /** An export lies in {@code AWSDynamoDB/ID}, below the prefix that it was given. */
     private static final int DEEPEST = 4;
 
@@ -60,8 +63,15 @@ record ExportFolder(List<Path> files, long size) {
         Path data = manifest.resolveSibling("data");
         for (String line : Files.readAllLines(manifest)) {
             if (!line.isBlank()) {
-                Path file = data.resolve(nameIn(line, manifest));
-                if (!Files.exists(file)) {
+                String key = keyIn(line, manifest);
+                // Only the name counts, so that the file is found in the folder of data and nowhere else.
+                String name = key.substring(key.lastIndexOf('/') + 1);
+                Path file = data.resolve(name);
+                if (key.endsWith(INCREMENTAL_DATA + name)) {
+                    throw new IOException(
+                            manifest
+                                    + " is of an incremental export, which holds changes and not items; import a full export of the table");
+                } else if (!Files.exists(file)) {
                     throw new FileNotFoundException(file + ", which " + MANIFEST + " names; download the whole export");
                 }
                 files.add(file);
@@ -70,11 +80,10 @@ record ExportFolder(List<Path> files, long size) {
         return files;
     }
 
-    /** The name of a file without the folders of its key, so that it is found in the folder of data and nowhere else. */
-    private static String nameIn(String line, Path manifest) throws IOException {
+    private static String keyIn(String line, Path manifest) throws IOException {
         try {
             if (JsonValues.parse(line) instanceof Map<?, ?> entry && entry.get("dataFileS3Key") instanceof String key) {
-                return key.substring(key.lastIndexOf('/') + 1);
+                return key;
             }
         } catch (IllegalArgumentException e) {
             throw new IOException(manifest + ": " + e.getMessage(), e);

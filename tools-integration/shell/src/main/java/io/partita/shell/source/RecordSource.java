@@ -12,7 +12,7 @@ public interface RecordSource extends Closeable {
      * Reads the next record.
      *
      * @return null at the end
-     * @throws IOException if the file cannot be read, or has no meaning at all (a header that names a column twice);
+     * @throws IOException if the file cannot be read, or has no meaning at all;
      *     what is wrong with a single record is returned as {@link SourceRecord.Malformed} instead
      */
     @Nullable

@@ -146,7 +146,7 @@ public final class Exporter {
 
     private List<String> attributes(String table) throws SQLException, IOException {
         Set<String> names = new LinkedHashSet<>();
-        TableKey.of(connection, table).ifPresent(key -> names.addAll(key.attributes()));
+        TableKey.of(connection, table).ifPresent(key -> names.addAll(key.declared()));
         forEachItem(table, item -> item.keySet().forEach(name -> names.add(String.valueOf(name))));
         return List.copyOf(names);
     }

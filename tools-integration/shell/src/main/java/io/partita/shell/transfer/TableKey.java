@@ -8,8 +8,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,7 +24,7 @@ import java.util.TreeMap;
  * @param attributes of the primary key, partition key first
  * @param types of all key attributes, those of indexes among them, and of the columns that are declared
  * @param required the attributes of the primary key that have no default and are no identity
- * @param names the names of all attributes, declared or sampled
+ * @param names the names of all attributes, declared or sampled, in the order of {@code SELECT *}
  */
 public record TableKey(
         List<String> attributes, Map<String, ColumnType> types, List<String> required, Set<String> names) {
@@ -34,7 +35,12 @@ public record TableKey(
         attributes = List.copyOf(attributes);
         types = Map.copyOf(types);
         required = List.copyOf(required);
-        names = Set.copyOf(names);
+        names = Collections.unmodifiableSet(new LinkedHashSet<>(names));
+    }
+
+    /** The keys and the declared columns, in their order. */
+    List<String> declared() {
+        return names.stream().filter(types::containsKey).toList();
     }
 
     /** The key of a table, or nothing if there is no such table. */
@@ -54,7 +60,7 @@ public record TableKey(
             throws SQLException {
         List<String> required = new ArrayList<>(keys);
         Map<String, ColumnType> types = new HashMap<>();
-        Set<String> names = new HashSet<>();
+        Set<String> names = new LinkedHashSet<>();
         try (ResultSet rows = metadata.getColumns(null, null, NamePattern.of(table, metadata), "%")) {
             while (rows.next()) {
                 names.add(rows.getString("COLUMN_NAME"));

@@ -150,9 +150,7 @@ class CsvFormsTest {
     void refusesWhatFitsNoTable() {
         assertThatThrownBy(() -> read("id;price\na;1,5\nb;2,5\n", separator(',')))
                 .hasMessageContaining("there are 1 columns, [id;price], but line 2 has 2 fields");
-        assertThatThrownBy(() -> read("id,,price\na,x,5\n", CsvOptions.DEFAULT))
-                .hasMessageContaining("gives no name to column 2 of [id, , price], which has values, such as \"x\"")
-                .hasMessageContaining("--columns id,price");
+
         assertThatThrownBy(() -> read("id;n\na;1\n", separator(',')).requireColumns(List.of("id")))
                 .hasMessageContaining("the file has no column \"id\"")
                 .hasMessageContaining("--separator");
@@ -167,8 +165,8 @@ class CsvFormsTest {
         assertThat(records.get(records.size() - 1))
                 .isEqualTo(
                         new Malformed(Head.LENGTH / 4 + 2L, "field 3 has the value \"x\", but its column has no name"));
-        assertThatThrownBy(() -> read("id,n,\na,1,x\n", CsvOptions.DEFAULT))
-                .hasMessageContaining("gives no name to column 3");
+        assertThat(read("id,n,\na,1,x\n", CsvOptions.DEFAULT).notes())
+                .anyMatch(note -> note.contains("is called column_3"));
     }
 
     @Test

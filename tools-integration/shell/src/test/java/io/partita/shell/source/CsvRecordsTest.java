@@ -126,8 +126,7 @@ class CsvRecordsTest {
     @Test
     void refusesAnUnusableFile() {
         assertThatThrownBy(() -> read("")).hasMessageContaining("the file is empty");
-        assertThatThrownBy(() -> read("a,b,a\n")).hasMessage("the header names the column \"a\" twice");
-        assertThatThrownBy(() -> read("a,,b\n1,2,3\n")).hasMessageContaining("gives no name to column");
+
         assertThatThrownBy(() -> read("\"a\n")).hasMessageContaining("line 1, the header: a quote is opened");
     }
 

@@ -73,6 +73,16 @@ class ExportFolderTest {
         }
     }
 
+    @Test
+    void namesAnIncrementalExport() throws IOException {
+        Files.writeString(
+                export("01700000000000-a1b2c3d4").resolve("manifest-files.json"),
+                "{\"dataFileS3Key\":\"shop/AWSDynamoDB/data/one.json.gz\"}");
+        write(folder, "AWSDynamoDB/data/one.json.gz", "{\"Keys\":{\"id\":{\"S\":\"a\"}}}");
+
+        assertThatThrownBy(this::open).hasMessageContaining("incremental export");
+    }
+
     private void open() throws IOException {
         SourceFile.open(folder.toString(), InputStream.nullInputStream()).close();
     }
