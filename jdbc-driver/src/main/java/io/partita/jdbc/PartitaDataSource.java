@@ -211,6 +211,14 @@ public class PartitaDataSource extends Unwrappable implements DataSource {
         return Integer.parseInt(get(ConnectionProperty.CACHE_QUERY_SECONDS));
     }
 
+    public void setCacheStreams(boolean value) {
+        put(properties, ConnectionProperty.CACHE_STREAMS, String.valueOf(value));
+    }
+
+    public boolean isCacheStreams() {
+        return Boolean.parseBoolean(get(ConnectionProperty.CACHE_STREAMS));
+    }
+
     public void setTablePrefix(@Nullable String value) {
         put(properties, ConnectionProperty.TABLE_PREFIX, value);
     }

@@ -187,6 +187,11 @@ public enum ConnectionProperty {
             0,
             86_400,
             "Seconds for which the cache keeps a page of a query or scan; 0 keeps none."),
+    CACHE_STREAMS(
+            "cacheStreams",
+            "true",
+            "false|true",
+            "Whether the cache reads the streams of its tables, to learn of the writes of other clients."),
     TIME_ZONE(
             "timeZone",
             "",

@@ -82,7 +82,8 @@ public final class ConnectionSettings {
         return new CacheOptions(
                 number(ConnectionProperty.CACHE_BYTES),
                 Duration.ofSeconds(number(ConnectionProperty.CACHE_ITEM_SECONDS)),
-                Duration.ofSeconds(number(ConnectionProperty.CACHE_QUERY_SECONDS)));
+                Duration.ofSeconds(number(ConnectionProperty.CACHE_QUERY_SECONDS)),
+                is(ConnectionProperty.CACHE_STREAMS));
     }
 
     /** What the query layer is told. */

@@ -118,7 +118,8 @@ public record ConnectionUrl(String address, StoreTarget target, ConnectionSettin
             throw refused(
                     "the property throttle is for a database in this process; a server takes the option --throttle");
         } else if (settings.cache() == null && !settings.cacheBounds().equals(CacheOptions.DEFAULT)) {
-            throw refused("the properties cacheBytes, cacheItemSeconds and cacheQuerySeconds need cache=true");
+            throw refused(
+                    "the properties cacheBytes, cacheItemSeconds, cacheQuerySeconds and cacheStreams need cache=true");
         } else if (rest.startsWith("mem:")) {
             String name = rest.substring("mem:".length());
             return name.isEmpty() ? new PrivateMemory(throttles) : new NamedMemory(name, throttles);

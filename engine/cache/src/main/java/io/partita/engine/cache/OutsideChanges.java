@@ -3,6 +3,7 @@ package io.partita.engine.cache;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.stream.ShardCursor;
 import io.partita.engine.api.stream.StreamDescription;
 import io.partita.engine.api.stream.StreamId;
 import io.partita.engine.api.stream.StreamRecord;
@@ -23,8 +24,7 @@ import org.jspecify.annotations.Nullable;
  * descriptions from time to time. A table that is idle until its entries have expired is forgotten.
  */
 final class OutsideChanges {
-    /** Amazon takes five reads of a shard in a second, of all readers together. */
-    static final Duration POLL = Duration.ofMillis(500);
+    static final Duration POLL = ShardCursor.AMAZON_PAUSE;
 
     private static final long DESCRIBE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -41,9 +41,10 @@ final class OutsideChanges {
         this.describedAt = parts.nanoTime().getAsLong();
     }
 
-    private static @Nullable StreamId stream(TableDescription table) {
+    /** The stream that the cache follows for a table, or null. */
+    private @Nullable StreamId stream(TableDescription table) {
         StreamSettings stream = table.definition().settings().stream();
-        return stream.isOn() ? StreamId.of(table.name(), stream.created()) : null;
+        return stream.isOn() && parts.options().followsStreams() ? StreamId.of(table.name(), stream.created()) : null;
     }
 
     /** Begins to follow a table of which nothing is cached yet. If that fails, a later round begins, and empties the table. */
@@ -109,9 +110,7 @@ final class OutsideChanges {
         StreamTail tail = id == null ? null : tails.get(id);
         if (tail != null) {
             try {
-                if (describes) {
-                    tail.findShards();
-                }
+
                 tail.read(record -> invalidate(table, record));
             } catch (StoreException failure) {
                 if (failure.code().retry() == ErrorCode.Retry.NEVER) {

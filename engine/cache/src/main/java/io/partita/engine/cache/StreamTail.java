@@ -1,82 +1,57 @@
 package io.partita.engine.cache;
 
-import io.partita.engine.api.stream.RecordPage;
+import io.partita.engine.api.stream.ShardCursor;
+import io.partita.engine.api.stream.ShardOrder;
 import io.partita.engine.api.stream.ShardPosition;
 import io.partita.engine.api.stream.StreamDescription;
-import io.partita.engine.api.stream.StreamId;
 import io.partita.engine.api.stream.StreamRecord;
 import io.partita.engine.api.stream.Streams;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import java.util.Queue;
 import java.util.function.Consumer;
 
-/** Reads the new records of one stream, in any order. For one thread at a time. */
+/** Reads the new records of one stream. After a failure, the next round goes on at the same place. For one thread at a time. */
 final class StreamTail {
     /** So many pages of a shard are read in one round, so that a busy shard does not keep the others waiting. */
     private static final int MOST_PAGES = 10;
 
-    /** A smaller page has not ended at the limit of 1 MB. Amazon allows a shard only five requests a second. */
-    private static final int FULL_BYTES = 200_000;
-
     private final Streams streams;
-    private final StreamId id;
-    private final Set<String> known = new HashSet<>();
-    private final Map<String, String> iterators = new HashMap<>();
+    private final ShardOrder order = new ShardOrder();
+    private final Queue<StreamDescription.Shard> unopened = new ArrayDeque<>();
+    private final List<ShardCursor> cursors = new ArrayList<>();
+    private StreamDescription stream;
+    private int rounds;
 
     /** Begins after the newest record of each shard. */
     StreamTail(Streams streams, StreamDescription stream) {
         this.streams = streams;
-        this.id = stream.id();
-        for (StreamDescription.Shard shard : stream.shards()) {
-            known.add(shard.id());
-            if (shard.isOpen()) {
-                iterators.put(shard.id(), streams.iterator(id, shard.id(), ShardPosition.End.LATEST));
-            }
-        }
-    }
-
-    /** Begins to read the shards that have appeared. */
-    void findShards() {
-        List<String> listed = streams.describe(id).shards().stream()
-                .map(StreamDescription.Shard::id)
-                .toList();
-        for (String shard : listed) {
-            if (!known.contains(shard)) {
-                iterators.put(shard, streams.iterator(id, shard, ShardPosition.End.TRIM_HORIZON));
-                known.add(shard);
-            }
-        }
-        known.retainAll(Set.copyOf(listed));
+        this.stream = stream;
+        order.skipClosed(stream);
+        order.next(stream)
+                .forEach(shard -> cursors.add(new ShardCursor(streams, stream.id(), shard, ShardPosition.End.LATEST)));
     }
 
     void read(Consumer<StreamRecord> consumer) {
-        boolean hasEnded = false;
-        for (String shard : List.copyOf(iterators.keySet())) {
-            hasEnded |= !read(shard, consumer);
-        }
-        if (hasEnded) {
-            findShards();
-        }
-    }
-
-    /** Returns whether the shard goes on. */
-    private boolean read(String shard, Consumer<StreamRecord> consumer) {
-        for (int i = 0; i < MOST_PAGES; i++) {
-            RecordPage page = streams.read(id, iterators.get(shard), Streams.MAX_RECORDS);
-            page.records().forEach(consumer);
-            if (page.next() == null) {
-                iterators.remove(shard);
-                return false;
-            }
-            iterators.put(shard, page.next());
-            if (page.records().size() < Streams.MAX_RECORDS
-                    && page.records().stream().mapToInt(StreamRecord::sizeBytes).sum() < FULL_BYTES) {
-                break;
+        for (ShardCursor cursor : cursors) {
+            int pages = 0;
+            do {
+                cursor.read(Streams.MAX_RECORDS).forEach(consumer);
+            } while (cursor.isBehind() && ++pages < MOST_PAGES);
+            if (cursor.isEnded()) {
+                order.finish(cursor.shard().id());
             }
         }
-        return true;
+        if (cursors.removeIf(ShardCursor::isEnded) || order.isOutdated(stream, ++rounds)) {
+            stream = streams.describe(stream.id());
+            rounds = 0;
+            unopened.addAll(order.next(stream));
+        }
+        while (!unopened.isEmpty()) {
+            cursors.add(
+                    ShardCursor.ofNewShard(streams, stream.id(), unopened.element(), ShardPosition.End.TRIM_HORIZON));
+            unopened.remove();
+        }
     }
 }

@@ -173,7 +173,7 @@ final class CacheTest {
 
     @Test
     void theEntriesStayWithinTheirBound() {
-        Cache small = over(slow, new CacheOptions(100_000, Duration.ofMinutes(5), Duration.ofMinutes(5)));
+        Cache small = over(slow, new CacheOptions(100_000, Duration.ofMinutes(5), Duration.ofMinutes(5), true));
         for (int i = 0; i < 1_000; i++) {
             small.store().write(put("k" + i, 1, text(1_000)));
             small.store().get(get("k" + i, 1));

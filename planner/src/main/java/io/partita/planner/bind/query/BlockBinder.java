@@ -48,7 +48,7 @@ final class BlockBinder {
     BlockBinder(Binding binding, RelationBinder relations, Select select, @Nullable RelationScope outer) {
         this.binding = binding;
         this.select = select;
-        this.scope = new RelationScope(binding.names(), outer);
+        this.scope = new RelationScope(binding, outer);
         this.expressions = new ExpressionBinder(binding.fixed(), scope);
         this.conditions = new ExpressionBinder(binding, scope);
         this.groups = new GroupBinder(scope, expressions, select.windows());
@@ -194,9 +194,9 @@ final class BlockBinder {
         String label = output.alias().map(Identifier::text).orElseGet(() -> label(output.expression(), scalar));
         return new Item(
                 scalar,
-                scalar instanceof Scalar.Column column
-                        ? scope.describe(column).as(label)
-                        : new ColumnDescription(label, types.of(scalar), null, null),
+                scope.origin(scalar)
+                        .map(column -> column.as(label))
+                        .orElseGet(() -> new ColumnDescription(label, types.of(scalar), null, null)),
                 output.alias());
     }
 

@@ -22,7 +22,6 @@ import io.partita.planner.bind.view.BoundView;
 import io.partita.planner.bind.view.ViewBinder;
 import io.partita.planner.model.catalog.Named;
 import io.partita.planner.model.catalog.SqlTable;
-import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
@@ -136,13 +135,12 @@ final class FromBinder {
         Scalar since =
                 changes.since().map(new ExpressionBinder(binding, null)::bind).orElse(null);
         changes.since().ifPresent(time -> binding.parameters().expect(time, SqlType.TIMESTAMP, null));
-        SqlTable table = (SqlTable) named;
-        ChangeSource source = new ChangeSource(table.name(), TableKeys.packedColumns(table), since, changes.follows());
+        ChangeSource source = new ChangeSource((SqlTable) named, since, changes.follows());
         return columns(
                 changes.alias().orElse(new Identifier("changes", false, changes.position())),
                 new BoundRelation.Query(
                         new BoundRelation.Planned(new RowNode.Changes(source), ChangeSource.COLUMNS.size(), CHANGES),
-                        ChangeSource.COLUMNS));
+                        source.columns()));
     }
 
     /** A view of the items of one table stands in FROM as the table would, with its conditions. */

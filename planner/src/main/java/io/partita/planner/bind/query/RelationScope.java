@@ -12,6 +12,7 @@ import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Operands;
 import io.partita.planner.bind.bound.BoundField;
 import io.partita.planner.bind.bound.OpenStar;
+import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.expression.KeyType;
 import io.partita.planner.bind.expression.PathSteps;
@@ -29,6 +30,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -42,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RelationScope implements Scope {
     private final StatementNames names;
+    private final MemberBinder members;
     private final @Nullable RelationScope outer;
     private @Nullable PathExpression correlation;
     private final List<FromSource> sources = new ArrayList<>();
@@ -63,8 +66,9 @@ final class RelationScope implements Scope {
     /**
      * @param outer the scope of the query around this one, or null
      */
-    RelationScope(StatementNames names, @Nullable RelationScope outer) {
-        this.names = names;
+    RelationScope(Binding binding, @Nullable RelationScope outer) {
+        this.names = binding.names();
+        this.members = new MemberBinder(binding);
         this.outer = outer;
     }
 
@@ -172,6 +176,12 @@ final class RelationScope implements Scope {
 
     ColumnDescription describe(Scalar.Column field) {
         return fields.get(field.index()).column();
+    }
+
+    /** The column that a scalar reads unchanged: a field, or a member of a field that holds a row. */
+    Optional<ColumnDescription> origin(Scalar scalar) {
+        return Optional.ofNullable(
+                scalar instanceof Scalar.Column field ? describe(field) : members.describe(scalar, this::describe));
     }
 
     /** Whether a field is read of a row, so that it has no meaning for a group of rows. */
@@ -338,7 +348,7 @@ final class RelationScope implements Scope {
             return field(source, table.column(new Scalar.Attribute(longer)), path);
         }
         Scalar.Column field = field(source, column, path);
-        return steps.isEmpty() ? field : PathSteps.stepInto(field, steps);
+        return steps.isEmpty() ? field : PathSteps.stepInto(field, members.resolve(describe(field), steps));
     }
 
     /** An attribute that nobody has declared, of the only table that could have it. */
@@ -386,12 +396,12 @@ final class RelationScope implements Scope {
     }
 
     private Scalar.Column ofOuter(RelationScope around, Scalar.Column column, Expression written) {
-        return field(
-                around.fields.get(column.index()).meaning().get() instanceof BoundField.Outer further
-                        ? new BoundField.Outer(further.levels() + 1, further.field(), further.name())
-                        : new BoundField.Outer(1, column.index(), StatementFormatter.format(written)),
-                around.type(column),
-                written);
+        BoundField meaning = around.fields.get(column.index()).meaning().get() instanceof BoundField.Outer further
+                ? new BoundField.Outer(further.levels() + 1, further.field(), further.name())
+                : new BoundField.Outer(1, column.index(), StatementFormatter.format(written));
+        ColumnDescription described = new ColumnDescription("", around.type(column), null, null)
+                .withMembers(around.describe(column).members());
+        return field(meaning, () -> meaning, described, written);
     }
 
     /** An aggregate of the query around, because nothing that it reads is of this one; or null. */
@@ -451,7 +461,7 @@ final class RelationScope implements Scope {
 
     @Override
     public SqlType type(Scalar leaf) {
-        return leaf instanceof Scalar.Column column ? describe(column).certainType() : SqlType.ANY;
+        return origin(leaf).map(ColumnDescription::certainType).orElse(SqlType.ANY);
     }
 
     @Override
@@ -464,12 +474,12 @@ final class RelationScope implements Scope {
 
     @Override
     public @Nullable String table(Scalar scalar) {
-        return scalar instanceof Scalar.Column column ? describe(column).table() : null;
+        return origin(scalar).map(ColumnDescription::table).orElse(null);
     }
 
     @Override
     public @Nullable String attribute(Scalar scalar) {
-        return scalar instanceof Scalar.Column column ? describe(column).attribute() : null;
+        return origin(scalar).map(ColumnDescription::attribute).orElse(null);
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.execute.write.RowSource;
 import io.partita.planner.execute.write.WriteKeys;
+import io.partita.planner.model.catalog.AlteredColumns;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
@@ -131,9 +132,11 @@ public final class TableChanges {
     }
 
     /** Changes a table. If another client has changed it since the plan was made, this fails, and the statement is planned again. */
-    public void change(Plan.ChangingTable plan, TableDefinition after) {
+    public void change(Plan.ChangingTable plan, TableDefinition planned) {
         SqlTable before = plan.before();
         RowRewrite rows = plan.rows();
+        TableDefinition after = AlteredColumns.record(
+                before, planned, rows.altered(), context.reads().arguments().now());
         if (RowRewrite.movesRows(
                 before,
                 after.key(),

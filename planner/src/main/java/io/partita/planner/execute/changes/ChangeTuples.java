@@ -1,8 +1,8 @@
 package io.partita.planner.execute.changes;
 
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
+import io.partita.engine.api.pace.GrowingPause;
+import io.partita.engine.api.stream.ShardCursor;
 import io.partita.engine.api.stream.ShardPosition;
 import io.partita.engine.api.stream.StreamDescription;
 import io.partita.engine.api.stream.StreamId;
@@ -14,35 +14,29 @@ import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.model.catalog.DefinitionText;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
-import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.Moments;
 import io.partita.planner.model.expression.Row;
-import io.partita.planner.model.expression.StoredTimeText;
-import io.partita.planner.model.expression.Tuple;
-import io.partita.planner.model.expression.UnpackedKey;
 import io.partita.planner.model.plan.ChangeSource;
+import io.partita.planner.model.session.Execution.Warning;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of {@code CHANGES(table)}. */
 public final class ChangeTuples implements Cursor<Row> {
     /** The pause before shards without new records are asked again. It doubles while there are none. */
-    private static final long FIRST_PAUSE_MILLIS = 25;
+    private static final GrowingPause PAUSE = GrowingPause.ofMillis(25, 200);
 
-    private static final long LONGEST_PAUSE_MILLIS = 200;
-
-    private final ChangeSource source;
+    private final String table;
+    private final ChangeRows rows;
     private final ShardMerge merge;
     private final ReadContext context;
 
     private ChangeTuples(ChangeSource source, ShardMerge merge, ReadContext context) {
-        this.source = source;
+        this.table = source.table().name();
+        this.rows = new ChangeRows(source.table(), context.execution());
         this.merge = merge;
         this.context = context;
     }
@@ -64,18 +58,17 @@ public final class ChangeTuples implements Cursor<Row> {
                         source.since().evaluate(Row.EMPTY, context.arguments()), context.arguments(), "SINCE");
         return asking(context, () -> {
             Streams streams = context.store().streams();
-            List<StreamId> all = streams.list(source.table());
+            List<StreamId> all = streams.list(source.table().name());
             if (all.isEmpty()) {
                 throw new QueryException(
                         QueryErrorCode.INVALID_STATEMENT,
-                        "table \"" + source.table() + "\" has no stream; start one with ALTER TABLE "
-                                + DefinitionText.name(source.table()) + " SET (stream = 'new_and_old')");
+                        "table \"" + source.table().name() + "\" has no stream; start one with ALTER TABLE "
+                                + DefinitionText.name(source.table().name()) + " SET (stream = 'new_and_old')");
             }
             StreamDescription stream = streams.describe(all.get(all.size() - 1));
-            return new ChangeTuples(
-                    source,
-                    new ShardMerge(streams, stream, start(source, since, stream, context), source.follows()),
-                    context);
+            ShardMerge.Range range = new ShardMerge.Range(
+                    start(source, since, stream, context), context.arguments().now(), source.follows());
+            return new ChangeTuples(source, new ShardMerge(streams, stream, range, ChangeRows::isVisible), context);
         });
     }
 
@@ -109,48 +102,28 @@ public final class ChangeTuples implements Cursor<Row> {
 
     @Override
     public @Nullable Row next() {
-        for (long pause = FIRST_PAUSE_MILLIS; ; pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS)) {
+        for (long rounds = 1; ; rounds++) {
             StreamRecord record = asking(context, merge::next);
             if (record != null) {
-                return tuple(record);
-            } else if (asking(context, merge::isOver)) {
+                return rows.of(record);
+            } else if (merge.isOver()) {
+                if (!merge.isProvedComplete()) {
+                    context.execution().warn(unprovedEnd());
+                }
                 return null;
             }
-            context.workers().pause().inSteps(Duration.ofMillis(pause), context.execution());
+            Duration wait = context.store().streams().isExact() ? PAUSE.after(rounds) : ShardCursor.AMAZON_PAUSE;
+            context.workers().pause().inSteps(wait, context.execution());
         }
     }
 
-    private Tuple tuple(StreamRecord record) {
-        return new Tuple(
-                AttributeValue.of(record.kind().name()),
-                AttributeValue.of(StoredTimeText.of(record.time().atOffset(ZoneOffset.UTC))),
-                keys(record),
-                map(record.oldImage()),
-                map(record.newImage()),
-                AttributeValue.of(record.isExpiry()),
-                AttributeValue.of(record.sequenceNumber()));
-    }
-
-    /** The columns of the primary key. An image has them as they were written, while a packed key may have lost their case. */
-    private AttributeValue keys(StreamRecord record) {
-        Item image = record.newImage() == null ? record.oldImage() : record.newImage();
-        Map<String, AttributeValue> keys =
-                new LinkedHashMap<>(Hidden.without(record.keys().attributes()));
-        source.packedColumns().forEach((attribute, columns) -> {
-            if (image != null) {
-                columns.forEach(column -> keys.compute(column, (name, absent) -> image.get(name)));
-            } else if (record.keys().get(attribute) instanceof AttributeValue.BinaryValue key) {
-                List<AttributeValue> values = UnpackedKey.of(key);
-                for (int i = 0; i < Math.min(columns.size(), values.size()); i++) {
-                    keys.put(columns.get(i), values.get(i));
-                }
-            }
-        });
-        return AttributeValue.of(keys);
-    }
-
-    private static AttributeValue map(@Nullable Item item) {
-        return item == null ? AttributeValue.nullValue() : AttributeValue.of(Hidden.without(item.attributes()));
+    private Warning unprovedEnd() {
+        return new Warning(
+                Warning.UNPROVED_END,
+                "changes of table \"" + table
+                        + "\" may be missing: this endpoint does not show where an open shard ends, so the query stops after "
+                        + ShardCursor.MOST_EMPTY_PAGES
+                        + " empty pages. SINCE with FOLLOW reads on, and a stream that is off is read to its end");
     }
 
     @Override

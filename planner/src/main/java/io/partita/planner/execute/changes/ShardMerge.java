@@ -6,15 +6,18 @@ import io.partita.engine.api.stream.ShardPosition;
 import io.partita.engine.api.stream.StreamDescription;
 import io.partita.engine.api.stream.StreamRecord;
 import io.partita.engine.api.stream.Streams;
-import java.math.BigInteger;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Merges the shards of a stream by the times of their records. It holds one page of each shard. For one thread. */
@@ -24,79 +27,134 @@ final class ShardMerge {
 
     private static final int LEAST_PAGE = 16;
 
+    /** At Amazon, so many pages of busy shards stand for the pause between two rounds. */
+    private static final int PAGES_OF_A_ROUND = 20;
+
     private final Streams streams;
-    private final boolean follows;
+    private final Range range;
+    private final Predicate<StreamRecord> isWanted;
     private final ShardOrder order = new ShardOrder();
-    private final Queue<Reader> ready = new PriorityQueue<>(
-            Comparator.comparing(reader -> reader.records.element().time()));
+    private final Queue<ShardReader> ready = new PriorityQueue<>(
+            Comparator.comparing(reader -> reader.records().element().time()));
+
     /** The shards that have no record at hand, and have to be asked before the next record is chosen. */
-    private final Queue<Reader> due = new ArrayDeque<>();
-    /** The shards that had no record when they were asked. They are asked again when all others have none. */
-    private final List<Reader> idle = new ArrayList<>();
-    /** Of a merge that does not follow: the changes after its start, by shard. */
-    private final Map<String, ShardCursor> later = new HashMap<>();
+    private final Queue<ShardReader> due = new ArrayDeque<>();
 
-    private final ShardPosition ofChildren;
+    /** The shards that are asked again in the next round. */
+    private final List<ShardReader> idle = new ArrayList<>();
+
+    private final Map<String, ShardReader.End> ends = new HashMap<>();
+    private final Set<String> firstShards = new HashSet<>();
     private StreamDescription stream;
+    private int pagesOfRound;
+    private int roundsOfDescription;
+    private boolean hasEndedByEmptyPages;
 
-    /** @param follows whether it reads changes that are made after this call */
-    ShardMerge(Streams streams, StreamDescription stream, ShardPosition start, boolean follows) {
+    /**
+     * The changes to read.
+     *
+     * @param follows whether they include those that are made after {@code now}
+     */
+    record Range(ShardPosition start, Instant now, boolean follows) {
+        private ShardPosition startOfChildren() {
+            return start == ShardPosition.End.LATEST ? ShardPosition.End.TRIM_HORIZON : start;
+        }
+    }
+
+    ShardMerge(Streams streams, StreamDescription stream, Range range, Predicate<StreamRecord> isWanted) {
         this.streams = streams;
         this.stream = stream;
-        this.follows = follows;
-        this.ofChildren = start == ShardPosition.End.LATEST ? ShardPosition.End.TRIM_HORIZON : start;
+        this.range = range;
+        this.isWanted = isWanted;
         for (StreamDescription.Shard shard : stream.shards()) {
-            if (shard.isOpen() && !follows) {
-                later.put(shard.id(), new ShardCursor(streams, stream.id(), shard, ShardPosition.End.LATEST));
-            } else if (!shard.isOpen() && start == ShardPosition.End.LATEST) {
-                order.finish(shard.id());
+            firstShards.add(shard.id());
+            if (shard.isOpen() && !range.follows()) {
+                ends.put(
+                        shard.id(),
+                        new ShardReader.End(
+                                () -> new ShardCursor(streams, stream.id(), shard, ShardPosition.End.LATEST)));
             }
         }
-        begin(start);
+        if (range.start() == ShardPosition.End.LATEST) {
+            order.skipClosed(stream);
+        }
+        begin(range.start());
     }
 
     private void begin(ShardPosition from) {
         for (StreamDescription.Shard shard : order.next(stream)) {
-            due.add(new Reader(new ShardCursor(streams, stream.id(), shard, from), later.remove(shard.id())));
+            ShardCursor cursor = firstShards.contains(shard.id())
+                    ? new ShardCursor(streams, stream.id(), shard, from, range.now())
+                    : ShardCursor.ofNewShard(streams, stream.id(), shard, from);
+            due.add(new ShardReader(cursor, ends.remove(shard.id())));
         }
     }
 
-    /** The next record, or null if there is none now. */
+    /** The next record, or null at the end of a round, after which the caller pauses. */
     @Nullable
     StreamRecord next() {
         int limit = Math.max(LEAST_PAGE, Math.min(Streams.MAX_RECORDS, RECORDS / (1 + ready.size() + due.size())));
-        for (Reader reader = due.poll(); reader != null; reader = due.poll()) {
-            reader.fill(limit);
-            if (!reader.records.isEmpty()) {
+        for (ShardReader reader = due.poll(); reader != null; reader = due.poll()) {
+            reader.fill(limit, isWanted);
+            if (!reader.records().isEmpty()) {
                 ready.add(reader);
             } else if (reader.isFinished()) {
-                finish(reader.cursor.shard());
+                finish(reader);
             } else {
                 idle.add(reader);
             }
         }
-        Reader first = ready.poll();
+        ShardReader first = ready.poll();
         if (first == null) {
-            due.addAll(idle);
-            idle.clear();
+            beginRound();
             return null;
         }
-        StreamRecord record = first.records.remove();
-        if (first.records.isEmpty() && follows) {
-            // Otherwise a busy shard would keep the others waiting.
-            due.addAll(idle);
-            idle.clear();
+        StreamRecord record = first.records().remove();
+        if (first.records().isEmpty()) {
+            afterPage(first);
+        } else {
+            ready.add(first);
         }
-        (first.records.isEmpty() ? due : ready).add(first);
         return record;
     }
 
-    private void finish(StreamDescription.Shard shard) {
-        order.finish(shard.id());
-        if (follows && shard.isOpen()) {
-            stream = streams.describe(stream.id());
+    private void afterPage(ShardReader reader) {
+        if (!range.follows()) {
+            due.add(reader);
+        } else if (streams.isExact() || reader.cursor().isBehind()) {
+            // Without a new round, a busy shard would keep the others waiting.
+            if (streams.isExact() || ++pagesOfRound == PAGES_OF_A_ROUND) {
+                beginRound();
+            }
+            due.add(reader);
+        } else {
+            idle.add(reader);
         }
-        begin(ofChildren);
+    }
+
+    private void beginRound() {
+        pagesOfRound = 0;
+        due.addAll(idle);
+        idle.clear();
+        if (range.follows() && order.isOutdated(stream, ++roundsOfDescription)) {
+            describe();
+            begin(range.startOfChildren());
+        }
+    }
+
+    private void describe() {
+        stream = streams.describe(stream.id());
+        roundsOfDescription = 0;
+    }
+
+    private void finish(ShardReader reader) {
+        StreamDescription.Shard shard = reader.cursor().shard();
+        hasEndedByEmptyPages |= reader.hasEndedByEmptyPages();
+        order.finish(shard.id());
+        if (range.follows() && shard.isOpen()) {
+            describe();
+        }
+        begin(range.startOfChildren());
     }
 
     boolean isReady() {
@@ -105,47 +163,13 @@ final class ShardMerge {
 
     /** Whether no record will come any more. To be asked after {@link #next} has returned none. */
     boolean isOver() {
-        if (follows && due.isEmpty()) {
-            // Amazon may list the children of a shard some seconds after its end.
-            stream = streams.describe(stream.id());
-            begin(ofChildren);
-            return order.isOver(stream);
-        }
-        return due.isEmpty();
+        return due.isEmpty() && (!range.follows() || order.isOver(stream));
     }
 
-    /** A shard with its page. */
-    private static final class Reader {
-        private final ShardCursor cursor;
-        private final @Nullable ShardCursor later;
-        private final Queue<StreamRecord> records = new ArrayDeque<>();
-        /** The number of the first change that was made after the start, once there is one. */
-        private @Nullable BigInteger end;
-
-        private boolean isAtEnd;
-
-        Reader(ShardCursor cursor, @Nullable ShardCursor later) {
-            this.cursor = cursor;
-            this.later = later;
-        }
-
-        void fill(int limit) {
-            List<StreamRecord> page = isAtEnd ? List.of() : cursor.read(limit);
-            if (later != null && end == null && !page.isEmpty()) {
-                end = later.read(1).stream().map(Reader::number).findFirst().orElse(null);
-            }
-            page.stream()
-                    .filter(record -> end == null || number(record).compareTo(end) < 0)
-                    .forEach(records::add);
-            isAtEnd = later != null && (page.isEmpty() || records.size() < page.size());
-        }
-
-        private static BigInteger number(StreamRecord record) {
-            return new BigInteger(record.sequenceNumber());
-        }
-
-        boolean isFinished() {
-            return isAtEnd || cursor.isEnded();
-        }
+    /** Whether a merge that is over has certainly had all changes of its range. */
+    boolean isProvedComplete() {
+        ShardOrder closed = new ShardOrder();
+        closed.skipClosed(stream);
+        return streams.isExact() || !(hasEndedByEmptyPages || closed.awaitsChild(stream));
     }
 }

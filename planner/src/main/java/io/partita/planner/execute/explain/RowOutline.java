@@ -56,8 +56,8 @@ final class RowOutline {
         } else if (node instanceof RowNode.WithSubqueries with) {
             return withSubqueries(with);
         } else if (node instanceof RowNode.Changes changes) {
-            return Outline.of(
-                    "Changes " + changes.source().table() + (changes.source().follows() ? ", following" : ""));
+            return Outline.of("Changes " + changes.source().table().name()
+                    + (changes.source().follows() ? ", following" : ""));
         } else if (node instanceof RowNode.Catalog catalog) {
             return Outline.of("Catalog " + catalog.view().text() + clause(" of ", catalog.table()));
         } else if (node instanceof RowNode.CommonUse common) {

@@ -90,11 +90,14 @@ public final class TableKeys {
     /** The same of a table with these options. */
     public static String keyName(String table, Map<String, String> options) {
         String stored = options.get(TableTraits.KEY_NAME_TAG);
-        return stored == null
-                ? table + "_pkey"
-                : ESCAPED.matcher(stored)
-                        .replaceAll(found ->
-                                Matcher.quoteReplacement(Character.toString(Integer.parseInt(found.group(1), 16))));
+        return stored == null ? table + "_pkey" : nameOfTag(stored);
+    }
+
+    /** The reverse of {@link #tagOfKeyName}. */
+    static String nameOfTag(String stored) {
+        return ESCAPED.matcher(stored)
+                .replaceAll(
+                        found -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(found.group(1), 16))));
     }
 
     /** The name of a primary key with only the characters that a tag may have. */

@@ -1,24 +1,19 @@
 package io.partita.planner.model.plan;
 
+import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The records of the latest stream of a table, as tuples of {@link #COLUMNS}.
  *
- * @param packedColumns the columns of the primary key that each hidden key attribute holds
  * @param since a constant scalar; null for all records, or with {@code follows} for those from now on
  * @param follows whether it waits for further changes until the stream or the statement ends
  */
-public record ChangeSource(
-        String table,
-        Map<String, List<String>> packedColumns,
-        @Nullable Scalar since,
-        boolean follows) {
+public record ChangeSource(SqlTable table, @Nullable Scalar since, boolean follows) {
     public static final List<ColumnDescription> COLUMNS = List.of(
             column("kind", SqlType.STRING),
             column("time", SqlType.TIMESTAMP),
@@ -27,6 +22,16 @@ public record ChangeSource(
             column("new", SqlType.MAP),
             column("expired", SqlType.BOOLEAN),
             column("sequence", SqlType.STRING));
+
+    /** The {@link #COLUMNS}, with what their maps hold. */
+    public List<ColumnDescription> columns() {
+        return COLUMNS.stream()
+                .map(column -> column.type() == SqlType.MAP
+                        ? column.withMembers(new ColumnDescription.Members(
+                                table.name(), column.label().equals("keys")))
+                        : column)
+                .toList();
+    }
 
     private static ColumnDescription column(String label, SqlType type) {
         return new ColumnDescription(label, type, null, null);

@@ -6,10 +6,14 @@ import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.constraint.PackedKey;
 import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.Scalar;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +48,14 @@ public record RowRewrite(
         required = Set.copyOf(required);
         checked = Set.copyOf(checked);
         referenced = Set.copyOf(referenced);
+    }
+
+    /** The names that stand for other values after the change, or for none. */
+    public Set<String> altered() {
+        return Stream.of(renamed.values(), renamed.keySet(), computed.keySet(), removed)
+                .flatMap(Collection::stream)
+                .filter(attribute -> !Hidden.isName(attribute))
+                .collect(Collectors.toSet());
     }
 
     /** Whether a row may be refused, or gets a value of its own. */

@@ -295,6 +295,12 @@ public final class Execution extends CallLimit {
         /** A change of a column that a view may read. */
         public static final String VIEW_AFFECTED = "01P17";
 
+        /** The endpoint has not shown that a query has read all changes of a stream. */
+        public static final String UNPROVED_END = "01P40";
+
+        /** A change of a stream has a column as it was before an ALTER TABLE. */
+        public static final String FORMER_COLUMN = "01P41";
+
         /** A definition has not reached the rows or the declarations of the other regions. */
         public static final String OTHER_REGIONS = "01P40";
     }

@@ -81,6 +81,11 @@ public final class CacheCommand extends ServingCommand {
     private Duration queryTime = Duration.ZERO;
 
     @Option(
+            names = "--no-streams",
+            description = "Read no streams, so that writes around the cache show only when entries expire.")
+    private boolean ignoresStreams;
+
+    @Option(
             names = "--max-rate",
             paramLabel = "N",
             defaultValue = "100000",
@@ -169,7 +174,10 @@ public final class CacheCommand extends ServingCommand {
         ItemStore store = closeAtStop(upstream().open());
         Capabilities unused = store.capabilities();
         Accelerator started = Accelerator.start(
-                store, new CacheOptions(size, itemTime, queryTime), maxRate, listen == null ? null : group());
+                store,
+                new CacheOptions(size, itemTime, queryTime, !ignoresStreams),
+                maxRate,
+                listen == null ? null : group());
         accelerator = started;
         CacheMetrics.register(metrics(), started);
         return started.store();

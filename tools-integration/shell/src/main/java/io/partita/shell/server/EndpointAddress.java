@@ -21,7 +21,8 @@ final class EndpointAddress {
             ConnectionProperty.CACHE,
             ConnectionProperty.CACHE_BYTES,
             ConnectionProperty.CACHE_ITEM_SECONDS,
-            ConnectionProperty.CACHE_QUERY_SECONDS);
+            ConnectionProperty.CACHE_QUERY_SECONDS,
+            ConnectionProperty.CACHE_STREAMS);
 
     private final String text;
     private final StoreLocation.Endpoint location;

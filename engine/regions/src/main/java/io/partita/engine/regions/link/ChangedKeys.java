@@ -3,8 +3,8 @@ package io.partita.engine.regions.link;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.PrimaryKey;
-import io.partita.engine.api.stream.RecordPage;
 import io.partita.engine.api.stream.SequenceNumber;
+import io.partita.engine.api.stream.ShardCursor;
 import io.partita.engine.api.stream.ShardPosition;
 import io.partita.engine.api.stream.StreamDescription;
 import io.partita.engine.api.stream.StreamId;
@@ -20,28 +20,28 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads which items of a table have changed, from its stream. Every method fails with TRIMMED if records were removed
  * unread. For one thread.
  */
 final class ChangedKeys {
-    /** A page of fewer bytes has not ended for its size. */
-    private static final int SHORT_PAGE_BYTES = 128 << 10;
-
     private final Streams streams;
     private final StreamId stream;
     private final KeySchema key;
     private final SortedMap<String, ShardProgress> cursors = new TreeMap<>();
+
+    /** The keys that were read, and that the receiver has yet to take. */
+    private final Set<PrimaryKey> undelivered = new LinkedHashSet<>();
+
     private String lastShard;
     private long through;
 
     /** No record will get a time at or below this one. */
     private long closed;
 
-    /** @param reached every record of the shard up to this time was delivered */
-    private record ShardProgress(String iterator, long reached) {}
+    /** @param reached every record of the shard up to this time was read */
+    private record ShardProgress(ShardCursor cursor, long reached) {}
 
     ChangedKeys(Streams streams, Table table, StreamPosition from) {
         this.streams = streams;
@@ -53,13 +53,9 @@ final class ChangedKeys {
         this.closed = through;
         open(from.unfinished());
         if (!cursors.keySet().containsAll(from.unfinished())) {
-            throw trimmed(null);
+            throw new StoreException(
+                    ErrorCode.TRIMMED, "A shard of table " + stream.table() + " has expired before it was sent");
         }
-    }
-
-    private StoreException trimmed(@Nullable StoreException cause) {
-        return new StoreException(
-                ErrorCode.TRIMMED, "A shard of table " + stream.table() + " has expired before it was sent", cause);
     }
 
     /** Opens these shards, and the new ones. */
@@ -75,19 +71,21 @@ final class ChangedKeys {
                 cursors.put(
                         shard.id(),
                         new ShardProgress(
-                                streams.iterator(stream, shard.id(), new ShardPosition.Numbered(after, false)),
+                                new ShardCursor(streams, stream, shard, new ShardPosition.Numbered(after, false)),
                                 through));
                 lastShard = isNew ? shard.id() : lastShard;
             }
         }
     }
 
-    /** Drops the closed shards that have nothing to deliver, so that their expiry is no loss. */
-    void skipFinished() {
-        cursors.values().removeIf(cursor -> {
-            RecordPage page = streams.read(stream, cursor.iterator(), 1);
-            return page.next() == null && page.records().isEmpty();
-        });
+    /** The position after a time. It lacks the closed shards that have nothing to deliver, so that their expiry is no loss. */
+    static StreamPosition after(Streams streams, Table table, long time) {
+        ChangedKeys probe = new ChangedKeys(streams, table, new StreamPosition(time, List.of(), ""));
+        probe.cursors
+                .values()
+                .removeIf(shard ->
+                        shard.cursor().read(1).isEmpty() && shard.cursor().isEnded());
+        return probe.position();
     }
 
     /** Lets the position advance to a time of which all later writes get a higher one. */
@@ -102,55 +100,40 @@ final class ChangedKeys {
      * @return whether more records may wait
      */
     boolean deliver(Consumer<List<PrimaryKey>> receiver) {
-        Map<String, RecordPage> pages = new TreeMap<>();
-        Set<PrimaryKey> keys = new LinkedHashSet<>();
+        flush(receiver);
         boolean hasMore = false;
-        for (String shard : List.copyOf(cursors.keySet())) {
-            RecordPage page = read(cursors.get(shard));
-            pages.put(shard, page);
-            page.records().forEach(record -> keys.add(key.keyOf(record.keys())));
-            hasMore |= page.next() == null
-                    || page.records().size() == Streams.MAX_RECORDS
-                    || page.records().stream().mapToInt(StreamRecord::sizeBytes).sum() > SHORT_PAGE_BYTES;
-            if (keys.size() >= Streams.MAX_RECORDS) {
-                advance(pages, keys, receiver);
+        for (Map.Entry<String, ShardProgress> shard : cursors.entrySet()) {
+            ShardCursor cursor = shard.getValue().cursor();
+            List<StreamRecord> page = cursor.read(Streams.MAX_RECORDS);
+            page.forEach(record -> undelivered.add(key.keyOf(record.keys())));
+            shard.setValue(new ShardProgress(cursor, Math.max(shard.getValue().reached(), reached(page))));
+            hasMore |= cursor.isEnded() || cursor.isBehind();
+            if (undelivered.size() >= Streams.MAX_RECORDS) {
+                flush(receiver);
             }
         }
-        advance(pages, keys, receiver);
+        flush(receiver);
+        if (cursors.values().stream().anyMatch(shard -> shard.cursor().isEnded())) {
+            // The children of a shard are opened before the shard is forgotten.
+            open(List.of());
+            cursors.values().removeIf(shard -> shard.cursor().isEnded());
+        }
         through = Math.max(
                 through,
                 cursors.values().stream().mapToLong(ShardProgress::reached).reduce(closed, Math::min));
         return hasMore;
     }
 
-    private RecordPage read(ShardProgress cursor) {
-        try {
-            return streams.read(stream, cursor.iterator(), Streams.MAX_RECORDS);
-        } catch (StoreException failure) {
-            throw failure.code() == ErrorCode.RESOURCE_NOT_FOUND ? trimmed(failure) : failure;
-        }
+    private void flush(Consumer<List<PrimaryKey>> receiver) {
+        receiver.accept(List.copyOf(undelivered));
+        undelivered.clear();
     }
 
-    /** The children of a shard are opened before the shard is forgotten. */
-    private void advance(Map<String, RecordPage> pages, Set<PrimaryKey> keys, Consumer<List<PrimaryKey>> receiver) {
-        receiver.accept(List.copyOf(keys));
-        if (pages.values().stream().anyMatch(page -> page.next() == null)) {
-            open(List.of());
-        }
-        pages.forEach((shard, page) -> cursors.compute(
-                shard,
-                (same, cursor) -> page.next() == null
-                        ? null
-                        : new ShardProgress(page.next(), Math.max(cursor.reached(), reached(page)))));
-        pages.clear();
-        keys.clear();
-    }
-
-    private long reached(RecordPage page) {
-        return page.records().isEmpty()
+    private long reached(List<StreamRecord> page) {
+        return page.isEmpty()
                 ? closed
-                : Objects.requireNonNull(SequenceNumber.parse(
-                                page.records().get(page.records().size() - 1).sequenceNumber()))
+                : Objects.requireNonNull(
+                                SequenceNumber.parse(page.get(page.size() - 1).sequenceNumber()))
                         .position();
     }
 

@@ -148,10 +148,7 @@ public final class RegionLink {
         // After the copy, the catalog says whose changes this region has to pass on.
         parts.replicas().follow(table.name(), table.replication().id());
         parts.replicas().settle(table);
-        ChangedKeys after =
-                new ChangedKeys(parts.store().streams(), table, new StreamPosition(closedTime(table), List.of(), ""));
-        after.skipFinished();
-        position = after.position();
+        position = ChangedKeys.after(parts.store().streams(), table, closedTime(table));
         changes = null;
         copyFrom = new byte[0];
     }

@@ -45,9 +45,9 @@ final class Report {
         answer.error().ifPresent(error -> sections.put(ERROR, error(error)));
         answer.rows().ifPresent(rows -> sections.put(isOrdered(block, isNew) ? ROWS : UNORDERED, rows(answer, rows)));
         answer.count().ifPresent(count -> sections.put(COUNT, List.of(count.toString())));
-        // Whether a global index may lag depends on the store.
+        // Whether a global index may lag, and whether the end of a stream is proved, depends on the store.
         List<String> warnings = answer.warnings().stream()
-                .filter(warning -> !warning.startsWith("01P13"))
+                .filter(warning -> !warning.startsWith("01P13") && !warning.startsWith("01P40"))
                 .toList();
         if (!warnings.isEmpty()) {
             sections.put(WARNING, lines(warnings));

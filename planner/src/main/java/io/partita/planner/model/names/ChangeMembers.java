@@ -1,0 +1,64 @@
+package io.partita.planner.model.names;
+
+import io.partita.parser.syntax.Identifier;
+import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.session.Execution.Warning;
+import io.partita.planner.model.type.ColumnDescription;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The members of a map that {@code CHANGES(table)} returns, which are columns of the table.
+ *
+ * @param isKey true for {@code keys}, false for {@code old} and {@code new}
+ */
+public record ChangeMembers(SqlTable table, boolean isKey) {
+    /** The member of {@code keys} that tells apart the rows of a table without a primary key. */
+    public static final String ROW_ID = "row_id";
+
+    /** The attribute that a name means. An unknown name only warns, even in a closed table, because earlier rows may have it. */
+    public String resolve(Identifier name, StatementNames names, Consumer<Warning> warnings) {
+        Optional<String> found = isKey
+                ? known().stream()
+                        .filter(key -> name.quoted() ? key.equals(name.text()) : key.equalsIgnoreCase(name.text()))
+                        .min(Comparator.comparing(key -> !key.equals(name.text())))
+                : names.find(table, name).map(Column::name);
+        if (found.isEmpty()) {
+            warnings.accept(unknown(name.text()));
+        }
+        return found.orElse(name.text());
+    }
+
+    /** The declared column that a member is, or null. */
+    public @Nullable ColumnDescription describe(String attribute) {
+        return table.column(attribute)
+                .filter(column -> !isKey || table.primaryKey().contains(attribute))
+                .map(column -> new ColumnDescription(attribute, column.type(), table.name(), attribute))
+                .orElse(null);
+    }
+
+    private List<String> known() {
+        if (isKey) {
+            return table.primaryKey().isEmpty() ? List.of(ROW_ID) : table.primaryKey();
+        }
+        return table.columns().stream().map(Column::name).toList();
+    }
+
+    /** The warning of a name that is no column. The execution withdraws it when an image has the name. */
+    public Warning unknown(String name) {
+        return new Warning(
+                Warning.UNKNOWN_NAME,
+                isKey
+                        ? "the keys of table \"" + table.name() + "\" have no \"" + name + "\", only "
+                                + String.join(", ", known())
+                        : "table \"" + table.name() + "\" has no column \"" + name
+                                + "\", and no change that was read has it"
+                                + Misspellings.nearest(name, known())
+                                        .map(nearest -> "; the nearest name is \"" + nearest + "\"")
+                                        .orElse(""));
+    }
+}
