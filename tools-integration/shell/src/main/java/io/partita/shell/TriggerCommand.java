@@ -218,7 +218,7 @@ final class TriggerCommand implements Callable<Integer> {
                             retries, maxAge, halves, failures == null ? Path.of(name + "-failures.jsonl") : failures));
             Attempts attempts = new Attempts(
                     InstantSource.system(), pause -> TimeUnit.NANOSECONDS.sleep(pause.toNanos()), this::note);
-            return run(new Trigger(store.items(), target, options, attempts));
+            return run(new Trigger(store.items(), target, options, attempts, System::nanoTime));
         } catch (StoreException refusal) {
             note(String.valueOf(refusal.getMessage()));
             return ExitCode.FAILED;
@@ -249,7 +249,7 @@ final class TriggerCommand implements Callable<Integer> {
             Trigger.Summary summary = trigger.summary();
             note(String.format(
                     Locale.ROOT, "changes handled: %,d; given up: %,d", summary.handled(), summary.failed()));
-            return summary.failed() == 0 ? ExitCode.OK : ExitCode.FAILED;
+            return summary.failed() == 0 && summary.losses() == 0 ? ExitCode.OK : ExitCode.FAILED;
         } finally {
             ended.countDown();
         }

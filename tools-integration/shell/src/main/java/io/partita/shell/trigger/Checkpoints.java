@@ -1,155 +1,132 @@
 package io.partita.shell.trigger;
 
-import io.partita.engine.api.ItemStore;
-import io.partita.engine.api.error.ErrorCode;
-import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.expression.Condition;
-import io.partita.engine.api.expression.Operand;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.expression.Update;
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.AttributeValue.MapValue;
-import io.partita.engine.api.item.AttributeValue.NumberValue;
-import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
-import io.partita.engine.api.request.ReturnValues;
+import io.partita.engine.api.request.Page;
+import io.partita.engine.api.request.ReadOptions;
+import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.system.SystemTable;
-import java.time.Duration;
+import java.math.BigInteger;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.UUID;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a trigger has come, as one item of the table {@code partita_triggers}. The item is also a lease, so that one process at a time
- * runs the trigger. A write fails with CONDITIONAL_CHECK_FAILED after another process has taken over. Safe for any number of threads.
+ * How far a trigger has come in one stream, as an item for each shard. A process claims the item before it reads the shard, after which
+ * the writes of its predecessor fail with CONDITIONAL_CHECK_FAILED. The item of an expired shard stays while the stream lists a child,
+ * because it shows that no changes were lost between the two. Safe for any number of threads.
  */
 final class Checkpoints {
-    /** How long others wait for a process that has died. */
-    static final Duration LEASE = Duration.ofSeconds(15);
-
     /** The checkpoint of a shard that has been read to its end. */
     static final String END = "end";
 
-    private static final String TABLE = SystemTable.TRIGGERS.tableName();
-    private static final String OWNER = "owner";
-    private static final String EXPIRES = "expires";
-    private static final String LABEL = "stream";
-    private static final String SINCE = "since";
-    private static final String SHARDS = "shards";
+    /** The checkpoint of a shard that is read from its oldest change again, because unread changes have expired. */
+    private static final String OLDEST = "oldest";
 
-    private final ItemStore store;
-    private final PrimaryKey key;
+    private static final String TRIGGER = "trigger";
+    private static final String CHECKPOINT = "checkpoint";
+    private static final String BEGUN = "begun";
+
+    private final OwnedItem trigger;
+    private final Progress progress;
     private final InstantSource clock;
-    private final AttributeValue owner = AttributeValue.of(UUID.randomUUID().toString());
 
-    Checkpoints(ItemStore store, String table, String name, InstantSource clock) {
-        this.store = store;
-        this.key = PrimaryKey.of(AttributeValue.of(table + "/" + name));
+    /**
+     * The state of one shard.
+     *
+     * @param number of its last handled change, or {@link #END}; null if none was handled
+     * @param begun when the trigger began to read it
+     */
+    record Checkpoint(@Nullable String number, Instant begun) {
+        boolean isEnd() {
+            return END.equals(number);
+        }
+    }
+
+    Checkpoints(OwnedItem trigger, Progress progress, InstantSource clock) {
+        this.trigger = trigger;
+        this.progress = progress;
         this.clock = clock;
     }
 
-    /**
-     * What is stored of a trigger.
-     *
-     * @param label of the stream that it reads; null before its first run
-     * @param since the time from which it reads shards that have no checkpoint; 1970 for all their changes
-     * @param shards the number of the last handled change of each, or {@link #END}
-     */
-    record Progress(@Nullable String label, Instant since, Map<String, String> shards) {}
-
-    /** Takes the lease. Returns null while another process has it. */
-    @Nullable
-    Progress take() {
-        Condition isFree = new Condition.Or(List.of(
-                new Condition.NotExists(Path.of(OWNER)),
-                Condition.equal(Path.of(OWNER), owner),
-                new Condition.Comparison(
-                        Condition.Comparator.LESS, Path.of(EXPIRES), Operand.of(AttributeValue.of(clock.millis())))));
-        try {
-            Item item = SystemTable.TRIGGERS
-                    .write(
-                            store,
-                            new WriteRequest.UpdateItem(
-                                    TABLE,
-                                    key,
-                                    new Update(List.of(set(Path.of(OWNER), owner), renewal())),
-                                    new WriteOptions(isFree, ReturnValues.ALL_NEW, false)))
-                    .attributes();
-            return progress(Objects.requireNonNull(item));
-        } catch (StoreException failure) {
-            if (failure.code() == ErrorCode.CONDITIONAL_CHECK_FAILED) {
-                return null;
-            }
-            throw failure;
-        }
+    private OwnedItem item(String shard) {
+        return trigger.below(progress.generation() + "/" + shard);
     }
 
-    private static Progress progress(Item item) {
-        Map<String, String> shards = new HashMap<>();
-        if (item.get(SHARDS) instanceof MapValue all) {
-            all.entries()
-                    .forEach(
-                            (shard, value) -> shards.put(shard, value instanceof StringValue text ? text.value() : ""));
-        }
-        return new Progress(
-                item.get(LABEL) instanceof StringValue label ? label.value() : null,
-                Instant.ofEpochMilli(
-                        item.get(SINCE) instanceof NumberValue since
-                                ? since.value().longValue()
-                                : 0),
-                shards);
+    Checkpoint claim(String shard) {
+        Path begun = Path.of(BEGUN);
+        Item item = item(shard)
+                .claim(
+                        null,
+                        ofTrigger(),
+                        new Update.SetTo(begun, new Update.IfNotExists(begun, new Update.Constant(now()))));
+        String number =
+                later(OwnedItem.text(item, CHECKPOINT), progress.inherited().get(shard));
+        return new Checkpoint(OLDEST.equals(number) ? null : number, OwnedItem.time(item, BEGUN));
     }
 
-    /** Replaces all checkpoints. */
-    void save(Progress progress) {
-        Map<String, AttributeValue> shards = new HashMap<>();
-        progress.shards().forEach((shard, number) -> shards.put(shard, AttributeValue.of(number)));
-        write(
-                set(Path.of(LABEL), AttributeValue.of(Objects.requireNonNull(progress.label()))),
-                set(Path.of(SINCE), AttributeValue.of(progress.since().toEpochMilli())),
-                set(Path.of(SHARDS), AttributeValue.of(shards)));
+    /** A process of release 0.3.0 may have run since the item was written. */
+    private static @Nullable String later(@Nullable String own, @Nullable String inherited) {
+        if (own == null || END.equals(inherited)) {
+            return inherited;
+        }
+        boolean areNumbers = inherited != null && inherited.matches("[0-9]+") && own.matches("[0-9]+");
+        return areNumbers && new BigInteger(inherited).compareTo(new BigInteger(own)) > 0 ? inherited : own;
+    }
+
+    /** Marks a shard that is not to be read. It needs no claim before. */
+    void skip(String shard) {
+        Item unused = item(shard).claim(null, ofTrigger(), OwnedItem.set(CHECKPOINT, AttributeValue.of(END)));
     }
 
     void save(String shard, String checkpoint) {
-        write(set(ofShard(shard), AttributeValue.of(checkpoint)));
+        item(shard).write(OwnedItem.set(CHECKPOINT, AttributeValue.of(checkpoint)));
     }
 
-    /** Removes the checkpoint of a shard that the stream no longer lists. */
-    void forget(String shard) {
-        write(new Update.Remove(ofShard(shard)));
+    /** Notes that a loss in a shard has been reported. */
+    void restart(String shard) {
+        item(shard).write(OwnedItem.set(CHECKPOINT, AttributeValue.of(OLDEST)), OwnedItem.set(BEGUN, now()));
     }
 
-    private static Path ofShard(String shard) {
-        return new Path(SHARDS, List.of(new Path.Name(shard)));
+    private AttributeValue now() {
+        return AttributeValue.of(clock.millis());
     }
 
-    void renew() {
-        write(renewal());
+    private Update.Action ofTrigger() {
+        return OwnedItem.set(TRIGGER, AttributeValue.of(trigger.id()));
     }
 
-    /** Lets another process begin at once. */
-    void release() {
-        write(new Update.Remove(Path.of(OWNER)));
-    }
-
-    private Update.Action renewal() {
-        return set(Path.of(EXPIRES), AttributeValue.of(clock.millis() + LEASE.toMillis()));
-    }
-
-    private static Update.Action set(Path path, AttributeValue value) {
-        return new Update.SetTo(path, new Update.Constant(value));
-    }
-
-    private void write(Update.Action... actions) {
-        store.write(new WriteRequest.UpdateItem(
-                TABLE, key, new Update(List.of(actions)), WriteOptions.onlyIf(Condition.equal(Path.of(OWNER), owner))));
+    /**
+     * Deletes the checkpoints of all other shards, and those of earlier generations.
+     *
+     * @param keepLease fails if this process has been replaced, whose successor may have newer items
+     */
+    void retain(Set<String> shards, Runnable keepLease) {
+        if (!shards.containsAll(progress.inherited().keySet())) {
+            progress.retaining(shards).saveIn(trigger);
+        }
+        Set<String> kept = shards.stream().map(shard -> item(shard).id()).collect(Collectors.toSet());
+        Item start = null;
+        do {
+            Page page = trigger.store()
+                    .scan(new ScanRequest(OwnedItem.TABLE, null, 0, 1, ReadOptions.DEFAULT.startingAfter(start)));
+            for (Item item : page.items()) {
+                keepLease.run();
+                String id = OwnedItem.text(item, SystemTable.TRIGGERS.partitionKey());
+                if (trigger.id().equals(OwnedItem.text(item, TRIGGER)) && !kept.contains(id)) {
+                    trigger.store()
+                            .write(new WriteRequest.Delete(
+                                    OwnedItem.TABLE, PrimaryKey.of(AttributeValue.of(id)), WriteOptions.DEFAULT));
+                }
+            }
+            start = page.lastKey();
+        } while (start != null);
     }
 }

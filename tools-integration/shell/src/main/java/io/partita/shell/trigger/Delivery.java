@@ -21,6 +21,7 @@ final class Delivery {
     private final Semaphore places;
     private final LongAdder handled = new LongAdder();
     private final LongAdder failed = new LongAdder();
+    private final LongAdder losses = new LongAdder();
 
     Delivery(TriggerTarget target, TriggerOptions options, Attempts attempts) {
         this.target = target;
@@ -107,8 +108,26 @@ final class Delivery {
         return batch.part(old, batch.changes().size());
     }
 
+    private void giveUp(Batch batch, String condition, String cause) throws IOException {
+        append(batch, condition, cause);
+        failed.add(batch.changes().size());
+        attempts.notes()
+                .accept(condition + ": " + batch.changes().size() + " changes were written to " + policy.file());
+    }
+
+    /**
+     * Reports that an unknown number of changes have expired unread.
+     *
+     * @param shard empty for a whole stream
+     */
+    void reportLoss(String shard, Events events, String cause) throws IOException {
+        append(new Batch(shard, events, List.of()), "TrimmedDataAccess", cause);
+        losses.increment();
+        attempts.notes().accept("TrimmedDataAccess: changes may have expired unread; see " + policy.file());
+    }
+
     /** Appends a line to the file of failures. It is on the disk before the checkpoint passes the batch. */
-    synchronized void giveUp(Batch batch, String condition, String cause) throws IOException {
+    private synchronized void append(Batch batch, String condition, String cause) throws IOException {
         byte[] line = batch.events()
                 .of(
                         json -> {
@@ -126,12 +145,9 @@ final class Delivery {
             }
             file.force(true);
         }
-        failed.add(batch.changes().size());
-        attempts.notes()
-                .accept(condition + ": " + batch.changes().size() + " changes were written to " + policy.file());
     }
 
     Trigger.Summary summary() {
-        return new Trigger.Summary(handled.sum(), failed.sum());
+        return new Trigger.Summary(handled.sum(), failed.sum(), losses.sum());
     }
 }

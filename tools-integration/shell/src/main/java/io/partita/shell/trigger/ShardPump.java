@@ -2,6 +2,7 @@ package io.partita.shell.trigger;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.stream.SequenceNumber;
 import io.partita.engine.api.stream.ShardCursor;
 import io.partita.engine.api.stream.ShardPosition;
 import io.partita.engine.api.stream.StreamDescription;
@@ -11,6 +12,7 @@ import io.partita.engine.api.stream.Streams;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -47,9 +49,23 @@ final class ShardPump implements Callable<Boolean> {
 
     private ShardCursor open(ShardPosition from) throws InterruptedException, IOException {
         try {
-            return attempts.untilAnswered(() -> new ShardCursor(context.streams(), context.stream(), shard, from));
+            return attempts.untilAnswered(() -> new ShardCursor(
+                    context.streams(),
+                    context.stream(),
+                    shard,
+                    from,
+                    attempts.clock().instant()));
         } catch (StoreException failure) {
             return afterLoss(failure);
+        }
+    }
+
+    /** Looks for a loss in a shard that has no checkpoint. Partita's shards stay open for days, and their numbers are times. */
+    void checkKeptSince(Instant begun) throws InterruptedException, IOException {
+        SequenceNumber first = context.streams().isExact() ? SequenceNumber.parse(shard.firstNumber()) : null;
+        if (first != null) {
+            SequenceNumber then = new SequenceNumber(first.shard(), ChronoUnit.MICROS.between(Instant.EPOCH, begun));
+            ShardCursor unused = open(new ShardPosition.Numbered(then.text(), false));
         }
     }
 
@@ -59,10 +75,8 @@ final class ShardPump implements Callable<Boolean> {
             throw failure;
         }
         context.delivery()
-                .giveUp(
-                        batch(List.of()),
-                        "TrimmedDataAccess",
-                        "changes of this shard have expired before they were read");
+                .reportLoss(shard.id(), context.events(), "changes of this shard have expired before they were read");
+        attempts.untilDone(() -> context.checkpoints().restart(shard.id()));
         return open(ShardPosition.End.TRIM_HORIZON);
     }
 
@@ -82,7 +96,7 @@ final class ShardPump implements Callable<Boolean> {
             } else if (context.options().once() && shard.isOpen() && !cursor.isEnded()) {
                 return false;
             } else if (!cursor.isEnded()) {
-                attempts.pause().pause(IDLE);
+                rest();
             }
         }
         attempts.untilDone(() -> context.checkpoints().save(shard.id(), Checkpoints.END));
@@ -106,7 +120,7 @@ final class ShardPump implements Callable<Boolean> {
                 if (!attempts.clock().instant().isBefore(due)) {
                     break;
                 }
-                attempts.pause().pause(IDLE);
+                rest();
             }
         }
         return read;
@@ -119,6 +133,10 @@ final class ShardPump implements Callable<Boolean> {
             cursor = afterLoss(failure);
             return page(limit);
         }
+    }
+
+    private void rest() throws InterruptedException {
+        attempts.pause().pause(context.streams().isExact() ? IDLE : ShardCursor.AMAZON_PAUSE);
     }
 
     private boolean isWanted(StreamRecord change) {

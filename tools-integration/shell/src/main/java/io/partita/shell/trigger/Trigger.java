@@ -3,15 +3,21 @@ package io.partita.shell.trigger;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.stream.ShardCursor;
 import io.partita.engine.api.stream.StreamDescription;
 import io.partita.engine.api.stream.StreamId;
 import io.partita.engine.api.stream.Streams;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.LongSupplier;
 
 /**
  * Gives each change of a table to a target at least once, and the changes of one item in their order. It goes on where its last run
@@ -23,17 +29,23 @@ public final class Trigger {
     private final Streams streams;
     private final TriggerOptions options;
     private final Attempts attempts;
-    private final Checkpoints checkpoints;
+    private final OwnedItem item;
+    private final TriggerLease lease;
     private final Delivery delivery;
 
-    /** How many changes the target has handled, and how many have failed for good. */
-    public record Summary(long handled, long failed) {}
+    /** How many changes the target has handled, how many have failed for good, and how often changes have expired unread. */
+    public record Summary(long handled, long failed, long losses) {}
 
-    public Trigger(ItemStore store, TriggerTarget target, TriggerOptions options, Attempts attempts) {
+    public Trigger(
+            ItemStore store, TriggerTarget target, TriggerOptions options, Attempts attempts, LongSupplier nanoTime) {
         this.streams = store.streams();
         this.options = options;
         this.attempts = attempts;
-        this.checkpoints = new Checkpoints(store, options.table(), options.name(), attempts.clock());
+        this.item = new OwnedItem(
+                store,
+                options.table() + "/" + options.name(),
+                AttributeValue.of(UUID.randomUUID().toString()));
+        this.lease = new TriggerLease(item, attempts.clock(), nanoTime);
         this.delivery = new Delivery(target, options, attempts);
     }
 
@@ -55,7 +67,7 @@ public final class Trigger {
                             + "\" with a stream; start one with ALTER TABLE ... SET (stream = 'new_and_old')");
         }
         while (true) {
-            Checkpoints.Progress progress = awaitLease();
+            Progress progress = awaitLease();
             try {
                 follow(progress);
                 return;
@@ -74,29 +86,30 @@ public final class Trigger {
         return attempts.untilAnswered(() -> streams.list(options.table()));
     }
 
-    private Checkpoints.Progress awaitLease() throws InterruptedException {
-        Checkpoints.Progress progress = attempts.untilAnswered(checkpoints::take);
-        if (progress == null) {
+    private Progress awaitLease() throws InterruptedException {
+        Item taken = attempts.untilAnswered(lease::take);
+        if (taken == null) {
             attempts.notes()
-                    .accept("another process runs the trigger " + options.name() + ", or did so in the last "
-                            + Checkpoints.LEASE.toSeconds() + " seconds; this one waits");
+                    .accept("another process runs the trigger " + options.name()
+                            + ", or has died; this one waits, and takes over after " + TriggerLease.LENGTH.toSeconds()
+                            + " seconds without a heartbeat");
         }
-        while (progress == null) {
+        while (taken == null) {
             attempts.pause().pause(STANDBY);
-            progress = attempts.untilAnswered(checkpoints::take);
+            taken = attempts.untilAnswered(lease::take);
         }
-        return progress;
+        return Progress.of(taken);
     }
 
     private void release() {
         try {
-            checkpoints.release();
+            lease.release();
         } catch (StoreException lost) {
             // The lease expires by itself.
         }
     }
 
-    private void follow(Checkpoints.Progress stored) throws InterruptedException, IOException {
+    private void follow(Progress stored) throws InterruptedException, IOException {
         List<StreamId> all = list();
         String label = stored.label();
         StreamId next = label == null
@@ -105,15 +118,10 @@ public final class Trigger {
                         .filter(stream -> stream.label().compareTo(label) >= 0)
                         .findFirst()
                         .orElse(null);
-        for (boolean isFirstRun = label == null; next != null; isFirstRun = false) {
+        for (Progress last = stored; next != null; ) {
             StreamId id = next;
-            StreamDescription stream = attempts.untilAnswered(() -> streams.describe(id));
-            boolean beginsNow = isFirstRun && options.beginsNow();
-            Checkpoints.Progress progress = id.label().equals(label) ? stored : begin(stream, beginsNow);
-            attempts.notes().accept("reading the stream " + id.label() + " of " + id.table());
-            ShardPump.Context context = new ShardPump.Context(
-                    streams, id, options, new Events(stream, options.region()), delivery, checkpoints, attempts);
-            if (!new StreamRun(context, progress).run(stream, beginsNow)) {
+            last = read(attempts.untilAnswered(() -> streams.describe(id)), last);
+            if (!last.isOver()) {
                 return;
             }
             next = list().stream()
@@ -124,14 +132,62 @@ public final class Trigger {
         attempts.notes().accept("the stream is off, and all its changes are delivered");
     }
 
-    private Checkpoints.Progress begin(StreamDescription stream, boolean beginsNow) throws InterruptedException {
-        Map<String, String> passed = new HashMap<>();
-        stream.shards().stream()
-                .filter(shard -> beginsNow && !shard.isOpen())
-                .forEach(shard -> passed.put(shard.id(), Checkpoints.END));
-        Checkpoints.Progress progress = new Checkpoints.Progress(
-                stream.id().label(), beginsNow ? attempts.clock().instant() : Instant.EPOCH, passed);
-        attempts.untilDone(() -> checkpoints.save(progress));
+    /** Reads one stream, and returns how far it has come. */
+    private Progress read(StreamDescription stream, Progress last) throws InterruptedException, IOException {
+        StreamId id = stream.id();
+        Events events = new Events(stream, options.region());
+        if (last.label() != null && !last.label().equals(id.label()) && !last.isOver()) {
+            delivery.reportLoss(
+                    "", events, "the stream " + last.label() + " has expired before it was read to its end");
+        }
+        Progress progress = begin(stream, last);
+        attempts.notes().accept("reading the stream " + id.label() + " of " + id.table());
+        ShardPump.Context context =
+                new ShardPump.Context(streams, id, options, events, delivery, checkpoints(progress), attempts);
+        if (new StreamRun(context, lease, progress.since()).run(stream, last.label() == null && options.beginsNow())) {
+            attempts.untilDone(() -> progress.finished().saveIn(item));
+            return progress.finished();
+        } else if (!streams.isExact()) {
+            attempts.notes()
+                    .accept("warning: this endpoint does not show where an open shard ends, so changes after "
+                            + ShardCursor.MOST_EMPTY_PAGES
+                            + " empty pages may be left for a later run; without --once the trigger reads on");
+        }
         return progress;
+    }
+
+    private Progress begin(StreamDescription stream, Progress last) throws InterruptedException {
+        StreamId id = stream.id();
+        if (last.label() == null) {
+            Set<String> passed = new HashSet<>(Lineage.of(stream).expiredParents());
+            stream.shards().stream()
+                    .filter(shard -> options.beginsNow() && !shard.isOpen())
+                    .forEach(shard -> passed.add(shard.id()));
+            return save(
+                    Progress.beginning(
+                            id, options.beginsNow() ? attempts.clock().instant() : Instant.EPOCH, Map.of()),
+                    passed);
+        } else if (!last.label().equals(id.label())) {
+            return save(Progress.beginning(id, Instant.EPOCH, Map.of()), Set.of());
+        } else if (last.generation() == null) {
+            return save(
+                    Progress.beginning(id, last.since(), last.inherited()),
+                    Lineage.forgottenParents(stream, last.inherited().keySet()));
+        }
+        return last;
+    }
+
+    /** The item of the trigger is written last, so that a generation is complete or void. */
+    private Progress save(Progress progress, Set<String> passed) throws InterruptedException {
+        for (String shard : passed) {
+            attempts.untilDone(lease::renewIfDue);
+            attempts.untilDone(() -> checkpoints(progress).skip(shard));
+        }
+        attempts.untilDone(() -> progress.saveIn(item));
+        return progress;
+    }
+
+    private Checkpoints checkpoints(Progress progress) {
+        return new Checkpoints(item, progress, attempts.clock());
     }
 }
