@@ -108,6 +108,14 @@ class RestoresTest {
     }
 
     @Test
+    void aReplacementKeepsAParentWithoutConstraints() throws SQLException {
+        client.run("CREATE TABLE kinds (id INT PRIMARY KEY); CREATE TABLE notes (kind INT REFERENCES kinds)");
+        client.run("INSERT INTO kinds VALUES (1); INSERT INTO notes VALUES (1); BACKUP TABLE notes; DROP TABLE notes");
+        assertThat(client.run("RESTORE TABLE notes AS notes")).isEmpty();
+        client.assertRefused("DELETE FROM kinds", "23503");
+    }
+
+    @Test
     void aParentThatHasChangedIsNotReferredTo() throws SQLException {
         backUpPets();
         assertThat(client.run(
@@ -147,13 +155,14 @@ class RestoresTest {
         client.run("INSERT INTO bills (n) VALUES (1); INSERT INTO bills (n) VALUES (2); DELETE FROM bills WHERE n = 2");
         client.run("BACKUP TABLE bills AS 'first'");
         String time = now();
-        client.run("INSERT INTO bills (n) VALUES (3); TRUNCATE bills RESTART IDENTITY");
+        List<String> next = client.rows("INSERT INTO bills (n) VALUES (3) RETURNING id, a, b");
+        client.run("TRUNCATE bills RESTART IDENTITY");
         assertThat(client.run("RESTORE TABLE bills AS earlier" + time)).isEmpty();
         assertThat(client.run("DROP TABLE bills; RESTORE TABLE bills AS bills FROM BACKUP 'first'"))
                 .isEmpty();
         client.run("INSERT INTO earlier (n) VALUES (4); INSERT INTO bills (n) VALUES (4)");
-        assertThat(client.rows("SELECT id, a + b FROM earlier WHERE n = 4")).containsExactlyInAnyOrder("21|155");
-        assertThat(client.rows("SELECT id, a + b FROM bills WHERE n = 4")).containsExactlyInAnyOrder("21|155");
+        assertThat(client.rows("SELECT id, a, b FROM earlier WHERE n = 4")).isEqualTo(next);
+        assertThat(client.rows("SELECT id, a, b FROM bills WHERE n = 4")).isEqualTo(next);
         client.run("DROP TABLE bills, earlier");
         assertThat(client.rows("SHOW SEQUENCES")).isEmpty();
     }
