@@ -16,6 +16,7 @@ import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.plan.Plan;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,7 +55,8 @@ public final class LockingQueryBinder {
         } else if (locked.isEmpty()) {
             throw refusal("a query without a table", statement.position());
         }
-        List<Query.SelectItem> keys = hasWholeItems(select) ? List.of() : keys(locked);
+        List<Query.SelectItem> keys =
+                hasWholeItems(select) && !hasHiddenKey(locked.get(0).table()) ? List.of() : keys(locked);
         BoundStatement rows = new QueryBinder(binding).bind(unbounded(select, keys));
         BoundRelation.Bounds bounds = new RowCountBinder(binding).bounds(query);
         return new BoundStatement.Inserting(
@@ -151,6 +153,11 @@ public final class LockingQueryBinder {
         return SingleTableQuery.is(query)
                 && select.items().size() == 1
                 && select.items().get(0) instanceof Query.AllColumns;
+    }
+
+    /** Whether {@code *} leaves out a part of the key under which the rows are stored. */
+    private static boolean hasHiddenKey(SqlTable table) {
+        return table.definition().key().attributes().stream().anyMatch(key -> Hidden.isName(key.name()));
     }
 
     private static List<Query.SelectItem> keys(List<Locked> locked) {
