@@ -70,6 +70,12 @@
     </dependency>
     <dependency>
       <groupId>io.partita</groupId>
+      <artifactId>partita-engine-remote</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.partita</groupId>
       <artifactId>partita-tck-fixtures</artifactId>
       <scope>test</scope>
     </dependency>

@@ -1,0 +1,63 @@
+package io.partita.shell.trigger;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.StoreLocation;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.stream.StreamId;
+import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
+import java.time.Instant;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class TriggerLeaseTest {
+    private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
+
+    private final ItemStore store = new EmbeddedItemStoreProvider().open(new StoreLocation.Memory());
+    private long nanos;
+
+    @AfterEach
+    void close() {
+        store.close();
+    }
+
+    private OwnedItem item(String owner) {
+        return new OwnedItem(store, "orders/a", AttributeValue.of(owner));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-3_600, 3_600})
+    void onlySilenceEndsALeaseWhateverTheDates(int secondsAhead) {
+        TriggerLease first = new TriggerLease(item("first"), () -> NOON, () -> nanos);
+        TriggerLease second = new TriggerLease(item("second"), () -> NOON.plusSeconds(secondsAhead), () -> nanos);
+        assertThat(first.take()).isNotNull();
+        for (int i = 0; i < 10; i++) {
+            nanos += TriggerLease.RENEWAL.toNanos();
+            first.renewIfDue();
+            assertThat(second.take()).isNull();
+        }
+        nanos += TriggerLease.LENGTH.toNanos();
+        assertThat(second.take()).isNotNull();
+        assertThatThrownBy(first::renewIfDue).hasMessageContaining("conditional");
+        second.release();
+        assertThat(first.take()).isNotNull();
+    }
+
+    @Test
+    void aReplacedProcessCannotMoveACheckpoint() {
+        Progress progress = Progress.beginning(StreamId.of("orders", NOON), Instant.EPOCH, Map.of());
+        Checkpoints first = new Checkpoints(item("first"), progress, () -> NOON);
+        assertThat(first.claim("shard").number()).isNull();
+        first.save("shard", "1");
+        assertThat(new Checkpoints(item("second"), progress, () -> NOON)
+                        .claim("shard")
+                        .number())
+                .isEqualTo("1");
+        assertThatThrownBy(() -> first.save("shard", "2")).hasMessageContaining("conditional");
+    }
+}
