@@ -32,6 +32,7 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.PlanAccesses;
 import io.partita.planner.model.plan.RowNode;
+import io.partita.planner.model.plan.TableAccess;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.plan.WritePlan.Returned;
 import io.partita.planner.model.session.Execution;
@@ -169,6 +170,7 @@ public final class PlanExecutor {
      */
     public List<BatchResult> executeEach(Plan plan, List<Arguments> arguments, Execution execution) {
         if (plan instanceof Plan.Writing writing && isSentTogether(writing.write())) {
+            checkColumns(writing.write());
             List<BatchResult> results = WriteExecutor.executeEach(
                             writing.write(),
                             forEachRow(writing.write(), execution).context(Arguments.NONE, execution),
@@ -305,10 +307,18 @@ public final class PlanExecutor {
     private ReadState state(PlanAccesses accesses, ReadContext context) {
         SessionOptions options = context.execution().options();
         Capabilities capabilities = store.capabilities();
-        if (!options.transactions().hasSnapshots(capabilities)) {
+        boolean hasSnapshots = options.transactions().hasSnapshots(capabilities);
+        boolean isNeeded =
+                hasSnapshots && ReadState.isNeeded(capabilities, accesses.all(), options, context.isOfWrite());
+        if (transaction != null && transaction.readsEarlierState(isNeeded)) {
+            for (TableAccess access : accesses.all()) {
+                access.path().targets().forEach(target -> transaction.checkColumns(target.table(), catalog));
+            }
+        }
+        if (!hasSnapshots) {
             return ReadState.CURRENT;
         }
-        boolean isNeeded = ReadState.isNeeded(capabilities, accesses.all(), options, context.isOfWrite());
+
         ReadState shared = transaction == null ? null : transaction.sharedState(isNeeded);
         if (shared != null) {
             return shared;
@@ -343,6 +353,12 @@ public final class PlanExecutor {
         }
     }
 
+    private void checkColumns(WritePlan write) {
+        if (transaction != null && transaction.readsEarlierState(true)) {
+            transaction.checkColumns(write.table(), catalog);
+        }
+    }
+
     /** Whether a write needs a transaction of its own to be atomic, and the session wants one. */
     private boolean needsTransaction(WritePlan write, Execution execution) {
         return transaction == null
@@ -351,6 +367,7 @@ public final class PlanExecutor {
     }
 
     private Outcome write(Plan.Writing plan, Arguments arguments, Execution execution) {
+        checkColumns(plan.write());
         Function<ItemStore, Outcome> statement = own -> on(own).writeItems(plan, arguments, execution);
         Outcome outcome;
         if (ConstrainedWrites.areNeeded(plan.write())) {

@@ -78,6 +78,11 @@ public final class SharedSnapshot {
         return snapshot != null || isRefused;
     }
 
+    /** Whether the store has none for this user, so that reads see the current state. */
+    public boolean isRefused() {
+        return isRefused;
+    }
+
     /** Adds a user. */
     public synchronized SharedSnapshot retained() {
         users++;

@@ -9,6 +9,8 @@ import io.partita.engine.api.request.TransactionLimit;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.planner.execute.lock.LockOwner;
 import io.partita.planner.execute.read.ReadState;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Isolation;
@@ -36,6 +38,7 @@ public final class Transaction {
     private final ItemStore store;
     private final UsedTables tables;
     private final Supplier<LockOwner> owners;
+    private final SeenLayouts layouts = new SeenLayouts();
     private final ReentrantLock statement = new ReentrantLock();
 
     /** The items of which the commit checks what was read, whatever is taken back; again after each new attribute. */
@@ -149,6 +152,23 @@ public final class Transaction {
         return own != null && (checksReads() || (isReadOnly && isNeeded))
                 ? ReadState.ofTransaction(own.shared(), !checksReads())
                 : null;
+    }
+
+    /**
+     * Checks that the rows which a statement reads in the state of the transaction have the columns of its plan.
+     *
+     * @throws QueryException if the table was altered in between
+     */
+    public void checkColumns(SqlTable planned, SqlCatalog catalog) {
+        TransactionSnapshot own = snapshot;
+        layouts.check(planned, own == null ? null : own.shared().ifOpen(), catalog);
+    }
+
+    /** Whether a statement may see rows as they were before it began. The parameter is that of {@link #sharedState}. */
+    public boolean readsEarlierState(boolean isNeeded) {
+        TransactionSnapshot own = snapshot;
+        return checksReads()
+                || (isReadOnly && isNeeded && own != null && !own.shared().isRefused());
     }
 
     /** The state to which {@link #restore} returns. */

@@ -108,6 +108,12 @@ public record TableSchema(
         return rules.containsKey("change");
     }
 
+    /** Whether such a change has begun to replace values, so that the rows fit neither the old columns nor the new ones. */
+    public boolean hidesRows() {
+        return rules.get("change") instanceof AttributeValue.MapValue change
+                && AttributeValue.of(true).equals(change.entries().get("hidesRows"));
+    }
+
     /** Whether a default takes numbers from a sequence that is not that of an identity column. */
     public boolean drawsFromSequences() {
         return columns.stream()

@@ -3,6 +3,7 @@ package io.partita.engine.partitions.catalog;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.Replication;
+import io.partita.engine.api.table.RowLayout;
 import io.partita.engine.api.table.SchemaEncoding;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TimeToLive;
@@ -11,6 +12,7 @@ import io.partita.engine.partitions.keyspace.Keyspace;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,9 @@ public final class Table {
 
     /** Computed at its first use; 0 before. */
     private volatile long schemaVersion;
+
+    /** Computed at its first use; null before. */
+    private volatile @Nullable OptionalLong layout;
 
     Table(int id, TableDefinition definition, Revision revision, PartitionMap partitions, List<Index> indexes) {
         this.definition =
@@ -134,6 +139,18 @@ public final class Table {
         if (known == 0) {
             known = SchemaEncoding.version(name(), created.toString(), definition.schema());
             schemaVersion = known;
+        }
+        return known;
+    }
+
+    /** The {@link RowLayout} of its rows; empty while they are between two schemas. */
+    public OptionalLong layout() {
+        OptionalLong known = layout;
+        if (known == null) {
+            known = definition.schema().hidesRows()
+                    ? OptionalLong.empty()
+                    : OptionalLong.of(RowLayout.of(created, definition.columns()));
+            layout = known;
         }
         return known;
     }

@@ -16,10 +16,12 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
@@ -67,7 +69,26 @@ final class Snapshots {
     }
 
     Snapshot open(SnapshotRequest request) {
-        return open(() -> scope(request.indexes()), request.maxAge(), request.lease());
+        if (request.indexes() != null) {
+            return open(() -> scope(request.indexes()), request.maxAge(), request.lease());
+        }
+        AtomicReference<Catalog> before = new AtomicReference<>();
+        Supplier<Scope> all = () -> {
+            Scope scope = scope(null);
+            before.set(tables.known());
+            return scope;
+        };
+        Snapshot snapshot = open(all, request.maxAge(), request.lease());
+        // A table that was altered during the opening may have either layout in the snapshot.
+        Set<Long> layouts = layouts(before.get());
+        layouts.retainAll(layouts(tables.known()));
+        return new Snapshot(snapshot.id(), layouts);
+    }
+
+    private static Set<Long> layouts(Catalog catalog) {
+        Set<Long> layouts = new HashSet<>();
+        catalog.tables().forEach(table -> table.layout().ifPresent(layouts::add));
+        return layouts;
     }
 
     private Scope scope(@Nullable Map<String, Set<String>> names) {

@@ -18,6 +18,8 @@ import java.util.Set;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.protocols.jsoncore.JsonWriter;
 import software.amazon.awssdk.services.dynamodb.model.Tag;
@@ -42,6 +44,8 @@ public final class RemoteSnapshots implements AutoCloseable {
 
     /** A server holds no more. The oldest ones belong to cursors that their program never closes. */
     private static final int MOST_OPEN = 10_000;
+
+    private static final Pattern LAYOUT = Pattern.compile("[0-9a-f]{1,16}");
 
     private final Nodes nodes;
     private final EndpointProbe probe;
@@ -76,8 +80,8 @@ public final class RemoteSnapshots implements AutoCloseable {
         if (probe.get().snapshots() == Snapshot.Support.NONE) {
             throw noSnapshots();
         }
-        Snapshot snapshot =
-                new Snapshot(ask("OpenSnapshot", body(request)).get(0).value());
+        List<Tag> answer = ask("OpenSnapshot", body(request));
+        Snapshot snapshot = new Snapshot(answer.get(0).value(), layouts(answer));
         synchronized (this) {
             ends.put(snapshot, nanoTime.getAsLong() + request.maxAge().toNanos());
             if (ends.size() > MOST_OPEN) {
@@ -86,6 +90,18 @@ public final class RemoteSnapshots implements AutoCloseable {
         }
         renewals.wakeAfter(RENEWAL);
         return snapshot;
+    }
+
+    private static @Nullable Set<Long> layouts(List<Tag> answer) {
+        for (Tag tag : answer) {
+            if ("TableLayouts".equals(tag.key())) {
+                return LAYOUT.matcher(tag.value())
+                        .results()
+                        .map(digits -> Long.parseUnsignedLong(digits.group(), 16))
+                        .collect(Collectors.toSet());
+            }
+        }
+        return null;
     }
 
     /** Refuses a read in a snapshot at an endpoint that would pass over it. */

@@ -24,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Opens a snapshot, and answers with its id in the shape of an answer to ListTagsOfResource. That shows no item: each read in the snapshot is
@@ -78,7 +79,15 @@ final class OpenSnapshot implements Operation {
         }
         Snapshot snapshot = store.openSnapshot(new SnapshotRequest(
                 tables == null ? null : indexes, Duration.ofSeconds(request.require(MAX_AGE)), LEASE));
-        return new TagsAnswer(Map.of("Snapshot", snapshot.id()));
+        // Clients take the first tag for the id, and tags are sorted by name.
+        Map<String, String> tags = new HashMap<>(Map.of("Snapshot", snapshot.id()));
+        Set<Long> layouts = snapshot.layouts();
+        if (layouts != null) {
+            tags.put(
+                    "TableLayouts",
+                    layouts.stream().sorted().map(Long::toHexString).collect(Collectors.joining(" ")));
+        }
+        return new TagsAnswer(tags);
     }
 
     private void require(Call call, String table) {

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What statements and transactions see beside writers: embedded, through a server, and in a cluster. */
@@ -160,6 +161,45 @@ class OneStateTest {
                     .hasMessageContaining("again");
             one.commit();
             assertThat(number(one, "SELECT MAX(n) FROM accounts")).isEqualTo(107);
+        }
+
+        @ParameterizedTest
+        @CsvSource(delimiter = '|', textBlock = """
+                BEGIN READ ONLY | RENAME COLUMN n TO m | SELECT SUM(m) FROM rooms
+                BEGIN READ ONLY | ADD COLUMN m INT NOT NULL DEFAULT 7 | SELECT m FROM rooms WHERE id = 1
+                BEGIN READ ONLY | ALTER COLUMN n TYPE TEXT USING 'x' | SELECT (SELECT COUNT(*) FROM rooms WHERE n = 'x')
+                BEGIN ISOLATION LEVEL SERIALIZABLE | ADD COLUMN m INT DEFAULT 7 | SELECT SUM(m) FROM rooms
+                BEGIN ISOLATION LEVEL SERIALIZABLE | RENAME COLUMN n TO m | DELETE FROM rooms WHERE id = 1 AND m = 0
+                """)
+        void oldRowsAreNotReadByNewColumns(String begin, String change, String statement) throws SQLException {
+            run(one, begin);
+            assertThat(number(one, "SELECT COUNT(*) FROM bookings")).isZero();
+            run(other, "ALTER TABLE rooms " + change);
+            assertThatThrownBy(() -> run(one, statement))
+                    .hasFieldOrPropertyWithValue("SQLState", "72000")
+                    .hasMessageContainingAll("rooms", "again");
+            run(one, "ROLLBACK", begin, "SELECT COUNT(*) FROM bookings", statement, "COMMIT");
+        }
+
+        @Test
+        void aRowThatWasReadByKeyIsNotReadAgainByNewColumns() throws SQLException {
+            run(one, SERIALIZABLE, "SELECT n FROM rooms WHERE id = 1");
+            run(other, "ALTER TABLE rooms RENAME COLUMN n TO m");
+            assertThatThrownBy(() -> run(one, "SELECT m FROM rooms WHERE id = 1"))
+                    .hasFieldOrPropertyWithValue("SQLState", "40001");
+        }
+
+        @Test
+        void changesThatLeaveTheRowsAloneLeaveASnapshotReadable() throws SQLException {
+            run(one, "BEGIN READ ONLY");
+            assertThat(number(one, "SELECT SUM(n) FROM rooms")).isZero();
+            run(
+                    other,
+                    "UPDATE rooms SET n = 1",
+                    "COMMENT ON COLUMN rooms.n IS 'guests'",
+                    "ALTER TABLE rooms ADD COLUMN note TEXT, ALTER COLUMN n SET DEFAULT 1",
+                    "ALTER TABLE bookings ADD FOREIGN KEY (room) REFERENCES rooms");
+            assertThat(number(one, "SELECT SUM(n) + COUNT(note) FROM rooms")).isZero();
         }
 
         @Test
