@@ -4,9 +4,11 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.WriteOptions;
+import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.execute.constraint.ConstraintErrors;
 import io.partita.planner.execute.constraint.Guards;
 import io.partita.planner.execute.constraint.Reference;
+import io.partita.planner.execute.constraint.UniqueKey;
 import io.partita.planner.execute.read.KeyValues;
 import io.partita.planner.execute.transaction.ItemId;
 import io.partita.planner.execute.transaction.StoredItems;
@@ -16,6 +18,7 @@ import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.ScalarText;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.plan.RowRewrite;
@@ -25,6 +28,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the existing rows of a table against constraints, and writes the guards and links that these lack. For one thread. */
@@ -138,7 +142,7 @@ final class RowAudit {
     }
 
     /**
-     * Looks for the parents of all rows, which may be rows of the same table.
+     * Looks for the parents of all rows, which may be rows of the same table. It also looks for times that a key has in two spellings.
      *
      * @param stored the table that has the rows now
      * @param finished makes one of its items what it is going to be
@@ -148,34 +152,55 @@ final class RowAudit {
                 .filter(key -> rewrite.checked().contains(key.name()))
                 .map(this::reference)
                 .toList();
-        if (references.isEmpty()) {
+        List<UniqueKey> timeKeys = Stream.concat(Stream.of(UniqueKey.primary(target)), UniqueKey.guarded(target))
+                .filter(key -> !key.times().isEmpty() && rewrite.checked().contains(key.name()))
+                .toList();
+        if (references.isEmpty() && timeKeys.isEmpty()) {
             return;
         }
+        Arguments arguments = context.reads().arguments();
         UnaryOperator<ItemId> place = id -> id.table().equals(target.name()) ? new ItemId(stored.name(), id.key()) : id;
-        context.forEachPage(stored, "checking the foreign keys of " + target.name(), lease, page -> {
+        context.forEachPage(stored, "checking the keys of " + target.name(), lease, page -> {
             StoredItems parents = new StoredItems(context.store());
             Function<ItemId, @Nullable Item> reader = id -> {
                 Item item = parents.peek(place.apply(id));
                 return item != null && id.table().equals(target.name()) ? finished.apply(item) : item;
             };
+            for (UniqueKey key : timeKeys) {
+                List<Item> rows = page.stream().map(finished).toList();
+                fetch(
+                        parents,
+                        key.schema(),
+                        rows.stream()
+                                .flatMap(row -> key.otherPlaces(row, arguments).stream())
+                                .map(place));
+                rows.stream()
+                        .filter(row -> key.isSpeltOtherwise(row, reader, arguments))
+                        .forEach(row -> violations.accept(key.name(), key.duplicate(row)));
+            }
             for (Reference reference : references) {
                 List<Item> children = page.stream()
                         .map(finished)
                         .filter(row -> reference.valuesOfChild(row) != null)
                         .toList();
+                fetch(
+                        parents,
+                        reference.firstKey(),
+                        children.stream()
+                                .map(reference::firstRead)
+                                .filter(Objects::nonNull)
+                                .map(place));
                 children.stream()
-                        .map(reference::firstRead)
-                        .filter(Objects::nonNull)
-                        .map(place)
-                        .distinct()
-                        .collect(Collectors.groupingBy(
-                                ItemId::table, Collectors.mapping(ItemId::key, Collectors.toList())))
-                        .forEach((table, keys) -> parents.fetch(table, reference.firstKey(), keys));
-                children.stream()
-                        .filter(row -> reference.findParent(row, reader) == null)
+                        .filter(row -> reference.findParent(row, reader, arguments) == null)
                         .forEach(row ->
                                 violations.accept(reference.key().name(), ConstraintErrors.orphan(reference, row)));
             }
         });
+    }
+
+    private static void fetch(StoredItems items, KeySchema schema, Stream<ItemId> ids) {
+        ids.distinct()
+                .collect(Collectors.groupingBy(ItemId::table, Collectors.mapping(ItemId::key, Collectors.toList())))
+                .forEach((table, keys) -> items.fetch(table, schema, keys));
     }
 }

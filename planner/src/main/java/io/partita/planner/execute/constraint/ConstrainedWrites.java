@@ -94,8 +94,7 @@ public final class ConstrainedWrites implements StatementRules {
 
     @Override
     public Step begin(Transaction transaction) {
-        Enforcement enforcement = new Enforcement(
-                plan, transaction.current(), relatives, defaults, context.arguments(), execution, writeId());
+        Enforcement enforcement = new Enforcement(plan, transaction.current(), relatives, defaults, context, writeId());
         return new Step() {
             @Override
             public List<WriteOutcome> writeEach(List<WriteRequest> requests) {
@@ -172,7 +171,7 @@ public final class ConstrainedWrites implements StatementRules {
 
     private List<WriteOutcome> commit(List<WriteRequest> group) {
         List<WriteRequest> expected = plan.failsOnDuplicates()
-                ? guarded(() -> new NewRows(plan.table(), relatives, writeId()).writes(group))
+                ? guarded(() -> new NewRows(plan.table(), relatives, context, writeId()).writes(group))
                 : null;
         return expected != null && atomic.tryCommit(expected)
                 ? Collections.nCopies(group.size(), new WriteOutcome.Done(new WriteResponse(null, Consumed.NOTHING)))

@@ -1,6 +1,7 @@
 package io.partita.planner.execute.constraint;
 
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.plan.WritePlan;
@@ -29,6 +30,10 @@ public final class ConstraintCosts {
             if (cost != null) {
                 costs.add(constraint.name() + ": " + cost);
             }
+        }
+        if ((write.inserts() || Watched.movesRows(write)) && Watched.comparesTimes(write)) {
+            costs.add(TableKeys.keyName(table.definition())
+                    + ": a check for the same time as a local time or an instant");
         }
         boolean mayBeReferenced = deletes
                 || Watched.movesRows(write)

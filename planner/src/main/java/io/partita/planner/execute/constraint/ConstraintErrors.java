@@ -4,6 +4,7 @@ import io.partita.engine.api.item.Item;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.KeyPart;
 import io.partita.planner.model.constraint.KeyParts;
+import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 
@@ -16,6 +17,17 @@ public final class ConstraintErrors {
                 QueryErrorCode.DUPLICATE_KEY,
                 "duplicate value for the unique constraint \"" + constraint + "\" of table \"" + table.name() + "\": "
                         + KeyPart.describe(key.parts(), row));
+    }
+
+    static QueryException noPlace(UniqueKey key) {
+        return new QueryException(QueryErrorCode.DUPLICATE_KEY, sameDigits(key));
+    }
+
+    static String sameDigits(UniqueKey key) {
+        String column = RuleText.ofName(key.times().columns().get(0));
+        return "the constraint \"" + key.name() + "\" of table \"" + key.table().name()
+                + "\" cannot hold both a local time and an instant with the same digits;"
+                + " write one kind, or run ALTER TABLE .. ALTER COLUMN " + column + " TYPE TIMESTAMPTZ USING " + column;
     }
 
     public static QueryException orphan(Reference reference, Item child) {

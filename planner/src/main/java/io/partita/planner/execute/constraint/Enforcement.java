@@ -3,13 +3,16 @@ package io.partita.planner.execute.constraint;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
+import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.execute.transaction.CurrentItems;
 import io.partita.planner.execute.transaction.ItemId;
 import io.partita.planner.execute.write.UpdateFailures;
 import io.partita.planner.execute.write.WriteKeys;
+import io.partita.planner.model.catalog.MixedTimes;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.column.RowDefaults;
 import io.partita.planner.model.expression.Arguments;
@@ -18,7 +21,6 @@ import io.partita.planner.model.session.Execution;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** The writes of one statement, or of some entries of a batch, in a transaction. Most constraints are checked when they end. For one thread. */
 final class Enforcement {
@@ -28,6 +30,9 @@ final class Enforcement {
     private final RowWrites rows;
     private final UniqueValues uniques;
     private final ForeignKeys foreignKeys;
+    private final TimeSpellings spellings;
+    private final Arguments arguments;
+    private final boolean takesValuesAtOnce;
     private final Execution execution;
 
     Enforcement(
@@ -35,16 +40,20 @@ final class Enforcement {
             CurrentItems items,
             Relatives relatives,
             Function<SqlTable, RowDefaults> defaults,
-            Arguments arguments,
-            Execution execution,
+            ReadContext context,
             long write) {
         this.table = plan.table();
         this.target = plan.conflictTarget();
         this.items = items;
-        this.rows = new RowWrites(items, arguments);
-        this.uniques = new UniqueValues(items, write);
+        this.arguments = context.arguments();
+        this.execution = context.execution();
+        // The spelling of a unique time depends on the rows before it.
+        this.takesValuesAtOnce = plan.failsOnDuplicates()
+                && UniqueKey.guarded(table).anyMatch(key -> !key.times().isEmpty());
+        this.spellings = new TimeSpellings(items, context);
+        this.rows = new RowWrites(items, spellings, arguments);
+        this.uniques = new UniqueValues(items, spellings, arguments, write);
         this.foreignKeys = new ForeignKeys(items, relatives, rows, defaults, arguments, write);
-        this.execution = execution;
     }
 
     /**
@@ -57,7 +66,7 @@ final class Enforcement {
         List<WriteOutcome> outcomes = new ArrayList<>(requests.size());
         for (WriteRequest request : requests) {
             try {
-                outcomes.add(new WriteOutcome.Done(write(request)));
+                outcomes.add(new WriteOutcome.Done(write(spelt(request))));
             } catch (StoreException failure) {
                 if (failure.code() != ErrorCode.CONDITIONAL_CHECK_FAILED) {
                     throw UpdateFailures.of(failure, request);
@@ -69,27 +78,36 @@ final class Enforcement {
     }
 
     private void fetch(List<WriteRequest> requests) {
-        if (requests.size() > 1) {
-            items.fetch(
-                    table.name(),
-                    table.definition().key(),
-                    requests.stream()
-                            .map(request -> RowWrites.key(table, request))
-                            .toList());
-            uniques.fetch(
-                    table,
-                    requests.stream()
-                            .flatMap(request ->
-                                    request instanceof WriteRequest.Put put ? Stream.of(put.item()) : Stream.empty())
-                            .toList());
+        List<PrimaryKey> keys = new ArrayList<>();
+        List<Item> newRows = new ArrayList<>();
+        for (WriteRequest request : requests) {
+            keys.add(RowWrites.key(table, request));
+            if (request instanceof WriteRequest.Put put) {
+                newRows.add(put.item());
+            }
         }
+        if (MixedTimes.areInKeyOf(table)) {
+            UniqueKey primary = UniqueKey.primary(table);
+            newRows.forEach(row -> primary.otherPlaces(row, arguments).forEach(place -> keys.add(place.key())));
+        }
+        items.fetch(table.name(), table.definition().key(), keys);
+        if (requests.size() > 1) {
+            uniques.fetch(table, newRows);
+        }
+    }
+
+    private WriteRequest spelt(WriteRequest request) {
+        if (!(request instanceof WriteRequest.Put put)) {
+            return request;
+        }
+        Item row = spellings.withUniqueValues(table, spellings.withKey(table, put.item()), column -> true);
+        return new WriteRequest.Put(put.table(), row, put.options());
     }
 
     /** ON CONFLICT sees the unique values of the rows before, and finds a conflict as a failed condition with the row that it met. */
     private WriteResponse write(WriteRequest request) {
-        if (target.uniques().isEmpty()) {
-            return rows.write(table, request);
-        } else if (request instanceof WriteRequest.Put put) {
+        boolean hasTarget = !target.uniques().isEmpty();
+        if (hasTarget && request instanceof WriteRequest.Put put) {
             Item sameKey = items.read(new ItemId(table.name(), RowWrites.key(table, put)));
             Item met =
                     sameKey != null && target.isKey() ? sameKey : uniques.holder(table, target.uniques(), put.item());
@@ -100,7 +118,9 @@ final class Enforcement {
             }
         }
         WriteResponse response = rows.write(table, request);
-        followChanges();
+        if (hasTarget || takesValuesAtOnce) {
+            followChanges();
+        }
         return response;
     }
 

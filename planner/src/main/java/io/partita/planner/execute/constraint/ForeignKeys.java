@@ -98,7 +98,7 @@ final class ForeignKeys {
 
     private void act(Reference reference, RowChange change, List<Runnable> actions) {
         List<@Nullable AttributeValue> before = reference.referenced().known(change.before());
-        if (before == null || before.equals(reference.referenced().known(change.after()))) {
+        if (before == null || reference.areEqual(change.before(), change.after(), arguments)) {
             return;
         }
         Action action = change.after() == null
@@ -120,7 +120,7 @@ final class ForeignKeys {
     /** An earlier action may have deleted, moved or changed the child. */
     private void carryOut(Reference reference, Action action, ItemId id, RowChange parent) {
         SqlTable child = reference.child();
-        if (!reference.referenced().known(parent.before()).equals(reference.valuesOfChild(items.read(id)))) {
+        if (!reference.refersTo(items.read(id), parent.before(), arguments)) {
             return;
         } else if (action == Action.CASCADE && parent.after() == null) {
             rows.write(child, new WriteRequest.Delete(id.table(), id.key(), child.guard(WriteOptions.DEFAULT)));
@@ -153,13 +153,17 @@ final class ForeignKeys {
 
     /** Passes on the children of a parent. The commit fails if another transaction adds one after the stamp was read, which is first. */
     private void forEachChild(Reference reference, Item parent, Predicate<ItemId> visitor) {
+        reference.valuesOfParent(parent, arguments).forEach(values -> forEachChild(reference, parent, values, visitor));
+    }
+
+    private void forEachChild(
+            Reference reference, Item parent, List<@Nullable AttributeValue> values, Predicate<ItemId> visitor) {
         SqlTable child = reference.child();
-        List<@Nullable AttributeValue> values = reference.referenced().known(parent);
         ItemId stamp = Guards.of(child).guard(reference.key(), values);
         items.depend(stamp, Guards.IDENTITY);
         Predicate<PrimaryKey> verified = key -> {
             ItemId id = new ItemId(child.name(), key);
-            return !values.equals(reference.valuesOfChild(items.read(id))) || visitor.test(id);
+            return !reference.refersTo(items.read(id), parent, arguments) || visitor.test(id);
         };
         if (reference.key().hasLinks()) {
             items.forEach(stamp.table(), Guards.KEY, Guards.links(stamp), link -> verified.test(Guards.row(link)));
@@ -199,12 +203,14 @@ final class ForeignKeys {
 
     private void checkChildless(Found lost) {
         Reference reference = lost.reference();
-        if (reference.findParent(reference.asChild(lost.row()), items::read) == null) {
+        if (reference.findParent(reference.asChild(lost.row()), items::read, arguments) == null) {
             forEachChild(reference, lost.row(), child -> {
                 throw ConstraintErrors.stillReferenced(reference, lost.row());
             });
-            items.write(Guards.delete(Guards.of(reference.child())
-                    .guard(reference.key(), reference.referenced().known(lost.row()))));
+            reference
+                    .valuesOfParent(lost.row(), arguments)
+                    .forEach(values -> items.write(
+                            Guards.delete(Guards.of(reference.child()).guard(reference.key(), values))));
         }
     }
 
@@ -216,7 +222,7 @@ final class ForeignKeys {
                 new ItemId(child.name(), KeyValues.of(child.definition().key(), found.row())))))) {
             return;
         }
-        Item parent = reference.findParent(found.row(), items::read);
+        Item parent = reference.findParent(found.row(), items::read, arguments);
         if (parent == null) {
             throw ConstraintErrors.orphan(reference, found.row());
         }

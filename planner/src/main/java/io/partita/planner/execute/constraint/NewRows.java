@@ -1,13 +1,16 @@
 package io.partita.planner.execute.constraint;
 
 import io.partita.engine.api.expression.Condition;
+import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.ReturnValues;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
+import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.execute.transaction.ItemId;
+import io.partita.planner.model.catalog.MixedTimes;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
 import java.util.LinkedHashMap;
@@ -23,13 +26,17 @@ final class NewRows {
 
     private final SqlTable table;
     private final Relatives relatives;
+    private final ReadContext context;
+    private final List<UniqueKey> uniques;
     private final long write;
     private final Map<ItemId, WriteRequest> writes = new LinkedHashMap<>();
 
     /** @param write differs from that of other transactions */
-    NewRows(SqlTable table, Relatives relatives, long write) {
+    NewRows(SqlTable table, Relatives relatives, ReadContext context, long write) {
         this.table = table;
         this.relatives = relatives;
+        this.context = context;
+        this.uniques = UniqueKey.guarded(table).toList();
         this.write = write;
     }
 
@@ -48,16 +55,32 @@ final class NewRows {
         PrimaryKey key = RowWrites.key(table, put);
         if (!(put.options().condition() instanceof Condition.NotExists)
                 || put.options().returnValues() != ReturnValues.NONE
-                || !addOnce(new ItemId(table.name(), key), put)) {
+                || !addOnce(new ItemId(table.name(), key), put)
+                || (MixedTimes.areInKeyOf(table) && !addOtherPlaces(UniqueKey.primary(table), put.item()))) {
             return false;
         }
-        for (ItemId guard : UniqueValues.guards(table, put.item())) {
-            if (!addOnce(guard, Guards.put(guard, key, write, Guards.ifAbsent()))) {
+        for (UniqueKey unique : uniques) {
+            ItemId guard = unique.place(put.item());
+            if (guard != null
+                    && !(addOnce(guard, Guards.put(guard, key, write, Guards.ifAbsent()))
+                            && addOtherPlaces(unique, put.item()))) {
                 return false;
             }
         }
         for (ForeignKey foreign : table.rules().all(ForeignKey.class)) {
             if (foreign.isEnforced() && !addReference(relatives.from(table, foreign), put.item(), key)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean addOtherPlaces(UniqueKey key, Item row) {
+        for (ItemId place : key.otherPlaces(row, context.arguments())) {
+            WriteOptions ifAbsent = WriteOptions.onlyIf(
+                    new Condition.NotExists(Path.of(key.schema().partition().name())));
+            if (!TimeSpellings.checksAtCommit(context)
+                    || !addOnce(place, new WriteRequest.Check(place.table(), place.key(), ifAbsent))) {
                 return false;
             }
         }

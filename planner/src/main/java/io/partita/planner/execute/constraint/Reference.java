@@ -12,6 +12,7 @@ import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.validation.KeyValidation;
 import io.partita.planner.execute.transaction.ItemId;
+import io.partita.planner.model.catalog.MixedTimes;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.KeyPart;
 import io.partita.planner.model.constraint.KeyParts;
@@ -20,6 +21,7 @@ import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.PackedBytes;
 import java.util.ArrayList;
@@ -37,9 +39,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param referenced the columns of the parent
  * @param guard the unique constraint whose guards find the parent; null if the values have its primary key
+ * @param times the referenced columns in which parent and child may have different kinds of a timestamp
  */
 public record Reference(
-        SqlTable child, ForeignKey key, SqlTable parent, KeyParts referenced, TableConstraint.@Nullable Unique guard) {
+        SqlTable child,
+        ForeignKey key,
+        SqlTable parent,
+        KeyParts referenced,
+        TableConstraint.@Nullable Unique guard,
+        MixedTimes times) {
 
     /**
      * Resolves a foreign key against its parent.
@@ -64,7 +72,42 @@ public record Reference(
                     "the foreign key \"" + key.name() + "\" of table \"" + child.name() + "\" refers to a key that \""
                             + parent.name() + "\" no longer has; drop the constraint, and add it again");
         }
-        return new Reference(child, key, parent, parent.rowRules().key(key.referenced()), guard);
+        return new Reference(
+                child, key, parent, parent.rowRules().key(key.referenced()), guard, times(child, key, parent));
+    }
+
+    private static MixedTimes times(SqlTable child, ForeignKey key, SqlTable parent) {
+        List<String> mixed =
+                new ArrayList<>(MixedTimes.of(parent, key.referenced()).columns());
+        for (String own : MixedTimes.of(child, key.columns()).columns()) {
+            String column = key.referenced().get(key.columns().indexOf(own));
+            if (!mixed.contains(column)
+                    && parent.rowRules().columns().get(column).type().isTimestamp()) {
+                mixed.add(column);
+            }
+        }
+        return new MixedTimes(mixed);
+    }
+
+    /** The values by which children may refer to a parent, one list for each spelling. */
+    List<List<@Nullable AttributeValue>> valuesOfParent(Item row, Arguments arguments) {
+        return times.spellings(row, arguments).stream()
+                .map(referenced::known)
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
+    }
+
+    /** Whether two rows of the parent have equal values in the referenced columns. */
+    boolean areEqual(Item one, @Nullable Item other, Arguments arguments) {
+        List<@Nullable AttributeValue> values = referenced.known(other);
+        return values != null
+                && valuesOfParent(one, arguments).contains(values)
+                && times.areEqual(one, other, arguments);
+    }
+
+    boolean refersTo(@Nullable Item row, Item parentRow, Arguments arguments) {
+        return row != null && areEqual(parentRow, asParent(row), arguments);
     }
 
     /** The referenced columns as the parent of a row has them. */
@@ -125,13 +168,18 @@ public record Reference(
     }
 
     /** The parent of a row that refers to one, or null if it is missing. */
-    public @Nullable Item findParent(Item row, Function<ItemId, @Nullable Item> reader) {
-        ItemId first = firstRead(row);
-        Item found = first == null ? null : reader.apply(first);
-        if (found != null && guard != null) {
-            found = reader.apply(new ItemId(parent.name(), Guards.row(found)));
+    public @Nullable Item findParent(Item row, Function<ItemId, @Nullable Item> reader, Arguments arguments) {
+        for (Item spelling : times.spellings(asParent(row), arguments)) {
+            ItemId first = firstRead(asChild(spelling));
+            Item found = first == null ? null : reader.apply(first);
+            if (found != null && guard != null) {
+                found = reader.apply(new ItemId(parent.name(), Guards.row(found)));
+            }
+            if (found != null && refersTo(row, found, arguments)) {
+                return found;
+            }
         }
-        return found != null && Objects.equals(referenced.known(found), valuesOfChild(row)) ? found : null;
+        return null;
     }
 
     /** The condition that a parent is there, and has the values that it has now. */

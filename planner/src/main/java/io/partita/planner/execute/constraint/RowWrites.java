@@ -17,10 +17,12 @@ import io.partita.planner.execute.read.KeyValues;
 import io.partita.planner.execute.transaction.CurrentItems;
 import io.partita.planner.execute.transaction.ItemId;
 import io.partita.planner.execute.write.WriteKeys;
+import io.partita.planner.model.catalog.MixedTimes;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.expression.Arguments;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 /** Evaluates the writes of rows in a transaction: with their hidden attributes and their checks, and under a new key if they get one. */
 final class RowWrites {
     private final CurrentItems items;
+    private final TimeSpellings spellings;
     private final Arguments arguments;
 
     /** By the item that the row is now. Rows that move are under their old key until they arrive. */
@@ -38,8 +41,9 @@ final class RowWrites {
     private final List<RowChange> ended = new ArrayList<>();
     private final List<RowChange> moving = new ArrayList<>();
 
-    RowWrites(CurrentItems items, Arguments arguments) {
+    RowWrites(CurrentItems items, TimeSpellings spellings, Arguments arguments) {
         this.items = items;
+        this.spellings = spellings;
         this.arguments = arguments;
     }
 
@@ -75,24 +79,32 @@ final class RowWrites {
         request.update().check();
         Item changed = request.update().applyTo(before == null ? key.itemOf(id.key()) : before);
         WriteKeys.require(table, changed);
-        Item after = table.rowRules().complete(changed);
+        Set<String> assigned = Watched.assigned(request.update());
+        Item after = spellings.withUniqueValues(table, table.rowRules().complete(changed), assigned::contains);
         table.rowRules().check(after, arguments);
         RowChange change = new RowChange(table, before, after);
-        if (change.moves()) {
+        // A packed key can keep its bytes when its time gets the other kind, and so another value.
+        if (change.moves()
+                || (before != null
+                        && change.affects(
+                                MixedTimes.of(table, table.primaryKey()).columns()))) {
             return move(id, change, request);
         }
         List<Update.Action> actions = new ArrayList<>(request.update().actions());
         actions.removeIf(action -> key.contains(action.path().attribute()));
-        for (String hidden : table.rowRules().packed().keySet()) {
-            AttributeValue value = after.get(hidden);
-            if (!Objects.equals(value, changed.get(hidden))) {
+        Set<String> derived = new LinkedHashSet<>(table.rowRules().packed().keySet());
+        UniqueKey.guarded(table).forEach(unique -> derived.addAll(unique.times().columns()));
+        for (String attribute : derived) {
+            AttributeValue value = after.get(attribute);
+            if (!Objects.equals(value, changed.get(attribute))) {
+                actions.removeIf(action -> action.path().attribute().equals(attribute));
                 actions.add(
                         value == null
-                                ? new Update.Remove(Path.of(hidden))
-                                : new Update.SetTo(Path.of(hidden), new Update.Constant(value)));
+                                ? new Update.Remove(Path.of(attribute))
+                                : new Update.SetTo(Path.of(attribute), new Update.Constant(value)));
             }
         }
-        items.depend(id, Watched.beside(table, Watched.assigned(request.update())));
+        items.depend(id, Watched.beside(table, assigned));
         WriteResponse response = items.write(
                 new WriteRequest.UpdateItem(table.name(), id.key(), new Update(actions), request.options()));
         record(id, change);
@@ -132,7 +144,11 @@ final class RowWrites {
      * @throws QueryException DUPLICATE_KEY
      */
     List<RowChange> takeChanges() {
-        for (RowChange change : moving) {
+        List<RowChange> all = new ArrayList<>(ended);
+        for (RowChange wanted : moving) {
+            RowChange change =
+                    new RowChange(wanted.table(), wanted.before(), spellings.withKey(wanted.table(), wanted.after()));
+            all.add(change);
             ItemId id = change.id(change.after());
             if (items.read(id) != null) {
                 throw WriteKeys.duplicate(change.table(), change.after());
@@ -142,8 +158,7 @@ final class RowWrites {
                     id.table(), change.after(), change.table().guard(WriteOptions.DEFAULT)));
             items.explain(id, () -> WriteKeys.duplicate(change.table(), change.after()));
         }
-        List<RowChange> all = new ArrayList<>(ended);
-        all.addAll(moving);
+
         all.addAll(changes.values());
         ended.clear();
         moving.clear();

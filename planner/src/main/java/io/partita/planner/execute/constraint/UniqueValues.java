@@ -1,20 +1,16 @@
 package io.partita.planner.execute.constraint;
 
-import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.WriteOptions;
-import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.execute.read.KeyValues;
 import io.partita.planner.execute.transaction.CurrentItems;
 import io.partita.planner.execute.transaction.ItemId;
 import io.partita.planner.model.catalog.SqlTable;
-import io.partita.planner.model.constraint.KeyParts;
-import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,54 +19,41 @@ import org.jspecify.annotations.Nullable;
 /** Keeps the guards of unique constraints in step with the rows. */
 final class UniqueValues {
     private final CurrentItems items;
+    private final TimeSpellings spellings;
+    private final Arguments arguments;
     private final long write;
 
     /** A value that a row comes to have. */
-    private record WantedValue(SqlTable table, TableConstraint constraint, KeyParts key, Item row, ItemId guard) {
+    private record WantedValue(UniqueKey key, Item row, ItemId guard) {
         QueryException violation() {
-            return ConstraintErrors.duplicate(table, constraint.name(), key, row);
+            return key.duplicate(row);
         }
     }
 
     /** @param write differs from that of other transactions */
-    UniqueValues(CurrentItems items, long write) {
+    UniqueValues(CurrentItems items, TimeSpellings spellings, Arguments arguments, long write) {
         this.items = items;
+        this.spellings = spellings;
+        this.arguments = arguments;
         this.write = write;
     }
 
-    private static Stream<TableConstraint.Unique> guarded(SqlTable table) {
-        return table.rules().all(TableConstraint.Unique.class).stream()
-                .filter(unique -> unique.id() != TableConstraint.NO_GUARDS);
-    }
-
-    private static Stream<WantedValue> claims(SqlTable table, TableConstraint constraint, @Nullable Item row) {
-        KeyParts key = table.rowRules().uniques().get(constraint.name());
-        List<@Nullable AttributeValue> values = key.known(row);
-        return values == null
-                ? Stream.empty()
-                : Stream.of(new WantedValue(
-                        table, constraint, key, row, Guards.of(table).guard(constraint, values)));
-    }
-
-    /** The guards that a row has. */
-    static List<ItemId> guards(SqlTable table, Item row) {
-        return guarded(table)
-                .flatMap(unique -> claims(table, unique, row))
-                .map(WantedValue::guard)
-                .toList();
+    private static Stream<WantedValue> claims(UniqueKey key, @Nullable Item row) {
+        return Stream.ofNullable(key.place(row)).map(guard -> new WantedValue(key, row, guard));
     }
 
     /** Reads the guards together that new rows of a table need. */
     void fetch(SqlTable table, List<Item> rows) {
-        fetch(rows.stream()
-                .flatMap(row -> guarded(table).flatMap(unique -> claims(table, unique, row)))
+        fetch(UniqueKey.guarded(table)
+                .flatMap(key -> rows.stream().flatMap(row -> claims(key, row)))
                 .toList());
     }
 
     private void fetch(List<WantedValue> claims) {
         if (claims.size() > 1) {
             claims.stream()
-                    .map(WantedValue::guard)
+                    .flatMap(claim -> Stream.concat(
+                            Stream.of(claim.guard()), claim.key().otherPlaces(claim.row(), arguments).stream()))
                     .collect(Collectors.groupingBy(ItemId::table, Collectors.mapping(ItemId::key, Collectors.toList())))
                     .forEach((table, keys) -> items.fetch(table, Guards.KEY, keys));
         }
@@ -79,22 +62,11 @@ final class UniqueValues {
     /** The row that has a value of a new one in one of some constraints, or null. */
     @Nullable
     Item holder(SqlTable table, Set<String> constraints, Item row) {
-        return guarded(table)
-                .filter(unique -> constraints.contains(unique.name()))
-                .flatMap(unique -> claims(table, unique, row))
-                .map(this::holder)
-                .filter(Objects::nonNull)
+        return UniqueKey.guarded(table)
+                .filter(key -> constraints.contains(key.name()))
+                .flatMap(key -> key.holders(row, items::read, arguments))
                 .findFirst()
                 .orElse(null);
-    }
-
-    private @Nullable Item holder(WantedValue claim) {
-        Item guard = items.read(claim.guard());
-        Item named = guard == null ? null : items.read(new ItemId(claim.table().name(), Guards.row(guard)));
-        return named != null
-                        && claim.key().known(claim.row()).equals(claim.key().known(named))
-                ? named
-                : null;
     }
 
     /**
@@ -105,13 +77,11 @@ final class UniqueValues {
     void follow(List<RowChange> changes) {
         List<WantedValue> claims = new ArrayList<>();
         for (RowChange change : changes) {
-            SqlTable table = change.table();
-            guarded(table)
-                    .filter(unique -> change.affects(
-                            table.rowRules().uniques().get(unique.name()).attributes()))
+            UniqueKey.guarded(change.table())
+                    .filter(unique -> change.affects(unique.parts().attributes()))
                     .forEach(unique -> {
-                        claims(table, unique, change.before()).forEach(old -> items.write(Guards.delete(old.guard())));
-                        claims(table, unique, change.after()).forEach(claims::add);
+                        claims(unique, change.before()).forEach(old -> items.write(Guards.delete(old.guard())));
+                        claims(unique, change.after()).forEach(claims::add);
                     });
         }
         fetch(claims);
@@ -119,12 +89,16 @@ final class UniqueValues {
     }
 
     private void take(WantedValue claim) {
-        KeySchema schema = claim.table().definition().key();
-        PrimaryKey row = KeyValues.of(schema, claim.row());
-        Item holder = holder(claim);
-        if (holder != null && !KeyValues.of(schema, holder).equals(row)) {
+        UniqueKey key = claim.key();
+        if (key.isHeldByAnother(claim.row(), items::read, arguments)) {
             throw claim.violation();
         }
+        Item occupant = key.times().isEmpty() ? null : key.occupant(claim.row(), items::read);
+        if (occupant != null && !key.isSameRow(occupant, claim.row())) {
+            throw ConstraintErrors.noPlace(key);
+        }
+        PrimaryKey row = KeyValues.of(key.table().definition().key(), claim.row());
+        spellings.keepFree(key, claim.row());
         items.depend(claim.guard(), Guards.IDENTITY);
         items.write(Guards.put(claim.guard(), row, write, WriteOptions.DEFAULT));
         items.explain(claim.guard(), claim::violation);

@@ -1,6 +1,7 @@
 package io.partita.planner.execute.constraint;
 
 import io.partita.engine.api.expression.Update;
+import io.partita.planner.model.catalog.MixedTimes;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.constraint.KeyParts;
@@ -64,7 +65,7 @@ final class Watched {
         boolean isAssigned = movesRows(write)
                 || (!assigned.isEmpty() && !beside(table, assigned).isEmpty());
         if (write.inserts()) {
-            return isAssigned || table.rules().needGuards();
+            return isAssigned || table.rules().needGuards() || comparesTimes(write);
         }
         return assigned.isEmpty()
                 ? table.rules().needGuards() || !table.rules().referrers().isEmpty()
@@ -89,6 +90,11 @@ final class Watched {
             return rules.needGuards() && (put.conflict() == WritePlan.Conflict.REPLACE || put.update() != null);
         }
         return assigned.isEmpty() && !rules.referrers().isEmpty();
+    }
+
+    /** Whether a new key has to be looked for in other spellings. PartiQL has no rules of columns, and compares text. */
+    static boolean comparesTimes(WritePlan write) {
+        return MixedTimes.areInKeyOf(write.table()) && !(write instanceof WritePlan.Put put && put.columns() == null);
     }
 
     static boolean movesRows(WritePlan write) {

@@ -10,6 +10,8 @@ import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.planner.model.catalog.MixedTimes;
+import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
@@ -17,13 +19,16 @@ import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Spread;
 import io.partita.planner.model.expression.TimeKeys;
+import io.partita.planner.model.expression.TimeValues;
 import io.partita.planner.model.path.AccessPath.BatchKeyLookup;
 import io.partita.planner.model.path.AccessPath.KeyGroup;
 import io.partita.planner.model.plan.TableAccess;
+import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,8 +50,11 @@ final class BatchKeyReader {
             return Cursor.empty();
         } else if (keys.size() == 1) {
             return KeyLookupReader.open(read, path.table(), keys.iterator().next());
-        } else if (isOneKey(path)) {
-            PrimaryKey written = keys.iterator().next();
+        } else if (isOneKey(path) && !MixedTimes.areInKeyOf(path.table())) {
+            PrimaryKey first = keys.iterator().next();
+            PrimaryKey written = new PrimaryKey(
+                    written(path.table(), schema.partition(), first.partition(), read.arguments()),
+                    first.sort() == null ? null : written(path.table(), schema.sort(), first.sort(), read.arguments()));
             Item item = KeyLookupReader.item(read, path.table(), written);
             if (item != null) {
                 return KeyLookupReader.cursor(read, item);
@@ -83,6 +91,16 @@ final class BatchKeyReader {
                 && group.sorts().size() <= 1
                 && Stream.concat(group.partitions().stream(), group.sorts().stream())
                         .noneMatch(key -> Spread.isSpread(compared(key)));
+    }
+
+    /** A column of the type TIMESTAMPTZ holds a local time as an instant. */
+    private static AttributeValue written(SqlTable table, KeyAttribute key, AttributeValue value, Arguments arguments) {
+        boolean isZoned = table.column(key.name())
+                .filter(column -> column.type() == SqlType.TIMESTAMPTZ)
+                .isPresent();
+        return isZoned && !TimeValues.isInstant(value)
+                ? Objects.requireNonNullElse(TimeValues.otherKind(value, arguments), value)
+                : value;
     }
 
     private static Iterator<List<PrimaryKey>> chunks(Set<PrimaryKey> keys) {

@@ -76,6 +76,16 @@ public final class TimeValues {
                 .atZone(arguments.timeZone());
     }
 
+    /** The instant that equals a local time, or the reverse. Null if there is none, as in an hour that clocks skip or repeat. */
+    public static @Nullable AttributeValue otherKind(@Nullable AttributeValue time, Arguments arguments) {
+        if (!Truth.isKnown(time)) {
+            return null;
+        }
+        AttributeValue other =
+                tryStored(time, isInstant(time) ? SqlType.LOCAL_TIMESTAMP : SqlType.TIMESTAMPTZ, arguments);
+        return other != null && ordered(other, arguments).equals(ordered(time, arguments)) ? other : null;
+    }
+
     /** Whether a value is a time with an offset, or a number since 1970. */
     public static boolean isInstant(AttributeValue value) {
         try {
