@@ -158,6 +158,6 @@ record RestoredForeignKeys(SqlCatalog catalog, ReadContext reads, TableChanges c
     }
 
     private void warn(String text) {
-        reads.execution().warn(new Warning("01P30", text));
+        reads.execution().warn(new Warning(Warning.RESTORED_OTHERWISE, text));
     }
 }

@@ -184,6 +184,6 @@ final class RestoredSequences {
     }
 
     private void warn(String text) {
-        reads.execution().warn(new Warning("01P30", text));
+        reads.execution().warn(new Warning(Warning.RESTORED_OTHERWISE, text));
     }
 }

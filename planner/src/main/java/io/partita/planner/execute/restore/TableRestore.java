@@ -238,6 +238,6 @@ public final class TableRestore {
     }
 
     private void warn(String text) {
-        execution.warn(new Warning("01P30", text));
+        execution.warn(new Warning(Warning.RESTORED_OTHERWISE, text));
     }
 }

@@ -295,6 +295,9 @@ public final class Execution extends CallLimit {
         /** A change of a column that a view may read. */
         public static final String VIEW_AFFECTED = "01P17";
 
+        /** A restored table differs from its source in a foreign key, a sequence or its declarations. */
+        public static final String RESTORED_OTHERWISE = "01P30";
+
         /** The endpoint has not shown that a query has read all changes of a stream. */
         public static final String UNPROVED_END = "01P40";
 

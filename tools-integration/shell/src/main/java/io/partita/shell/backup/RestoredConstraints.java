@@ -1,6 +1,6 @@
 package io.partita.shell.backup;
 
-import io.partita.engine.api.restore.SavedSequences;
+import io.partita.engine.api.restore.RestoreMark;
 import io.partita.engine.api.scope.TablePrefix;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.TableSchema;
@@ -13,9 +13,7 @@ import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -28,9 +26,7 @@ public record RestoredConstraints(DatabaseAddress address, Consumer<String> repo
     /** Tables that were under a change come first, because the change may yet alter their relatives. */
     public void build(List<Restorable> tables) {
         tables.stream()
-                .filter(table -> schema(table).spansRows()
-                        || schema(table).isChanging()
-                        || !SavedSequences.names(schema(table)).isEmpty())
+                .filter(table -> RestoreMark.reachesBeyondTable(schema(table)))
                 .filter(table -> !table.name().contains(SystemTable.FORMER))
                 .sorted(Comparator.comparing(table -> !schema(table).isChanging()))
                 .forEach(table -> check(
@@ -44,9 +40,9 @@ public record RestoredConstraints(DatabaseAddress address, Consumer<String> repo
 
     private void check(String table, String ofSource) {
         String prefix = table.startsWith(ofSource) ? ofSource : "";
-        Map<String, String> properties = new HashMap<>(address.properties());
-        properties.put("tablePrefix", prefix);
-        try (Connection connection = new DatabaseAddress(address.url(), properties).connect();
+        // The last value in a URL counts.
+        String url = address.url() + (address.url().contains("?") ? "&" : "?") + "tablePrefix=" + prefix;
+        try (Connection connection = new DatabaseAddress(url, address.properties()).connect();
                 Statement statement = connection.createStatement();
                 ResultSet violations =
                         statement.executeQuery("CHECK TABLE " + SqlName.quoted(table.substring(prefix.length())))) {

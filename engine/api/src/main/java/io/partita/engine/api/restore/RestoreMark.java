@@ -67,6 +67,13 @@ public record RestoreMark(String source, String target, Kind kind) {
                         "kind", AttributeValue.of((earlier != null && earlier.isCopy() ? Kind.COPY : kind).name())));
     }
 
+    /** Whether a schema has guards, children, sequences or a change under way, which a restored table must settle before it is written. */
+    public static boolean reachesBeyondTable(TableSchema schema) {
+        return schema.spansRows()
+                || schema.isChanging()
+                || !SavedSequences.names(schema).isEmpty();
+    }
+
     private static String without(String prefix, String name) {
         return name.startsWith(prefix) ? name.substring(prefix.length()) : name;
     }

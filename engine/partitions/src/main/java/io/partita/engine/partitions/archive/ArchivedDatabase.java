@@ -4,6 +4,7 @@ import io.partita.engine.api.backup.Backup;
 import io.partita.engine.api.backup.SourceTable;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.system.SystemTable;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +34,17 @@ public record ArchivedDatabase(ArchiveFiles archive) {
      *
      * @param missing the names of those that have neither a history nor a backup
      */
-    public record Contents(List<Restorable> tables, List<String> missing) {}
+    public record Contents(List<Restorable> tables, List<String> missing) {
+        /** Release 0.3.0 has listed the guards and locks of a prefix too. */
+        public Contents {
+            tables = tables.stream()
+                    .filter(table -> !SystemTable.isPassing(table.name()))
+                    .toList();
+            missing = missing.stream()
+                    .filter(table -> !SystemTable.isPassing(table))
+                    .toList();
+        }
+    }
 
     private List<StoredBackup> backups() {
         return StoredBackup.in(archive, "");

@@ -84,7 +84,10 @@ final class Restores implements JobWork {
      * only the indexes of that time fit them. An index that has been dropped since gets the throughput of the table.
      */
     private static TableDefinition withIndexesOf(TableDefinition past, TableDefinition today) {
-        if (past.schema().equals(TableSchema.EMPTY) && today.schema().equals(TableSchema.EMPTY)) {
+        boolean isMadeBySql = !past.rules().isEmpty()
+                || past.columns().stream().anyMatch(column -> past.key().contains(column.name()))
+                || !past.schema().options().isEmpty();
+        if (!isMadeBySql && past.schema().equals(today.schema())) {
             return today;
         }
         TableDefinition table = today.withIndexes(past.indexes());

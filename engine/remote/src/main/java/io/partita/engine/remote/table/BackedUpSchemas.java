@@ -6,6 +6,7 @@ import io.partita.engine.api.backup.Backup;
 import io.partita.engine.api.backup.BackupId;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.restore.RestoreMark;
 import io.partita.engine.api.restore.SavedSequences;
 import io.partita.engine.api.table.TableDescription.SchemaStatus;
@@ -13,6 +14,7 @@ import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.remote.client.CallEffect;
 import io.partita.engine.remote.client.Nodes;
 import io.partita.engine.remote.error.ServiceErrors;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -96,7 +98,15 @@ public final class BackedUpSchemas {
     }
 
     private static @Nullable Kept kept(String table, SchemaItems.@Nullable Revision record, boolean isOfThatTime) {
-        return record == null ? null : new Kept(table, record.schema(), isOfThatTime || record.revision() == 1);
+        if (record == null) {
+            return null;
+        }
+        Map<String, AttributeValue> rules = new HashMap<>(record.schema().rules());
+        if (!isOfThatTime) {
+            // The steps of a later change, such as a truncation, do not concern the restored rows.
+            rules.remove("change");
+        }
+        return new Kept(table, record.schema().withRules(rules), isOfThatTime || record.revision() == 1);
     }
 
     /** Gives a table its record as soon as its restore is accepted, also if the caller has stopped waiting, and describes the table. */

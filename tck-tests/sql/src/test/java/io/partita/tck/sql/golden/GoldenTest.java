@@ -87,6 +87,20 @@ class GoldenTest {
                         Differences.NONE));
     }
 
+    /** A prefix changes every request, and transactions and backups make the most kinds of them. */
+    @TestFactory
+    List<DynamicContainer> withAPrefix() throws IOException {
+        Differences differences = Differences.in(Path.of("src/test/resources/differences-prefix.txt"));
+        return compared(
+                chosen().stream()
+                        .filter(file -> GoldenFile.name(file).matches("(transaction|atomic|locking|backups).*"))
+                        .toList(),
+                file -> new GoldenFile(
+                        file,
+                        Home.at("jdbc:partita:mem:prefixed-" + GoldenFile.name(file), Map.of("tablePrefix", "shop_")),
+                        differences));
+    }
+
     /** All other tests have the zone of the machine. */
     @TestFactory
     List<DynamicContainer> inTimeZones() throws IOException {
