@@ -52,15 +52,17 @@ final class Tags {
     /** @throws ServiceException VALIDATION if it is no table or stream, RESOURCE_NOT_FOUND if it is not one of ours */
     private Subject subject(String resource) {
         Matcher parts = check(resource);
-        if (resources.tableOf(resource) == null) {
+        String table = parts.group(1);
+        StreamId stream = parts.group(2) == null ? null : new StreamId(table, parts.group(2));
+        // Permissions were checked for this text, so it has to be the very ARN of the subject.
+        boolean isOurs = stream == null
+                ? resource.equals(resources.table(table))
+                : resource.equals(resources.stream(stream))
+                        && store.streams().list(table).contains(stream);
+        if (!isOurs) {
             throw notFound(resource);
         }
-        TableDescription table = describe(parts.group(1), resource);
-        StreamId stream = parts.group(2) == null ? null : new StreamId(table.name(), parts.group(2));
-        if (stream != null && !store.streams().list(table.name()).contains(stream)) {
-            throw notFound(resource);
-        }
-        return new Subject(table, stream);
+        return new Subject(describe(table, resource), stream);
     }
 
     /** @throws ServiceException VALIDATION if it is not the ARN of a table or stream */
