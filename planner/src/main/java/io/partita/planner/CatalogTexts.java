@@ -1,14 +1,19 @@
 package io.partita.planner;
 
 import io.partita.planner.bind.ViewDefinitionBinder;
+import io.partita.planner.bind.view.following.FollowingViews;
 import io.partita.planner.bind.write.DefaultBinder;
 import io.partita.planner.execute.StoredTexts;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.column.RowDefaults;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** Binds the SQL text that a catalog keeps, when an execution asks for it. */
 public record CatalogTexts(SqlCatalog catalog) implements StoredTexts {
@@ -20,5 +25,11 @@ public record CatalogTexts(SqlCatalog catalog) implements StoredTexts {
     @Override
     public RowDefaults defaultsOf(SqlTable table) {
         return DefaultBinder.of(table, catalog, SessionOptions.DEFAULT);
+    }
+
+    @Override
+    public UnaryOperator<View> following(Plan.ChangingTable change, Consumer<Execution.Warning> warnings) {
+        FollowingViews views = new FollowingViews(change, catalog);
+        return view -> views.follow(view, warnings);
     }
 }

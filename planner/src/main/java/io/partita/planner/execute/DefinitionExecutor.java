@@ -5,15 +5,17 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.planner.execute.change.TableChanges;
 import io.partita.planner.execute.read.ReadContext;
+import io.partita.planner.execute.view.ViewSuccession;
 import io.partita.planner.execute.write.RowSource;
 import io.partita.planner.model.catalog.SqlCatalog;
-import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.catalog.ViewTable;
 import io.partita.planner.model.column.IdentityColumn;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.Execution;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
@@ -25,7 +27,9 @@ final class DefinitionExecutor {
     private final TableChanges changes;
     private final TableLifecycle lifecycle;
     private final OtherRegions regions;
-    private final Function<View, List<String>> tablesOfView;
+    private final StoredTexts texts;
+    private final ViewSuccession views;
+    private final Execution execution;
     private final Function<Plan.Filling, RowSource> queries;
 
     /**
@@ -37,9 +41,11 @@ final class DefinitionExecutor {
             SqlCatalog catalog,
             InstantSource clock,
             ReadContext context,
-            Function<View, List<String>> tablesOfView,
+            StoredTexts texts,
             Function<Plan.Filling, RowSource> queries) {
-        this.tablesOfView = tablesOfView;
+        this.texts = texts;
+        this.execution = context.execution();
+        this.views = new ViewSuccession(context.store(), catalog, execution.options());
         this.store = context.store();
         this.catalog = catalog;
         this.clock = clock;
@@ -63,7 +69,8 @@ final class DefinitionExecutor {
         } else if (plan instanceof Plan.CreatingTable creating) {
             lifecycle.create(creating, creating.filling() == null ? null : () -> queries.apply(creating.filling()));
         } else if (plan instanceof Plan.DroppingTable dropping) {
-            lifecycle.drop(dropping, tablesOfView);
+            views.beforeDrop(dropping.table());
+            lifecycle.drop(dropping, texts::tablesOf);
         } else if (plan instanceof Plan.Unchanged) {
             // Ends the life of the cached plan: the next execution may have something to do.
             catalog.invalidateAll();
@@ -108,7 +115,13 @@ final class DefinitionExecutor {
         String name = plan.after().name();
         String sequence = plan.sequence() == null ? null : catalog.sequences().createUnderFreeName(plan.sequence());
         try {
-            changes.change(plan, sequence == null ? plan.after() : TableLifecycle.withSequence(plan.after(), sequence));
+            List<Execution.Warning> ofViews = new ArrayList<>();
+            views.change(
+                    plan,
+                    texts.following(plan, ofViews::add),
+                    after -> changes.change(
+                            plan, sequence == null ? after : TableLifecycle.withSequence(after, sequence)));
+            ofViews.forEach(execution::warn);
             plan.switches().apply(name, store);
             if (plan.switches().recoveryDays() != null) {
                 store.backups().keepHistory(name, plan.switches().recoveryDays());

@@ -140,7 +140,7 @@ public final class PlanExecutor {
                             catalog,
                             clock,
                             context,
-                            definitions::tablesOf,
+                            definitions,
                             filling -> new QueriedItems(
                                     allRows(filling.query(), context(arguments, execution, true)),
                                     filling.attributes()))

@@ -33,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -172,28 +171,16 @@ final class ColumnAlterations {
         dropped.put(slot.name(), slot);
     }
 
-    /** Expiry and views name a column by its text, and do not follow it. */
+    /** Expiry names a column by its text, and does not follow it. */
     private void checkUnused(Slot slot, Identifier name) {
         SqlCatalog catalog = draft.binding.catalog();
-        if (slot.origin == null) {
-            return;
-        } else if (DefinedNames.ifPermitted(
-                        () -> catalog.timeToLive(draft.before.name()).attribute())
-                .anyMatch(slot.origin::equals)) {
+        if (slot.origin != null
+                && DefinedNames.ifPermitted(
+                                () -> catalog.timeToLive(draft.before.name()).attribute())
+                        .anyMatch(slot.origin::equals)) {
             throw Refusal.invalid(
                     "rows expire by " + slot.origin + "; first run ALTER TABLE .. SET (ttl = NULL)", name.position());
         }
-        Pattern word = Pattern.compile("(?i)(?<!\\w)" + Pattern.quote(slot.origin) + "(?!\\w)");
-        DefinedNames.ifPermitted(catalog::views)
-                .flatMap(views -> views.values().stream())
-                .filter(view -> view.tables().contains(draft.before.name())
-                        && word.matcher(view.query()).find())
-                .forEach(view -> draft.binding
-                        .warnings()
-                        .add(new Execution.Warning(
-                                Execution.Warning.VIEW_AFFECTED,
-                                "the view \"" + view.name() + "\" names " + slot.origin
-                                        + "; replace it with CREATE OR REPLACE VIEW")));
     }
 
     void rename(Identifier column, Identifier name) {

@@ -165,11 +165,24 @@ final class DraftResult {
                 .forEach(found -> followers.add(
                         new Follower(found.child().name(), found.key().name(), draft.name, found.referenced())));
         Plan.Defining change = new Plan.ChangingTable(
-                draft.before, definition(), rewrite(), followers, draft.newSequence, draft.indexCapacity, switches);
+                draft.before,
+                definition(),
+                keptColumns(),
+                rewrite(),
+                followers,
+                draft.newSequence,
+                draft.indexCapacity,
+                switches);
         return draft.following.isEmpty()
                 ? change
                 : new Plan.InOrder(Stream.concat(Stream.of(change), draft.following.stream())
                         .toList());
+    }
+
+    private Map<String, String> keptColumns() {
+        return draft.columns.stream()
+                .filter(slot -> slot.origin != null)
+                .collect(Collectors.toMap(slot -> slot.origin, Slot::name));
     }
 
     private Map<String, String> renamed() {

@@ -3,9 +3,17 @@ package io.partita.planner.bind.expression;
 import io.partita.engine.api.expression.Path;
 import io.partita.parser.syntax.Expression.PathExpression;
 
-/** The label of a column that is a document path without an alias. */
+/** The label of a column without an alias. */
 public final class ColumnLabels {
+    private static final int LONGEST = 128;
+
     private ColumnLabels() {}
+
+    /** An expression that is no path is called by its text. */
+    public static String ofText(String written) {
+        String text = written.strip().replaceAll("\\s+", " ");
+        return text.length() > LONGEST ? text.substring(0, LONGEST) : text;
+    }
 
     /** {@code m.k[0]} is called {@code k[0]}. */
     public static String of(Path path) {

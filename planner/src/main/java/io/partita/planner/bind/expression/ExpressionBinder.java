@@ -31,7 +31,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Expressions over the attributes of one table, or over none. */
 public final class ExpressionBinder {
-    private static final int LONGEST_LABEL = 128;
 
     private final Binding binding;
     private final @Nullable Scope scope;
@@ -414,11 +413,7 @@ public final class ExpressionBinder {
     /** An expression as it is written. */
     public String text(Expression expression) {
         Position position = expression.position();
-        String text = binding.text()
-                .substring(position.offset(), position.offset() + position.length())
-                .strip()
-                .replaceAll("\\s+", " ");
-        return text.length() > LONGEST_LABEL ? text.substring(0, LONGEST_LABEL) : text;
+        return ColumnLabels.ofText(binding.text().substring(position.offset(), position.offset() + position.length()));
     }
 
     /** Warns if an undeclared attribute is compared with a value of one type, and the sample shows it with another. */

@@ -16,6 +16,7 @@ import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import java.util.List;
+import java.util.Optional;
 
 /** Views: what a name in FROM stands for, and the definition behind it. */
 public final class ViewBinder {
@@ -61,7 +62,38 @@ public final class ViewBinder {
      */
     public BoundView bind(View view, Position position, List<Hint> hints) {
         SegmentHint.refuse(hints);
+        if (view.successor() != null
+                && binding.catalog().exactly(view.successor().after().table()) instanceof SqlTable table) {
+            // An interrupted change may have given the table a name that the present text does not have.
+            binding.catalog()
+                    .settled(
+                            table,
+                            !table.name().equals(view.successor().before().table()),
+                            binding.options());
+        }
+        BoundView bound;
         try {
+            bound = bindText(view, position, hints);
+        } catch (QueryException refused) {
+            return bind(replacement(view).orElseThrow(() -> refused), position, hints);
+        }
+        return replacement(view).map(now -> bind(now, position, hints)).orElse(bound);
+    }
+
+    /** The binder may have waited for a change of a table, or learnt of one, which the view has followed. */
+    private Optional<View> replacement(View view) {
+        return binding.catalog().named(new Identifier(view.name(), true, Position.NONE)) instanceof View now
+                        && !now.equals(view)
+                ? Optional.of(now)
+                : Optional.empty();
+    }
+
+    private BoundView bindText(View view, Position position, List<Hint> hints) {
+        try {
+            if (view.fault() != null) {
+                throw new QueryException(
+                        QueryErrorCode.UNKNOWN_COLUMN, view.fault() + "; replace it with CREATE OR REPLACE VIEW");
+            }
             return queries.bind(view.name(), parse(view), names(view), binding.within(view, hints));
         } catch (QueryException refused) {
             boolean isOfViews = refused.code() == QueryErrorCode.INVALID_DEFINITION;
@@ -73,7 +105,12 @@ public final class ViewBinder {
         }
     }
 
-    private static Query parse(View view) {
+    /**
+     * The query of a view.
+     *
+     * @throws QueryException SYNTAX
+     */
+    public static Query parse(View view) {
         try {
             if (StatementParser.parse(view.query()) instanceof Statement.QueryStatement query) {
                 return query.query();

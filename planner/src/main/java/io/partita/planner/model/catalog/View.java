@@ -6,6 +6,7 @@ import io.partita.planner.model.error.QueryException;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A view as the store keeps it.
@@ -13,14 +14,29 @@ import java.util.stream.Collectors;
  * @param columns their names; empty if they are those of the query
  * @param query its text
  * @param tables that the query read when the view was made, through other views too
+ * @param fault why it cannot be read since a table has changed, or null
+ * @param successor null unless a change of a table is under way, has failed or was interrupted
  */
 public record View(
-        String name, NameCase nameCase, List<String> columns, String query, List<String> tables, Instant madeAt)
+        String name,
+        NameCase nameCase,
+        List<String> columns,
+        String query,
+        List<String> tables,
+        Instant madeAt,
+        @Nullable String fault,
+        @Nullable ViewSuccessor successor)
         implements Named {
 
     public View {
         columns = List.copyOf(columns);
         tables = List.copyOf(tables);
+    }
+
+    /** A view as CREATE VIEW makes it. */
+    public View(
+            String name, NameCase nameCase, List<String> columns, String query, List<String> tables, Instant madeAt) {
+        this(name, nameCase, columns, query, tables, madeAt, null, null);
     }
 
     /** The CREATE VIEW statement, without a semicolon. */
@@ -33,7 +49,16 @@ public record View(
 
     /** The same, made at another time. */
     public View madeAt(Instant time) {
-        return new View(name, nameCase, columns, query, tables, time);
+        return new View(name, nameCase, columns, query, tables, time, fault, successor);
+    }
+
+    /** The view after it has followed a change of a table. */
+    public View rewritten(String newQuery, List<String> newTables, @Nullable String newFault) {
+        return new View(name, nameCase, columns, newQuery, newTables, madeAt, newFault, null);
+    }
+
+    public View withSuccessor(@Nullable ViewSuccessor other) {
+        return new View(name, nameCase, columns, query, tables, madeAt, fault, other);
     }
 
     /** Why it cannot stand where only a table can. */

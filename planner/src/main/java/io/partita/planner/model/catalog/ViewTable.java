@@ -2,15 +2,22 @@ package io.partita.planner.model.catalog;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.expression.Condition;
+import io.partita.engine.api.expression.Operand;
+import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.WriteOptions;
+import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.system.SystemTable;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +30,12 @@ public final class ViewTable {
     private static final String QUERY = "query";
     private static final String TABLES = "tables";
     private static final String MADE_AT = "made_at";
+    private static final String FAULT = "fault";
+    private static final String SUCCESSOR = "successor";
+    private static final String TABLE_BEFORE = "table_before";
+    private static final String MARK_BEFORE = "mark_before";
+    private static final String TABLE_AFTER = "table_after";
+    private static final String MARK_AFTER = "mark_after";
 
     private ViewTable() {}
 
@@ -31,7 +44,7 @@ public final class ViewTable {
      *
      * @throws StoreException if the store cannot be read
      */
-    static Map<String, View> read(ItemStore store) {
+    public static Map<String, View> read(ItemStore store) {
         Map<String, View> views = new TreeMap<>();
         for (Item item : NamedItems.read(store, SystemTable.VIEWS)) {
             View view = view(item);
@@ -52,13 +65,37 @@ public final class ViewTable {
         return NamedItems.put(store, SystemTable.VIEWS, item(view), replaces);
     }
 
+    /** Replaces a view as {@link #read} gave it; false if another client has changed or dropped it since. */
+    public static boolean replace(ItemStore store, View view, View replacement) {
+        Item former = item(view);
+        List<Condition> unchanged = Stream.of(QUERY, FAULT, MARK_AFTER, MADE_AT)
+                .filter(name -> !name.equals(MADE_AT) || !view.madeAt().equals(Instant.EPOCH))
+                .<Condition>map(name -> former.get(name) == null
+                        ? new Condition.NotExists(Path.of(name))
+                        : new Condition.Comparison(
+                                Condition.Comparator.EQUAL, Path.of(name), new Operand.Constant(former.get(name))))
+                .toList();
+        try {
+            store.write(new WriteRequest.Put(
+                    SystemTable.VIEWS.tableName(),
+                    item(replacement),
+                    WriteOptions.onlyIf(new Condition.And(unchanged))));
+            return true;
+        } catch (StoreException failure) {
+            if (NamedItems.isAbsent(failure)) {
+                return false;
+            }
+            throw failure;
+        }
+    }
+
     /** Forgets a view; false if there is none of this name. */
     public static boolean delete(ItemStore store, String name) {
         return NamedItems.delete(store, SystemTable.VIEWS, name);
     }
 
     private static Item item(View view) {
-        return Item.of(Map.of(
+        Map<String, AttributeValue> attributes = new HashMap<>(Map.of(
                 VIEW,
                 AttributeValue.of(view.name()),
                 NameCase.OPTION,
@@ -71,6 +108,22 @@ public final class ViewTable {
                 list(view.tables()),
                 MADE_AT,
                 AttributeValue.of(view.madeAt().toString())));
+        putText(attributes, FAULT, view.fault());
+        ViewSuccessor successor = view.successor();
+        if (successor != null) {
+            attributes.put(SUCCESSOR, AttributeValue.of(item(successor.view()).attributes()));
+            putText(attributes, TABLE_BEFORE, successor.before().table());
+            putText(attributes, MARK_BEFORE, successor.before().id());
+            putText(attributes, TABLE_AFTER, successor.after().table());
+            putText(attributes, MARK_AFTER, successor.after().id());
+        }
+        return Item.of(attributes);
+    }
+
+    private static void putText(Map<String, AttributeValue> attributes, String name, @Nullable String text) {
+        if (text != null && !text.isEmpty()) {
+            attributes.put(name, AttributeValue.of(text));
+        }
     }
 
     private static AttributeValue list(List<String> names) {
@@ -87,8 +140,24 @@ public final class ViewTable {
                         names(item.get(COLUMNS)),
                         query.value(),
                         names(item.get(TABLES)),
-                        madeAt(item))
+                        madeAt(item),
+                        item.get(FAULT) == null ? null : text(item, FAULT),
+                        successor(item))
                 : null;
+    }
+
+    private static @Nullable ViewSuccessor successor(Item item) {
+        View view = item.get(SUCCESSOR) instanceof AttributeValue.MapValue map ? view(Item.of(map.entries())) : null;
+        return view == null
+                ? null
+                : new ViewSuccessor(
+                        view,
+                        new ViewSuccessor.Mark(text(item, TABLE_BEFORE), text(item, MARK_BEFORE)),
+                        new ViewSuccessor.Mark(text(item, TABLE_AFTER), text(item, MARK_AFTER)));
+    }
+
+    private static String text(Item item, String attribute) {
+        return item.get(attribute) instanceof AttributeValue.StringValue text ? text.value() : "";
     }
 
     private static List<String> names(@Nullable AttributeValue value) {

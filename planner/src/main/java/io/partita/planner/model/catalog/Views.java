@@ -1,13 +1,18 @@
 package io.partita.planner.model.catalog;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** The views of a store, read together and kept until they are forgotten. Safe to share between threads. */
 final class Views {
     private final ItemStore store;
+
+    private final Map<String, String> marks = new ConcurrentHashMap<>();
     private final AtomicLong generation = new AtomicLong();
     private volatile @Nullable Map<String, View> known;
 
@@ -15,23 +20,48 @@ final class Views {
         this.store = store;
     }
 
-    /** The view of exactly this name, if that is known already. */
+    /** The view of exactly this name, if that is known already. One with a successor can change at any moment, so it never is. */
     @Nullable
     View known(String name) {
         Map<String, View> views = known;
-        return views == null ? null : views.get(name);
+        View view = views == null ? null : views.get(name);
+        return view == null || view.successor() != null ? null : view;
     }
 
     /** All views by name, read anew. */
     Map<String, View> read() {
         long begun = generation.get();
         Map<String, View> read = ViewTable.read(store);
+        read.replaceAll(
+                (name, view) -> isSucceeded(view) ? view.successor().view().withSuccessor(view.successor()) : view);
         known = read;
         if (generation.get() != begun) {
             // One was made or dropped meanwhile: whoever asks next reads again.
             known = null;
         }
         return read;
+    }
+
+    /** A user who may not describe the table cannot read the view with either definition. */
+    private boolean isSucceeded(View view) {
+        try {
+            ViewSuccessor.Mark mark =
+                    view.successor() == null ? null : view.successor().after();
+            return mark != null
+                    && mark.equals(ViewSuccessor.Mark.of(
+                            store.describeTable(mark.table()).definition()));
+        } catch (StoreException failure) {
+            if (failure.code() == ErrorCode.RESOURCE_NOT_FOUND || failure.code() == ErrorCode.ACCESS_DENIED) {
+                return false;
+            }
+            throw failure;
+        }
+    }
+
+    /** Notes the mark of a table, and returns whether views may have followed the table since the last call. */
+    boolean haveFollowed(SqlTable table) {
+        String mark = ViewSuccessor.Mark.of(table.definition()).id();
+        return !mark.isEmpty() && !mark.equals(marks.put(table.name(), mark));
     }
 
     /** Reads those again that are known, and tells whether they have changed. */

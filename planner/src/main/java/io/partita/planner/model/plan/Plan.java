@@ -1,5 +1,6 @@
 package io.partita.planner.model.plan;
 
+import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TimeToLive;
 import io.partita.parser.syntax.Statement;
@@ -222,10 +223,12 @@ public sealed interface Plan {
      * @param followers the foreign keys of other tables that change with it
      * @param sequence of a new identity column, or null; it gets another name if this one is taken
      * @param indexCapacity of new indexes, by name
+     * @param keptColumns for each declared column that stays, its name afterwards
      */
     record ChangingTable(
             SqlTable before,
             TableDefinition after,
+            Map<String, String> keptColumns,
             RowRewrite rows,
             List<PendingChange.Follower> followers,
             @Nullable Sequence sequence,
@@ -234,7 +237,19 @@ public sealed interface Plan {
             implements Defining {
         public ChangingTable {
             followers = List.copyOf(followers);
+            keptColumns = Map.copyOf(keptColumns);
             indexCapacity = Map.copyOf(indexCapacity);
+        }
+
+        /** Whether the table is renamed, or a column is renamed, added, dropped or moved. */
+        public boolean changesNames() {
+            return !before.name().equals(after.name())
+                    || !columnNames(before.definition()).equals(columnNames(after))
+                    || !columnNames(after).stream().allMatch(name -> name.equals(keptColumns.get(name)));
+        }
+
+        private static List<String> columnNames(TableDefinition table) {
+            return table.columns().stream().map(ColumnDefinition::name).toList();
         }
     }
 

@@ -1,0 +1,161 @@
+package io.partita.planner.bind.view.following;
+
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Expression.NameStep;
+import io.partita.parser.syntax.Expression.PathExpression;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Operands;
+import io.partita.parser.syntax.Position;
+import io.partita.parser.syntax.Query;
+import io.partita.planner.bind.expression.ColumnLabels;
+import io.partita.planner.bind.expression.UnitArguments;
+import io.partita.planner.bind.view.following.TracedColumn.State;
+import io.partita.planner.bind.view.following.TracedScope.Meaning;
+import io.partita.planner.model.constraint.RuleText;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rewrites the names in the expressions of one SELECT.
+ *
+ * @param outputs the columns of the SELECT, in the clauses that may name them; otherwise empty
+ */
+record ExpressionRewriter(ViewDraft draft, QueryRewriter queries, TracedScope scope, List<TracedColumn> outputs) {
+    ExpressionRewriter seeing(List<TracedColumn> columns) {
+        return new ExpressionRewriter(draft, queries, scope, columns);
+    }
+
+    void rewrite(Expression expression) {
+        if (expression instanceof PathExpression path) {
+            noteMembers(path.steps());
+            rewritePath(path);
+        } else if (expression instanceof Expression.StepInto step) {
+            noteMembers(step.steps());
+        } else if (expression instanceof Expression.Exists exists) {
+            queries.rewrite(exists.query(), scope);
+        } else if (expression instanceof Expression.InQuery in) {
+            draft.useByPlace(queries.rewrite(in.query(), scope));
+        } else if (expression instanceof Expression.Quantified quantified) {
+            draft.useByPlace(queries.rewrite(quantified.query(), scope));
+        } else if (expression instanceof Expression.ScalarSubquery subquery) {
+            draft.useByPlace(queries.rewrite(subquery.query(), scope));
+        }
+        List<Expression> units =
+                expression instanceof Expression.FunctionCall call ? UnitArguments.of(call) : List.of();
+        Operands.of(expression).stream()
+                .filter(operand -> !units.contains(operand))
+                .forEach(this::rewrite);
+    }
+
+    private void noteMembers(List<Expression.PathStep> steps) {
+        steps.stream().filter(NameStep.class::isInstance).forEach(step -> draft.members.add(((NameStep) step).name()));
+    }
+
+    /** Rewrites an item of SELECT, and returns its column. It gets an alias if its label would change. */
+    TracedColumn rewriteOutput(Query.Output output) {
+        rewrite(output.expression());
+        String label = output.alias().map(Identifier::text).orElseGet(() -> label(output.expression()));
+        if (output.alias().isEmpty() && draft.edits.touch(output.position())) {
+            draft.edits.append(output.position(), " AS " + RuleText.ofName(label));
+        }
+        return TracedColumn.fixed(label);
+    }
+
+    private String label(Expression expression) {
+        if (!(expression instanceof PathExpression path)) {
+            return ColumnLabels.ofText(draft.edits.original(expression.position()));
+        }
+        return meanings(path, State.BEFORE).stream()
+                .filter(meaning -> meaning.column() != null && path.steps().size() == (meaning.isQualified() ? 1 : 0))
+                .findFirst()
+                .map(meaning -> meaning.column().before().text())
+                .orElseGet(() -> ColumnLabels.of(path));
+    }
+
+    /** Rewrites a term of ORDER BY or DISTINCT ON, where a number or a bare label means a column of the result. */
+    void rewriteTerm(Expression term) {
+        if (term instanceof Expression.NumberLiteral number) {
+            draft.useByPlace(outputs.stream()
+                    .limit(Math.max(0, number.value().intValue()))
+                    .toList());
+        } else if (term instanceof PathExpression path
+                && path.steps().isEmpty()
+                && isOutput(path.root(), State.BEFORE)) {
+            TracedColumn column =
+                    TracedColumn.find(outputs, path.root(), State.BEFORE).orElseThrow();
+            draft.use(column);
+            Identifier name = column.isRenamed() ? identifier(column.after().text()) : path.root();
+            if (column.isRenamed()) {
+                draft.edits.replace(path.root().position(), RuleText.ofName(name.text()));
+            }
+            draft.needsPinning |= outputs.stream()
+                    .anyMatch(other -> !other.equals(column) && name.text().equalsIgnoreCase(other.text(State.AFTER)));
+        } else {
+            rewrite(term);
+        }
+    }
+
+    private void rewritePath(PathExpression path) {
+        List<Meaning> before = meanings(path, State.BEFORE);
+        Meaning meaning = before.size() == 1 ? before.get(0) : null;
+        if (meaning != null && meaning.column() != null) {
+            draft.use(meaning.column());
+            if (!meaning.column().isDropped()) {
+                follow(path, meaning);
+            }
+            return;
+        }
+        boolean isRow = meaning != null && !meaning.isQualified();
+        if (isRow) {
+            meaning.source().columns().stream()
+                    .filter(column -> !column.isAdded())
+                    .forEach(draft::useByName);
+        }
+        // An unknown name may come to mean a new column. No column may take the place of a row or an alias.
+        draft.needsPinning |= (isRow || before.size() > 1 || (meaning == null && isOutput(path.root(), State.BEFORE)))
+                && !before.equals(meanings(path, State.AFTER));
+    }
+
+    /** Writes the column's new name, after that of its source if the name alone would mean something else. */
+    private void follow(PathExpression path, Meaning meaning) {
+        TracedColumn column = meaning.column();
+        if (column.keepsName() && meanings(path, State.AFTER).equals(List.of(meaning))) {
+            return;
+        }
+        Identifier name = identifier(column.after().text());
+        String written = RuleText.ofName(name.text());
+        Identifier source = meaning.source().name();
+        if (!meaning.isQualified()
+                && !isOutput(name, State.AFTER)
+                && scope.resolve(name, firstStep(path), State.AFTER).equals(List.of(meaning))) {
+            draft.edits.replace(path.root().position(), written);
+        } else if (source.text().isEmpty()
+                || !scope.resolve(source, name, State.AFTER)
+                        .equals(List.of(new Meaning(meaning.source(), column, true)))) {
+            draft.needsPinning = true;
+        } else if (meaning.isQualified()) {
+            Position step = firstStep(path).position();
+            boolean isText = draft.edits.original(step).startsWith("'");
+            draft.edits.replace(step, isText ? "'" + name.text().replace("'", "''") + "'" : written);
+        } else {
+            draft.edits.replace(path.root().position(), RuleText.ofName(source.text()) + "." + written);
+        }
+    }
+
+    private boolean isOutput(Identifier name, State state) {
+        return TracedColumn.find(outputs, name, state).isPresent();
+    }
+
+    private List<Meaning> meanings(PathExpression path, State state) {
+        return scope.resolve(path.root(), firstStep(path), state);
+    }
+
+    private static @Nullable Identifier firstStep(PathExpression path) {
+        return !path.steps().isEmpty() && path.steps().get(0) instanceof NameStep step ? step.name() : null;
+    }
+
+    /** A name as it is read back from the new text. */
+    private static Identifier identifier(String name) {
+        return new Identifier(name, !RuleText.ofName(name).equals(name), Position.NONE);
+    }
+}

@@ -1,0 +1,152 @@
+package io.partita.planner.bind.view.following;
+
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Query;
+import io.partita.planner.bind.view.ViewBinder;
+import io.partita.planner.bind.view.following.TracedColumn.State;
+import io.partita.planner.model.catalog.Named;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.Execution;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The views of a database as they must be after one change of a table. For one thread. */
+public final class FollowingViews {
+    private final Plan.ChangingTable change;
+    private final SqlCatalog catalog;
+    private final Map<String, Rewritten> rewritten = new HashMap<>();
+    private final Map<String, List<TracedColumn>> tables = new HashMap<>();
+
+    private record Rewritten(ViewDraft draft, List<TracedColumn> columns) {}
+
+    public FollowingViews(Plan.ChangingTable change, SqlCatalog catalog) {
+        this.change = change;
+        this.catalog = catalog;
+    }
+
+    /** Returns the view after the change, which equals the given one if it needs nothing. */
+    public View follow(View view, Consumer<Execution.Warning> warnings) {
+        Rewritten result = rewrite(view);
+        consequences(result)
+                .forEach(text -> warnings.accept(new Execution.Warning(
+                        Execution.Warning.VIEW_AFFECTED, "the view \"" + view.name() + "\" " + text)));
+        return view.rewritten(
+                result.draft().edits.apply(),
+                view.tables().stream()
+                        .map(table -> table.equals(change.before().name())
+                                ? change.after().name()
+                                : table)
+                        .sorted()
+                        .toList(),
+                view.fault() == null ? result.draft().fault : view.fault());
+    }
+
+    private static Stream<String> consequences(Rewritten result) {
+        if (result.draft().fault != null) {
+            return Stream.of(
+                    "can no longer be read: " + result.draft().fault + "; replace it with CREATE OR REPLACE VIEW");
+        }
+        return Stream.concat(
+                result.draft().undeclared.stream().map(name -> "now reads " + name + " as an undeclared attribute"),
+                result.columns().stream()
+                        .filter(column -> column.isDropped() || column.isRenamed())
+                        .map(column -> "selects *, so its column "
+                                + column.before().text()
+                                + (column.isDropped()
+                                        ? " is gone"
+                                        : " is now called " + column.after().text())));
+    }
+
+    private Rewritten rewrite(View view) {
+        if (!rewritten.containsKey(view.name())) {
+            // A view that reads itself, or has no query, cannot be read and stays as it is.
+            rewritten.put(
+                    view.name(),
+                    new Rewritten(new ViewDraft(view.query(), change.before().name(), false), List.of()));
+            parse(view).ifPresent(query -> {
+                Rewritten inPlace = draft(view, query, false);
+                rewritten.put(view.name(), inPlace.draft().needsPinning ? draft(view, query, true) : inPlace);
+            });
+        }
+        return rewritten.get(view.name());
+    }
+
+    private static Optional<Query> parse(View view) {
+        try {
+            return Optional.of(ViewBinder.parse(view));
+        } catch (QueryException malformed) {
+            return Optional.empty();
+        }
+    }
+
+    private Rewritten draft(View view, Query query, boolean isPinned) {
+        ViewDraft draft = new ViewDraft(view.query(), change.before().name(), isPinned);
+        List<TracedColumn> columns =
+                draft.named(new QueryRewriter(this, draft, List.of()).rewrite(query, null), view.columns().stream());
+        List<String> labels = TracedColumn.labels(columns, State.AFTER);
+        draft.needsPinning |= Set.copyOf(labels).size() < labels.size();
+        if (draft.readsChanges) {
+            draft.members.stream()
+                    .flatMap(
+                            member -> TracedColumn.find(columns(change.before(), draft), member, State.BEFORE).stream())
+                    .filter(column -> !column.keepsName())
+                    .forEach(draft::lose);
+        }
+        return new Rewritten(draft, columns);
+    }
+
+    /** The table or view that a name means, or null if it is gone or the user may not describe it. */
+    @Nullable
+    Named find(Identifier name) {
+        try {
+            return catalog.named(name);
+        } catch (QueryException failure) {
+            if (failure.getCause() instanceof StoreException cause && cause.code() != ErrorCode.ACCESS_DENIED) {
+                throw failure;
+            }
+            return null;
+        }
+    }
+
+    boolean isChanged(@Nullable Named named) {
+        return named instanceof SqlTable && named.name().equals(change.before().name());
+    }
+
+    /** Null unless this is the table, and the change renames it. */
+    @Nullable
+    String newName(@Nullable Named named) {
+        return isChanged(named) && !named.name().equals(change.after().name())
+                ? change.after().name()
+                : null;
+    }
+
+    List<TracedColumn> columns(@Nullable Named named, ViewDraft reader) {
+        if (named instanceof View view) {
+            Rewritten read = rewrite(view);
+            reader.readsChanges |= read.draft().readsChanges;
+            return read.columns();
+        }
+        return named instanceof SqlTable table ? tables.computeIfAbsent(table.name(), name -> trace(table)) : List.of();
+    }
+
+    private List<TracedColumn> trace(SqlTable table) {
+        return isChanged(table)
+                ? TracedColumn.of(change, catalog.withSample(change.before()).columns())
+                : catalog.withSample(catalog.fresh(table)).columns().stream()
+                        .map(TracedColumn.Name::of)
+                        .map(TracedColumn::fixed)
+                        .toList();
+    }
+}
