@@ -1,0 +1,124 @@
+package io.partita.tck.sql.combination;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/**
+ * Runs every kind of statement on every kind of table, with and without a prefix, embedded and through a server. All four
+ * runs must give the same answers, and leave the same tables. {@code -Dmatrix.cell=PATTERN} chooses cells by their names.
+ */
+class MatrixTest {
+    private static final Path FILES = Path.of("src/test/resources/combinations");
+    private static final Pattern CHOSEN = Pattern.compile(System.getProperty("matrix.cell", ""));
+    private static final List<String> PROPERTIES = List.of("", "tablePrefix=shop_");
+    private static final String ALL_BUT = "all but ";
+    private static final String ROWS =
+            "INSERT INTO $t (k, part, name, n) VALUES (1, 1, 'ann', 10), (2, 1, 'bob', 20), (3, 2, 'cy', 30)";
+
+    @TempDir
+    private Path directory;
+
+    /** A column of the matrix. */
+    private record TableKind(String title, String name, List<String> definitions) {}
+
+    /** A row of the matrix, with the kinds of tables that refuse it. */
+    private record StatementKind(String title, List<String> steps, String refusedBy) {
+        boolean isRefusedBy(TableKind table) {
+            return refusedBy.startsWith(ALL_BUT)
+                    != list(refusedBy.replace(ALL_BUT, "")).contains(table.title());
+        }
+    }
+
+    @TestFactory
+    @Execution(ExecutionMode.CONCURRENT)
+    Stream<DynamicTest> cells() throws IOException {
+        List<TableKind> tables = lines("tables.txt")
+                .map(line -> new TableKind(line[0], line[1], list(line[2])))
+                .toList();
+        return lines("statements.txt")
+                .map(line -> new StatementKind(line[0], list(line[1]), line.length > 2 ? line[2] : ""))
+                .flatMap(statement -> tables.stream()
+                        .map(table -> dynamicTest(
+                                statement.title() + " on " + table.title(), () -> compare(statement, table))))
+                .filter(cell -> CHOSEN.matcher(cell.getDisplayName()).find());
+    }
+
+    private void compare(StatementKind statement, TableKind table) throws IOException {
+        List<List<String>> runs = new ArrayList<>();
+        for (Store store : Store.values()) {
+            for (String properties : PROPERTIES) {
+                Path files = Files.createTempDirectory(directory, "cell");
+                try (Client client = new Client(store.inMemory(), files, properties)) {
+                    create(client, table);
+                    List<String> answers = answers(client, statement, table);
+                    answers.addAll(contents(client));
+                    runs.add(answers);
+                    assertThat(answers).containsExactlyElementsOf(runs.get(0));
+                } catch (Exception | AssertionError failure) {
+                    throw new AssertionError(
+                            statement.title() + " on " + table.title() + ", " + store + " " + properties, failure);
+                }
+            }
+        }
+    }
+
+    private static void create(Client client, TableKind table) throws Exception {
+        for (String definition : table.definitions()) {
+            client.run(definition.replace("$t", table.name()).replace("$rows", ROWS.replace("$t", table.name())));
+        }
+    }
+
+    /** Where the table refuses the statement, the steps end at the refusal, which must change nothing. */
+    private static List<String> answers(Client client, StatementKind statement, TableKind table) throws Exception {
+        boolean isRefused = statement.isRefusedBy(table);
+        List<String> answers = new ArrayList<>();
+        for (String text : statement.steps()) {
+            Step step = Step.parse(text.replace("$t", table.name()));
+            List<String> before = isRefused ? contents(client) : List.of();
+            Outcome outcome = client.perform(step.action());
+            answers.add(step.action() + " --> " + (step.varies() ? "" : outcome.text()));
+            if (isRefused && outcome.isRefusal()) {
+                assertThat(contents(client)).as("after the refusal of " + text).isEqualTo(before);
+                return answers;
+            }
+            step.check(outcome);
+        }
+        assertThat(isRefused)
+                .as("listed as refused, although all steps succeed")
+                .isFalse();
+        return answers;
+    }
+
+    /** The definitions and rows of all tables. */
+    private static List<String> contents(Client client) throws Exception {
+        List<String> contents = new ArrayList<>();
+        for (String table : client.tables()) {
+            contents.add(client.run("SHOW CREATE TABLE " + table).text());
+            contents.add(client.run("SELECT * FROM " + table).text());
+        }
+        return contents;
+    }
+
+    private static Stream<String[]> lines(String file) throws IOException {
+        return Files.readAllLines(FILES.resolve(file)).stream()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .map(line -> line.split(" \\| "));
+    }
+
+    private static List<String> list(String field) {
+        return List.of(field.split("; "));
+    }
+}
