@@ -12,10 +12,14 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.system.SystemTable;
+import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSettings;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Hidden;
+import io.partita.planner.model.expression.UnpackedKey;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueJson;
@@ -26,6 +30,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -87,8 +92,12 @@ record CapacityRows(
         return rows(
                 List.of(text("partition_key"), decimal("units"), number("throttled")),
                 name -> store.capacity().hotKeys(name).stream()
-                        .map(hot ->
-                                row(name, hot.dimension(), keyText(hot.key()), rounded(hot.units()), hot.throttled())));
+                        .map(hot -> row(
+                                name,
+                                hot.dimension(),
+                                keyText(name, hot.dimension(), hot.key()),
+                                rounded(hot.units()),
+                                hot.throttled())));
     }
 
     RowCursor partitions() {
@@ -102,6 +111,27 @@ record CapacityRows(
                                 String.format(Locale.ROOT, "%016x-%016x", use.firstHash(), use.lastHash()),
                                 use.replicaSet(),
                                 rounded(use.unitsPerSecond()))));
+    }
+
+    /** A hidden partition key shows the values that it packs. */
+    private String keyText(String name, Dimension dimension, AttributeValue key) {
+        List<AttributeValue> values = key instanceof AttributeValue.BinaryValue binary && isHidden(name, dimension)
+                ? UnpackedKey.of(binary)
+                : List.of();
+        return values.isEmpty()
+                ? keyText(key)
+                : values.stream().map(CapacityRows::keyText).collect(Collectors.joining(", "));
+    }
+
+    private boolean isHidden(String name, Dimension dimension) {
+        return catalog.keysOf(name)
+                .map(TableDescription::definition)
+                .map(definition -> definition
+                        .index(dimension.index())
+                        .map(IndexDefinition::key)
+                        .orElse(definition.key()))
+                .filter(key -> Hidden.isName(key.partition().name()))
+                .isPresent();
     }
 
     private static String keyText(AttributeValue key) {

@@ -91,13 +91,13 @@ final class CatalogTuples {
             DeclaredType type = DeclaredType.of(column.declaredType());
             Integer size = type.arguments().isEmpty() ? null : type.arguments().get(0);
             boolean isDecimal = column.type() == SqlType.NUMBER && size != null;
-            boolean isKey = column.origin() == Column.Origin.PARTITION_KEY || column.origin() == Column.Origin.SORT_KEY;
+
             add(
                     table,
                     column.name(),
                     i + 1,
                     column.byDefault() instanceof ColumnDefault.Value value ? value.expression() : null,
-                    isKey || column.isRequired() ? "NO" : "YES",
+                    column.isNullable() ? "YES" : "NO",
                     type.name().toLowerCase(Locale.ROOT),
                     column.type() == SqlType.STRING ? size : null,
                     isDecimal ? size : null,

@@ -17,7 +17,6 @@ import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.table.TimeToLive;
 import io.partita.planner.execute.change.TableChanges;
 import io.partita.planner.model.catalog.Column;
-import io.partita.planner.model.catalog.Column.Origin;
 import io.partita.planner.model.catalog.DefinitionText;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
@@ -314,7 +313,7 @@ final class ShownRows {
 
     private RowCursor columns(List<Column> columns) {
         for (Column column : columns) {
-            boolean isKey = column.origin() == Origin.PARTITION_KEY || column.origin() == Origin.SORT_KEY;
+
             add(
                     column.name(),
                     column.declaredType(),
@@ -324,7 +323,7 @@ final class ShownRows {
                         case INDEX_KEY -> "index key";
                         case DECLARED, SAMPLED, VIEW -> null;
                     },
-                    isKey ? "no" : "yes",
+                    column.isNullable() ? "yes" : "no",
                     switch (column.origin()) {
                         case SAMPLED -> "sampled";
                         case VIEW -> "view";

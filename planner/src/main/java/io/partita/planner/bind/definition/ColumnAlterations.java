@@ -222,7 +222,7 @@ final class ColumnAlterations {
                     "an identity column has a type of numbers; first run ALTER COLUMN .. DROP IDENTITY",
                     type.position());
         } else if (old.byDefault() instanceof ColumnDefault.Value value) {
-            binder.checkDefault(changed, value, type.position());
+            binder.checkDefault(old, changed, value, type.position());
         }
         slot.definition = changed;
         ExpressionBinder values =

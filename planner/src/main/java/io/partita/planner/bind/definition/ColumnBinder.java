@@ -14,11 +14,16 @@ import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.write.DefaultBinder;
 import io.partita.planner.model.column.ColumnRules;
+import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.FoldedCase;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.Truth;
+import io.partita.planner.model.type.DeclaredType;
+import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.TypeNames;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -73,9 +78,19 @@ final class ColumnBinder {
                         || ColumnRules.ofDeclared(changed).takesAllOf(ColumnRules.ofDeclared(column)));
     }
 
-    /** Tries the default of a column that gets another type. */
-    void checkDefault(ColumnDefinition column, ColumnDefault.Value value, Position position) {
-        tryDefault(column, DefaultBinder.bind(value, binding.catalog(), binding.options()), position);
+    /** Tries the default of a column that gets another type. A column of times would keep a number as it is. */
+    void checkDefault(ColumnDefinition former, ColumnDefinition column, ColumnDefault.Value value, Position position) {
+        Scalar bound = DefaultBinder.bind(value, binding.catalog(), binding.options());
+        SqlType type = TypeNames.find(DeclaredType.of(column).name());
+        boolean isNull = bound instanceof Scalar.Constant constant && !Truth.isKnown(constant.value());
+        if (former.type() == AttributeType.N && type != null && type.isTemporal() && !isNull) {
+            throw new QueryException(
+                    QueryErrorCode.INVALID_TEXT,
+                    "this cannot be the DEFAULT: " + value.expression() + " is a number, and column \"" + column.name()
+                            + "\" becomes " + column.typeName() + "; first run ALTER COLUMN .. DROP DEFAULT",
+                    position);
+        }
+        tryDefault(column, bound, position);
     }
 
     /** The column with a default, which is tried now so that no INSERT fails of it. */

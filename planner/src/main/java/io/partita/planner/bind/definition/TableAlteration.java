@@ -95,6 +95,7 @@ final class TableAlteration {
     }
 
     private Plan.Defining plan(Position position) {
+        ExpiryRules.check(draft, switches, position);
         return new DraftResult(draft, indexes, position).change(switches);
     }
 

@@ -75,6 +75,7 @@ final class TableDeclaration {
         }
         TableDefinition definition = new DraftResult(draft, indexes, statement.position()).definition();
         TableSwitches switches = SwitchOptions.bind(statement.options(), definition);
+        ExpiryRules.check(draft, switches, statement.position());
         TableDefinition table = definition.withSettings(
                 TableSettings.DEFAULT.withStream(Objects.requireNonNullElse(switches.stream(), StreamSettings.NONE)));
         for (Map.Entry<String, List<Statement.Option>> holder : capacities.entrySet()) {

@@ -30,6 +30,10 @@ public record Column(
         this(name, type, declaredType, origin, false);
     }
 
+    public boolean isNullable() {
+        return !isRequired && origin != Origin.PARTITION_KEY && origin != Origin.SORT_KEY;
+    }
+
     /** How a column is known. */
     public enum Origin {
         PARTITION_KEY,

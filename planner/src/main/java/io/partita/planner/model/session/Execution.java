@@ -295,6 +295,9 @@ public final class Execution extends CallLimit {
         /** A change of a column that a view may read. */
         public static final String VIEW_AFFECTED = "01P17";
 
+        /** A definition under which rows do not expire, or leave their children behind when they do. */
+        public static final String EXPIRY = "01P27";
+
         /** A restored table differs from its source in a foreign key, a sequence or its declarations. */
         public static final String RESTORED_OTHERWISE = "01P30";
 

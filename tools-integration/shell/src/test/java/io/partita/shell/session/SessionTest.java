@@ -244,6 +244,15 @@ class SessionTest {
     }
 
     @Test
+    void describesDefaultsAndConstraints() {
+        type("CREATE TABLE stock (id INT PRIMARY KEY, amount INT NOT NULL DEFAULT 1 CHECK (amount > 0));\n\\d stock");
+
+        assertThat(output.toString())
+                .containsPattern(" amount +\\| INT +\\| NULL +\\| no ")
+                .contains("DEFAULT 1", "CHECK (amount > 0)");
+    }
+
+    @Test
     void showsTextAsLines() {
         type("SHOW CREATE TABLE things; EXPLAIN SELECT * FROM things WHERE id = 'a'");
 

@@ -1,0 +1,93 @@
+package io.partita.planner.bind.definition;
+
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.table.TimeToLive;
+import io.partita.parser.syntax.Position;
+import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
+import io.partita.planner.model.plan.TableSwitches;
+import io.partita.planner.model.session.Execution;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** What a definition must mind where rows expire: the store reads a number of seconds, and knows no foreign keys. */
+final class ExpiryRules {
+    private final TableDraft draft;
+    private final @Nullable TimeToLive given;
+
+    private ExpiryRules(TableDraft draft, @Nullable TimeToLive given) {
+        this.draft = draft;
+        this.given = given;
+    }
+
+    /** Checks what the statement changes. It asks the store for a time to live only where that matters. */
+    static void check(TableDraft draft, TableSwitches switches, Position position) {
+        ExpiryRules rules = new ExpiryRules(draft, switches.timeToLive());
+        draft.columns.forEach(slot -> rules.checkType(slot, position));
+        rules.warnOfOrphans();
+    }
+
+    /** A document table may declare a time over the numbers that an application writes, so it only gets a warning. */
+    private void checkType(TableDraft.Slot slot, Position position) {
+        AttributeType type = slot.definition.type();
+        if (draft.before == null
+                || type == AttributeType.N
+                || type == AttributeType.NULL
+                || draft.before.definition().columns().stream()
+                        .anyMatch(former -> former.name().equals(slot.name()) && former.type() == type)
+                || !expiry(draft.name).equals(Optional.of(slot.name()))) {
+            return;
+        }
+        String cause = "rows expire by " + slot.name() + " only while it holds a number, and "
+                + slot.definition.typeName() + " is stored as a " + type.words();
+        if (draft.isSqlTable()) {
+            throw Refusal.invalid(
+                    cause + "; keep a type of numbers, or first run ALTER TABLE .. SET (ttl = NULL)", position);
+        }
+        warn(cause + "; write seconds since 1970, which ttl needs");
+    }
+
+    private void warnOfOrphans() {
+        for (TableConstraint constraint : draft.constraints) {
+            if (constraint instanceof ForeignKey key
+                    && isNew(key)
+                    && expiry(key.parent()).isPresent()) {
+                warnOfOrphans(draft.name, key);
+            }
+        }
+        if (given != null && given.attribute() != null) {
+            Referrers.of(draft)
+                    .forEach(found -> warnOfOrphans(
+                            found.child() == null ? draft.name : found.child().name(), found.key()));
+        }
+    }
+
+    private boolean isNew(ForeignKey key) {
+        return draft.before == null || !draft.before.rules().constraints().contains(key);
+    }
+
+    private void warnOfOrphans(String child, ForeignKey key) {
+        if (key.isEnforced()) {
+            warn("rows of \"" + key.parent() + "\" expire without regard to the foreign key \"" + key.name()
+                    + "\", so their rows in \"" + child
+                    + "\" stay; let those expire too, or replace the ttl by a scheduled DELETE");
+        }
+    }
+
+    /** The attribute by which the rows of a table expire after the statement. */
+    private Optional<String> expiry(String table) {
+        boolean isOwn = table.equals(draft.name);
+        if (isOwn && (given != null || draft.before == null)) {
+            return Optional.ofNullable(given).map(TimeToLive::attribute);
+        }
+        return DefinedNames.ifPermitted(() -> draft.binding
+                        .catalog()
+                        .timeToLive(isOwn ? draft.before.name() : table)
+                        .attribute())
+                .findFirst();
+    }
+
+    private void warn(String message) {
+        draft.binding.warnings().add(new Execution.Warning(Execution.Warning.EXPIRY, message));
+    }
+}
