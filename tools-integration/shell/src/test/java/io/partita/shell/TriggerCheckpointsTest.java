@@ -12,6 +12,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Instant;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -50,6 +51,10 @@ final class TriggerCheckpointsTest {
 
     /** Runs the trigger once, checks how many losses it reports, and returns the rows that it has delivered. */
     private List<String> deliver(int losses) throws IOException {
+        return deliver("oldest", losses);
+    }
+
+    private List<String> deliver(String from, int losses) throws IOException {
         Path batches = Files.writeString(directory.resolve("batches"), "");
         Path failures = Files.writeString(directory.resolve("failures"), "");
         CommandRun run = CommandRun.of(
@@ -58,6 +63,7 @@ final class TriggerCheckpointsTest {
                 "--table=orders",
                 "--name=a",
                 "--once",
+                "--from=" + from,
                 "--failures=" + failures,
                 "--",
                 "sh",
@@ -114,6 +120,19 @@ final class TriggerCheckpointsTest {
         shards.expire(expired.split(" ", -1));
         assertThat(deliver(1)).containsExactly("3");
         assertThat(deliver(0)).isEmpty();
+    }
+
+    @Test
+    void aRunFromNowOutlivesItsFirstIterator() throws IOException {
+        RollingShards.Shard shard = shards.open("a").insert(1, Instant.now().minusSeconds(600));
+        amazon.with((request, service) -> {
+            if (request.is("GetRecords") && shards.requests("GetRecords") == 0) {
+                shard.emptyPages(40).insert(2);
+                shards.expireIterators();
+            }
+            return service.apply(request);
+        });
+        assertThat(deliver("now", 0)).containsExactly("2");
     }
 
     @Test

@@ -36,7 +36,7 @@ public final class CommonType {
     }
 
     /** Returns the places of the operands that a call may return. */
-    static List<Integer> resultPlaces(ScalarFunction function, int count) {
+    public static List<Integer> resultPlaces(ScalarFunction function, int count) {
         return IntStream.range(0, count)
                 .filter(place -> function instanceof LibraryFunction library
                         ? library.signature().parameter(place).isGeneric()

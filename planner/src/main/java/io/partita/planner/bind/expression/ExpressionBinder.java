@@ -193,7 +193,8 @@ public final class ExpressionBinder {
         } else if (expression instanceof Expression.Extract extract) {
             return times.extract(extract);
         } else if (expression instanceof Expression.StepInto step) {
-            return PathSteps.stepInto(bind(step.base()), step.steps());
+            Scalar base = bind(step.base());
+            return scope == null ? PathSteps.stepInto(base, step.steps()) : scope.stepInto(base, step.steps());
         }
         if (expression instanceof Expression.ScalarSubquery) {
             return subquery(expression);

@@ -3,8 +3,10 @@ package io.partita.planner.bind.expression;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.FunctionCall;
 import io.partita.parser.syntax.Expression.PathExpression;
+import io.partita.parser.syntax.Expression.PathStep;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.type.SqlType;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A scope that adds names to another one, and leaves everything else to it. */
@@ -18,6 +20,11 @@ public abstract class ForwardingScope implements Scope {
     @Override
     public Scalar resolve(PathExpression expression) {
         return scope.resolve(expression);
+    }
+
+    @Override
+    public Scalar stepInto(Scalar base, List<PathStep> steps) {
+        return scope.stepInto(base, steps);
     }
 
     @Override

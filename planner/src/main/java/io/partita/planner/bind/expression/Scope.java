@@ -3,9 +3,11 @@ package io.partita.planner.bind.expression;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.FunctionCall;
 import io.partita.parser.syntax.Expression.PathExpression;
+import io.partita.parser.syntax.Expression.PathStep;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.type.SqlType;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What the names in an expression stand for, and which expressions of more than one row it may have. */
@@ -17,6 +19,11 @@ public interface Scope {
      * @throws io.partita.planner.model.error.QueryException AMBIGUOUS_NAME or UNKNOWN_COLUMN
      */
     Scalar resolve(PathExpression expression);
+
+    /** What the steps after any expression mean. */
+    default Scalar stepInto(Scalar base, List<PathStep> steps) {
+        return PathSteps.stepInto(base, steps);
+    }
 
     /** The type of a scalar that {@link #resolve} gave; ANY if nothing is known. */
     SqlType type(Scalar leaf);

@@ -68,7 +68,7 @@ final class RelationScope implements Scope {
      */
     RelationScope(Binding binding, @Nullable RelationScope outer) {
         this.names = binding.names();
-        this.members = new MemberBinder(binding);
+        this.members = new MemberBinder(binding, this::describe);
         this.outer = outer;
     }
 
@@ -180,8 +180,7 @@ final class RelationScope implements Scope {
 
     /** The column that a scalar reads unchanged: a field, or a member of a field that holds a row. */
     Optional<ColumnDescription> origin(Scalar scalar) {
-        return Optional.ofNullable(
-                scalar instanceof Scalar.Column field ? describe(field) : members.describe(scalar, this::describe));
+        return Optional.ofNullable(scalar instanceof Scalar.Column field ? describe(field) : members.describe(scalar));
     }
 
     /** Whether a field is read of a row, so that it has no meaning for a group of rows. */
@@ -348,7 +347,12 @@ final class RelationScope implements Scope {
             return field(source, table.column(new Scalar.Attribute(longer)), path);
         }
         Scalar.Column field = field(source, column, path);
-        return steps.isEmpty() ? field : PathSteps.stepInto(field, members.resolve(describe(field), steps));
+        return steps.isEmpty() ? field : stepInto(field, steps);
+    }
+
+    @Override
+    public Scalar stepInto(Scalar base, List<PathStep> steps) {
+        return PathSteps.stepInto(base, members.resolve(base, steps));
     }
 
     /** An attribute that nobody has declared, of the only table that could have it. */

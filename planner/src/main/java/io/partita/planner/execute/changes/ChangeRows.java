@@ -8,6 +8,9 @@ import io.partita.planner.model.catalog.DefinitionText;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.constraint.PackedKey;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.StoredTimeText;
 import io.partita.planner.model.expression.Tuple;
@@ -15,6 +18,7 @@ import io.partita.planner.model.expression.UnpackedKey;
 import io.partita.planner.model.names.ChangeMembers;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Execution.Warning;
+import io.partita.planner.model.type.SqlType;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.HashSet;
@@ -87,10 +91,23 @@ final class ChangeRows {
         if (values.size() < columns.size() && record.keys().get(attribute) instanceof AttributeValue.BinaryValue key) {
             List<AttributeValue> parts = UnpackedKey.of(key);
             for (int i = 0; i < Math.min(columns.size(), parts.size()); i++) {
-                values.putIfAbsent(columns.get(i), parts.get(i));
+                values.putIfAbsent(columns.get(i), typed(columns.get(i), parts.get(i)));
             }
         }
         return values;
+    }
+
+    /** A packed key has an instant as its local time in UTC. */
+    private AttributeValue typed(String column, AttributeValue part) {
+        if (table.column(column).orElseThrow().type() != SqlType.TIMESTAMPTZ) {
+            return part;
+        }
+        try {
+            return Conversions.convert(
+                    part, SqlType.TIMESTAMPTZ, new Arguments(List.of(), Instant.EPOCH, ZoneOffset.UTC));
+        } catch (QueryException writtenThroughTheProtocol) {
+            return part;
+        }
     }
 
     private AttributeValue image(@Nullable Item item, Instant time) {

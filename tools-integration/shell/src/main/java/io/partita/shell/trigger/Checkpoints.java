@@ -35,7 +35,7 @@ final class Checkpoints {
     private static final String BEGUN = "begun";
 
     private final OwnedItem trigger;
-    private final Progress progress;
+    private final TriggerProgress progress;
     private final InstantSource clock;
 
     /**
@@ -50,7 +50,7 @@ final class Checkpoints {
         }
     }
 
-    Checkpoints(OwnedItem trigger, Progress progress, InstantSource clock) {
+    Checkpoints(OwnedItem trigger, TriggerProgress progress, InstantSource clock) {
         this.trigger = trigger;
         this.progress = progress;
         this.clock = clock;

@@ -39,7 +39,7 @@ final class StreamRun {
 
     private final IdentityHashMap<Future<Boolean>, String> running = new IdentityHashMap<>();
 
-    /** @param since as {@link Progress} has it */
+    /** @param since as {@link TriggerProgress} has it */
     StreamRun(ShardPump.Context context, TriggerLease lease, Instant since) {
         this.context = context;
         this.attempts = context.attempts();

@@ -67,7 +67,7 @@ public final class Trigger {
                             + "\" with a stream; start one with ALTER TABLE ... SET (stream = 'new_and_old')");
         }
         while (true) {
-            Progress progress = awaitLease();
+            TriggerProgress progress = awaitLease();
             try {
                 follow(progress);
                 return;
@@ -86,7 +86,7 @@ public final class Trigger {
         return attempts.untilAnswered(() -> streams.list(options.table()));
     }
 
-    private Progress awaitLease() throws InterruptedException {
+    private TriggerProgress awaitLease() throws InterruptedException {
         Item taken = attempts.untilAnswered(lease::take);
         if (taken == null) {
             attempts.notes()
@@ -98,7 +98,7 @@ public final class Trigger {
             attempts.pause().pause(STANDBY);
             taken = attempts.untilAnswered(lease::take);
         }
-        return Progress.of(taken);
+        return TriggerProgress.of(taken);
     }
 
     private void release() {
@@ -109,7 +109,7 @@ public final class Trigger {
         }
     }
 
-    private void follow(Progress stored) throws InterruptedException, IOException {
+    private void follow(TriggerProgress stored) throws InterruptedException, IOException {
         List<StreamId> all = list();
         String label = stored.label();
         StreamId next = label == null
@@ -118,7 +118,7 @@ public final class Trigger {
                         .filter(stream -> stream.label().compareTo(label) >= 0)
                         .findFirst()
                         .orElse(null);
-        for (Progress last = stored; next != null; ) {
+        for (TriggerProgress last = stored; next != null; ) {
             StreamId id = next;
             last = read(attempts.untilAnswered(() -> streams.describe(id)), last);
             if (!last.isOver()) {
@@ -133,14 +133,15 @@ public final class Trigger {
     }
 
     /** Reads one stream, and returns how far it has come. */
-    private Progress read(StreamDescription stream, Progress last) throws InterruptedException, IOException {
+    private TriggerProgress read(StreamDescription stream, TriggerProgress last)
+            throws InterruptedException, IOException {
         StreamId id = stream.id();
         Events events = new Events(stream, options.region());
         if (last.label() != null && !last.label().equals(id.label()) && !last.isOver()) {
             delivery.reportLoss(
                     "", events, "the stream " + last.label() + " has expired before it was read to its end");
         }
-        Progress progress = begin(stream, last);
+        TriggerProgress progress = begin(stream, last);
         attempts.notes().accept("reading the stream " + id.label() + " of " + id.table());
         ShardPump.Context context =
                 new ShardPump.Context(streams, id, options, events, delivery, checkpoints(progress), attempts);
@@ -156,7 +157,7 @@ public final class Trigger {
         return progress;
     }
 
-    private Progress begin(StreamDescription stream, Progress last) throws InterruptedException {
+    private TriggerProgress begin(StreamDescription stream, TriggerProgress last) throws InterruptedException {
         StreamId id = stream.id();
         if (last.label() == null) {
             Set<String> passed = new HashSet<>(Lineage.of(stream).expiredParents());
@@ -164,21 +165,21 @@ public final class Trigger {
                     .filter(shard -> options.beginsNow() && !shard.isOpen())
                     .forEach(shard -> passed.add(shard.id()));
             return save(
-                    Progress.beginning(
+                    TriggerProgress.beginning(
                             id, options.beginsNow() ? attempts.clock().instant() : Instant.EPOCH, Map.of()),
                     passed);
         } else if (!last.label().equals(id.label())) {
-            return save(Progress.beginning(id, Instant.EPOCH, Map.of()), Set.of());
+            return save(TriggerProgress.beginning(id, Instant.EPOCH, Map.of()), Set.of());
         } else if (last.generation() == null) {
             return save(
-                    Progress.beginning(id, last.since(), last.inherited()),
+                    TriggerProgress.beginning(id, last.since(), last.inherited()),
                     Lineage.forgottenParents(stream, last.inherited().keySet()));
         }
         return last;
     }
 
     /** The item of the trigger is written last, so that a generation is complete or void. */
-    private Progress save(Progress progress, Set<String> passed) throws InterruptedException {
+    private TriggerProgress save(TriggerProgress progress, Set<String> passed) throws InterruptedException {
         for (String shard : passed) {
             attempts.untilDone(lease::renewIfDue);
             attempts.untilDone(() -> checkpoints(progress).skip(shard));
@@ -187,7 +188,7 @@ public final class Trigger {
         return progress;
     }
 
-    private Checkpoints checkpoints(Progress progress) {
+    private Checkpoints checkpoints(TriggerProgress progress) {
         return new Checkpoints(item, progress, attempts.clock());
     }
 }

@@ -50,7 +50,7 @@ final class TriggerLeaseTest {
 
     @Test
     void aReplacedProcessCannotMoveACheckpoint() {
-        Progress progress = Progress.beginning(StreamId.of("orders", NOON), Instant.EPOCH, Map.of());
+        TriggerProgress progress = TriggerProgress.beginning(StreamId.of("orders", NOON), Instant.EPOCH, Map.of());
         Checkpoints first = new Checkpoints(item("first"), progress, () -> NOON);
         assertThat(first.claim("shard").number()).isNull();
         first.save("shard", "1");

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param inherited the checkpoints that release 0.3.0 has written into this item, by shard
  * @param isOver whether the stream is off and all its changes are delivered
  */
-record Progress(
+record TriggerProgress(
         @Nullable String label,
         Instant since,
         @Nullable String generation,
@@ -36,7 +36,7 @@ record Progress(
     /** Holds a label, because release 0.3.0 leaves it as it is when it begins the next stream. */
     private static final String FINISHED = "finished";
 
-    static Progress of(Item item) {
+    static TriggerProgress of(Item item) {
         Map<String, String> shards = new HashMap<>();
         if (item.get(SHARDS) instanceof MapValue all) {
             all.entries()
@@ -48,23 +48,23 @@ record Progress(
         boolean isOver = generation == null
                 ? !shards.isEmpty() && shards.values().stream().allMatch(Checkpoints.END::equals)
                 : label != null && label.equals(OwnedItem.text(item, FINISHED));
-        return new Progress(label, OwnedItem.time(item, SINCE), generation, shards, isOver);
+        return new TriggerProgress(label, OwnedItem.time(item, SINCE), generation, shards, isOver);
     }
 
     /** The start of a new generation. */
-    static Progress beginning(StreamId stream, Instant since, Map<String, String> inherited) {
-        return new Progress(stream.label(), since, UUID.randomUUID().toString(), inherited, false);
+    static TriggerProgress beginning(StreamId stream, Instant since, Map<String, String> inherited) {
+        return new TriggerProgress(stream.label(), since, UUID.randomUUID().toString(), inherited, false);
     }
 
-    Progress finished() {
-        return new Progress(label, since, generation, inherited, true);
+    TriggerProgress finished() {
+        return new TriggerProgress(label, since, generation, inherited, true);
     }
 
     /** Without the inherited checkpoints of any other shards. */
-    Progress retaining(Set<String> shards) {
+    TriggerProgress retaining(Set<String> shards) {
         Map<String, String> kept = new HashMap<>(inherited);
         kept.keySet().retainAll(shards);
-        return new Progress(label, since, generation, kept, isOver);
+        return new TriggerProgress(label, since, generation, kept, isOver);
     }
 
     void saveIn(OwnedItem item) {
