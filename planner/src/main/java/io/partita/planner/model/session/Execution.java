@@ -302,7 +302,7 @@ public final class Execution extends CallLimit {
         public static final String RESTORED_OTHERWISE = "01P30";
 
         /** The endpoint has not shown that a query has read all changes of a stream. */
-        public static final String UNPROVED_END = "01P40";
+        public static final String UNPROVED_END = "01P42";
 
         /** A change of a stream has a column as it was before an ALTER TABLE. */
         public static final String FORMER_COLUMN = "01P41";

@@ -13,7 +13,7 @@ import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.session.Execution.Warning;
 import java.io.IOException;
-import java.util.List;
+import java.lang.reflect.Field;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -25,7 +25,7 @@ class ErrorsPageTest {
     private static final Pattern ROW = Pattern.compile("\\| `([^`]+)` \\|.*");
 
     @Test
-    void hasEverySqlState() throws IOException {
+    void hasEverySqlState() throws IOException, IllegalAccessException {
         Set<String> codes = new TreeSet<>();
         for (SqlState state : SqlState.values()) {
             codes.add(state.code());
@@ -36,25 +36,12 @@ class ErrorsPageTest {
         for (ErrorCode code : ErrorCode.values()) {
             codes.add(SqlErrors.of(new StoreException(code, "of the store")).getSQLState());
         }
-        codes.addAll(List.of(
-                Warning.SCAN,
-                Warning.UNKNOWN_NAME,
-                Warning.OTHER_TYPE,
-                Warning.LAGGING_INDEX,
-                Warning.OTHER_CASE,
-                Warning.HIDDEN_ATTRIBUTE,
-                Warning.NOT_ATOMIC,
-                Warning.NOT_LOCKED,
-                Warning.THROTTLED,
-                Warning.SHORT_NAME,
-                Warning.OTHER_REGIONS,
-                Warning.IMPLIED_KEY,
-                Warning.WITHOUT_EFFECT,
-                Warning.VIEW_AFFECTED,
-                Warning.COMMITTED_FIRST,
-                Warning.NOTHING_TO_END,
-                SqlTable.UNREADABLE_SCHEMA));
-
+        codes.add(SqlTable.UNREADABLE_SCHEMA);
+        for (Field warning : Warning.class.getFields()) {
+            assertThat(codes.add((String) warning.get(null)))
+                    .as("%s has a code of its own", warning.getName())
+                    .isTrue();
+        }
         assertThat(rows("## SQLSTATEs")).isEqualTo(codes);
     }
 

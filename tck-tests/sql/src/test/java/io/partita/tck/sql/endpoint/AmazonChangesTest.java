@@ -64,7 +64,7 @@ class AmazonChangesTest {
                 .emptyPages(190)
                 .insert(3);
         assertThat(rows(changes(""))).containsExactly("1", "2", "3");
-        assertThat(statement.getWarnings().getSQLState()).isEqualTo("01P40");
+        assertThat(statement.getWarnings().getSQLState()).isEqualTo("01P42");
     }
 
     @Test
@@ -79,7 +79,7 @@ class AmazonChangesTest {
     void aChildThatIsNotListedYetWarns() throws SQLException {
         shards.open("a").insert(1).rollOver("b", 1).insert(2);
         assertThat(rows(changes(""))).containsExactly("1");
-        assertThat(statement.getWarnings().getSQLState()).isEqualTo("01P40");
+        assertThat(statement.getWarnings().getSQLState()).isEqualTo("01P42");
     }
 
     @Test
