@@ -47,7 +47,14 @@ final class CsvColumns {
     }
 
     /** Numbers the names that the header repeats, and names the columns that have values but no name. Surveys have both. */
-    private List<String> distinct(List<String> header, Collection<CsvRecord> sample) {
+    private List<String> distinct(List<String> header, Collection<CsvRecord> sample) throws IOException {
+        if (options.columns().isEmpty()
+                && header.size() > 2
+                && header.stream().skip(1).allMatch(String::isEmpty)
+                && hasData(1, sample)) {
+            throw new IOException(
+                    "the header " + header + " looks like a title; remove that line, or name the other columns in it");
+        }
         Set<String> taken = new HashSet<>(header);
         Set<String> seen = new HashSet<>();
         List<String> distinct = new ArrayList<>(header);

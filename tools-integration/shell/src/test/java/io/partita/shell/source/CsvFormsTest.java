@@ -148,6 +148,8 @@ class CsvFormsTest {
 
     @Test
     void refusesWhatFitsNoTable() {
+        assertThatThrownBy(() -> read("Sales,,\nid,2025,2026\na,1,2\n", CsvOptions.DEFAULT))
+                .hasMessageContaining("looks like a title");
         assertThatThrownBy(() -> read("id;price\na;1,5\nb;2,5\n", separator(',')))
                 .hasMessageContaining("there are 1 columns, [id;price], but line 2 has 2 fields");
 

@@ -111,9 +111,13 @@ record ExpressionRewriter(ViewDraft draft, QueryRewriter queries, TracedScope sc
                     .filter(column -> !column.isAdded())
                     .forEach(draft::useByName);
         }
+        if (before.isEmpty() && !isOutput(path.root(), State.BEFORE)) {
+            draft.unknown.add(path.root().text());
+        }
         // An unknown name may come to mean a new column. No column may take the place of a row or an alias.
-        draft.needsPinning |= (isRow || before.size() > 1 || (meaning == null && isOutput(path.root(), State.BEFORE)))
-                && !before.equals(meanings(path, State.AFTER));
+        boolean isAlias =
+                before.isEmpty() && !draft.unknown.contains(path.root().text());
+        draft.needsPinning |= (isRow || isAlias || before.size() > 1) && !before.equals(meanings(path, State.AFTER));
     }
 
     /** Writes the column's new name, after that of its source if the name alone would mean something else. */

@@ -1,5 +1,6 @@
 package io.partita.planner.bind.view.following;
 
+import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Query;
@@ -58,9 +59,15 @@ final class FromRewriter {
         } else if (relation instanceof Relation.Changes changes) {
             changes(changes);
         } else if (relation instanceof Relation.Pivot pivot) {
-            pivot(pivot.input(), pivot.alias());
+            pivot(
+                    pivot.input(),
+                    pivot.alias(),
+                    Stream.concat(
+                            Stream.concat(pivot.aggregates().stream(), pivot.cases().stream())
+                                    .map(Query.Output::expression),
+                            Stream.concat(Stream.of(pivot.column()), pivot.keys().stream())));
         } else if (relation instanceof Relation.Unpivot unpivot) {
-            pivot(unpivot.input(), unpivot.alias());
+            pivot(unpivot.input(), unpivot.alias(), unpivot.columns().stream().map(Query.Output::expression));
         }
     }
 
@@ -193,10 +200,11 @@ final class FromRewriter {
     }
 
     /** PIVOT and UNPIVOT read every column of their input, and turn names into values. */
-    private void pivot(Relation input, Optional<Identifier> alias) {
-        Query.AllColumns star = new Query.AllColumns(Optional.empty(), input.position());
-        queries.rewrite(Query.of(Query.Select.of(List.of(star), input, Optional.empty())), scope.outer())
-                .forEach(draft::use);
+    private void pivot(Relation input, Optional<Identifier> alias, Stream<Expression> operands) {
+        ExpressionRewriter ofInput = new ExpressionRewriter(draft, queries, new TracedScope(scope.outer()), List.of());
+        new FromRewriter(ofInput).rewrite(input);
+        operands.forEach(ofInput::rewrite);
+        ofInput.scope().columns().forEach(draft::use);
         draft.needsPinning = true;
         add(alias, "", List.of(), input);
     }

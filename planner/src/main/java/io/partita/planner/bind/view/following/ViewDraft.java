@@ -2,6 +2,7 @@ package io.partita.planner.bind.view.following;
 
 import io.partita.parser.syntax.Identifier;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -21,6 +22,9 @@ final class ViewDraft {
 
     /** The columns that the view uses, and that lose their declaration but keep their values. */
     final Set<String> undeclared = new TreeSet<>();
+
+    /** The attributes that the view names, and that no table is known to have. */
+    final Set<String> unknown = new HashSet<>();
 
     /** The names that paths step into. They are columns if the view reads the changes of the table. */
     final List<Identifier> members = new ArrayList<>();

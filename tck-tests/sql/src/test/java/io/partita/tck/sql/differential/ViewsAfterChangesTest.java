@@ -16,6 +16,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -119,6 +120,17 @@ class ViewsAfterChangesTest {
                 "ALTER TABLE goods RENAME COLUMN cents TO price");
 
         assertThatThrownBy(() -> content("probe")).hasMessageContaining("price of \"goods\", which was dropped");
+    }
+
+    @Test
+    void anAttributeOfAViewCanBeDeclaredLater() throws SQLException {
+        run(
+                "CREATE TABLE events (id STRING PARTITION KEY)",
+                "CREATE VIEW kinds AS SELECT kind FROM events GROUP BY kind",
+                "ALTER TABLE events ADD COLUMN kind NUMBER",
+                "INSERT INTO events VALUE {'id': 'a', 'kind': 7}");
+
+        assertThat(rows("SELECT kind FROM kinds")).containsExactly("7");
     }
 
     static LongStream seeds() {
