@@ -33,8 +33,8 @@ final class CsvColumns {
      */
     CsvColumns(List<String> names, CsvOptions options, CsvDialect dialect, Collection<CsvRecord> sample)
             throws IOException {
-        this.written = options.header() ? distinct(names, sample) : names;
         this.options = options;
+        this.written = options.header() ? distinct(names, sample) : names;
         this.names = written.stream().map(this::spelled).toList();
         this.dialect = dialect;
         nameColumns(sample);
