@@ -1,6 +1,7 @@
 package io.partita.planner;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.lease.Leases;
 import io.partita.parser.StatementParser;
 import io.partita.planner.bind.ViewDefinitionBinder;
 import io.partita.planner.bind.definition.RulesBinder;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -66,25 +68,26 @@ public final class QueryEngine implements AutoCloseable {
     }
 
     private QueryEngine(ItemStore store, @Nullable ItemStore cached, InstantSource clock, WorkerThreads threads) {
-        this(store, cached, clock, threads.workers(), threads::schedule, threads::stop);
+        this(store, cached, clock, System::nanoTime, threads.workers(), threads::schedule, threads::stop);
         threads.workers().executor().execute(WarmUp::once);
     }
 
     /** The query layer over a store, with a clock and workers that are the caller's. It renews no leases of locks. */
     public QueryEngine(ItemStore store, InstantSource clock, Workers workers) {
-        this(store, null, clock, workers, (delay, task) -> {}, () -> {});
+        this(store, null, clock, () -> clock.millis() * 1_000_000, workers, (delay, task) -> {}, () -> {});
     }
 
     private QueryEngine(
             ItemStore impatient,
             @Nullable ItemStore cached,
             InstantSource clock,
+            LongSupplier nanoTime,
             Workers workers,
             BiConsumer<Duration, Runnable> timer,
             Runnable stopWorkers) {
         this.store = impatient;
         ItemStore store = new PatientStore(impatient, workers.pause());
-        this.catalog = new SqlCatalog(store, clock, workers.executor(), new Upper(UUID::randomUUID, clock));
+        this.catalog = new SqlCatalog(store, clock, workers.executor(), new Upper(UUID::randomUUID, clock, nanoTime));
         this.compiler = new StatementCompiler(catalog);
         this.transactions = new Transactions(
                 store,
@@ -179,8 +182,10 @@ public final class QueryEngine implements AutoCloseable {
     private final class Upper implements TableUpkeep {
         private final Supplier<UUID> uuids;
         private final RowIds rowIds;
+        private final Leases<String> leases;
 
-        Upper(Supplier<UUID> uuids, InstantSource time) {
+        Upper(Supplier<UUID> uuids, InstantSource time, LongSupplier nanoTime) {
+            this.leases = new Leases<>(nanoTime);
             this.uuids = uuids;
             this.rowIds = new RowIds(time, uuids);
         }
@@ -193,6 +198,11 @@ public final class QueryEngine implements AutoCloseable {
         @Override
         public void settle(String table, boolean writes, SessionOptions options) {
             executor.settle(table, writes, options);
+        }
+
+        @Override
+        public Leases<String> leases() {
+            return leases;
         }
 
         @Override

@@ -163,6 +163,11 @@ public abstract class ForwardingStore implements ItemStore {
     }
 
     @Override
+    public List<String> attachments(String table) {
+        return delegate.attachments(table);
+    }
+
+    @Override
     public Streams streams() {
         return delegate.streams();
     }

@@ -220,6 +220,14 @@ public interface ItemStore extends AutoCloseable {
         return TimeToLive.NONE;
     }
 
+    /**
+     * What an endpoint keeps for a table beside its definition, so that a new table of that definition would lack it. Each entry is
+     * a phrase for a message, such as "a resource policy".
+     */
+    default List<String> attachments(String table) {
+        return List.of();
+    }
+
     /** The streams of all tables. */
     default Streams streams() {
         throw new StoreException(ErrorCode.NOT_SUPPORTED, capabilities().endpoint() + " has no streams");

@@ -8,6 +8,7 @@ import io.partita.engine.remote.table.Backoff;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /** Opens stores behind endpoints; found with {@link java.util.ServiceLoader}. */
 public final class RemoteItemStoreProvider implements ItemStoreProvider {
@@ -29,12 +30,17 @@ public final class RemoteItemStoreProvider implements ItemStoreProvider {
 
     /** Opens a store that waits otherwise for its tables than by default. */
     public static ItemStore open(StoreLocation.Endpoint endpoint, Backoff backoff) {
+        return open(endpoint, backoff, System::nanoTime);
+    }
+
+    /** The same with another clock for the age of what the store remembers. Time-outs of requests keep the system's. */
+    public static ItemStore open(StoreLocation.Endpoint endpoint, Backoff backoff, LongSupplier nanoTime) {
         int connections = endpoint.options().transport().maxConnections();
         return new RemoteStore(
                 NodeClients.of(endpoint, System::nanoTime),
                 workers(connections),
                 backoff,
-                System::nanoTime,
+                nanoTime,
                 endpoint.schemaPrefix());
     }
 

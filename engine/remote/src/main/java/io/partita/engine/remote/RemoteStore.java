@@ -47,6 +47,7 @@ import io.partita.engine.remote.table.Backoff;
 import io.partita.engine.remote.table.KnownKeys;
 import io.partita.engine.remote.table.RemoteRegions;
 import io.partita.engine.remote.table.RemoteTableControl;
+import io.partita.engine.remote.table.TableAttachments;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.ExecutorService;
@@ -55,7 +56,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A store behind an endpoint. Every call is a request, or a few; nothing is read ahead, and nothing is remembered but
- * the keys of tables, the tags that it has just written, its open snapshots, and what the endpoint can do.
+ * the keys and schema versions of tables, the tags that it has just written, its open snapshots, and what the endpoint can do.
  */
 final class RemoteStore implements ItemStore {
     /** Of independent writes at a time: what one caller may have of the connections. */
@@ -86,20 +87,25 @@ final class RemoteStore implements ItemStore {
         this.workers = workers;
         this.probe = new EndpointProbe(nodes);
         KnownKeys knownKeys = new KnownKeys(RemoteTableControl.definitions(nodes));
+        this.tables = new RemoteTableControl(nodes, knownKeys, probe, backoff, nanoTime, schemaPrefix);
         this.items = new RemoteItemReads(nodes, knownKeys);
         this.pages = new RemotePageReads(nodes, knownKeys, probe);
         this.counts = new ExactCounts(nodes, probe);
-        this.writes = new RemoteItemWrites(nodes, knownKeys, new FailedConditions(items, knownKeys, probe));
+        this.writes = new RemoteItemWrites(
+                nodes, knownKeys, new FailedConditions(items, knownKeys, probe), tables.recentSchemas());
         this.batches = new BatchWrites(nodes, knownKeys);
         this.independent = new WritePages(
-                nodes, knownKeys, probe, new ConcurrentWrites(writes, knownKeys, workers, WRITE_PARALLELISM));
-        this.transactions = new RemoteTransactions(nodes, knownKeys, probe, pages);
+                nodes,
+                knownKeys,
+                probe,
+                tables.recentSchemas(),
+                new ConcurrentWrites(writes, knownKeys, workers, WRITE_PARALLELISM));
+        this.transactions = new RemoteTransactions(nodes, knownKeys, probe, pages, tables.recentSchemas());
         this.snapshots = new RemoteSnapshots(nodes, probe, nanoTime);
         this.streams = new RemoteStreams(nodes, probe);
         this.regions = new RemoteRegions(nodes, probe);
         this.backups =
                 new RemoteBackups(nodes, probe, backoff, new BackedUpSchemas(nodes, backoff, schemaPrefix, this));
-        this.tables = new RemoteTableControl(nodes, knownKeys, probe, backoff, nanoTime, schemaPrefix);
     }
 
     @Override
@@ -200,6 +206,11 @@ final class RemoteStore implements ItemStore {
     @Override
     public TimeToLive timeToLive(String table) {
         return tables.timeToLive(table);
+    }
+
+    @Override
+    public List<String> attachments(String table) {
+        return TableAttachments.of(nodes, table);
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.partita.engine.server.item.ItemOperations;
 import io.partita.engine.server.item.Uploads;
 import io.partita.engine.server.protocol.CrossOriginService;
 import io.partita.engine.server.protocol.Endpoint;
+import io.partita.engine.server.protocol.FenceCheck;
 import io.partita.engine.server.scaling.ScalingOperations;
 import io.partita.engine.server.statement.StatementOperations;
 import io.partita.engine.server.stream.StreamOperations;
@@ -65,6 +66,7 @@ public final class PartitaServer implements AutoCloseable {
         Endpoint endpoint = new Endpoint(
                 operations(store, states, resources, uploads, options.buckets()),
                 new ResourceAuthentication(options.authentication(), store, resources),
+                new FenceCheck(store),
                 options.observer(),
                 resources,
                 options.routers());

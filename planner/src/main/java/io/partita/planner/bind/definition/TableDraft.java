@@ -164,8 +164,10 @@ final class TableDraft {
     /** Whether this client can store more than tags hold. */
     boolean keepsRules() {
         if (keepsRules == null) {
-            keepsRules = (before != null && !before.definition().rules().isEmpty())
-                    || binding.catalog().keepsRules();
+            keepsRules = before == null
+                    ? binding.catalog().keepsRules()
+                    : !before.definition().rules().isEmpty()
+                            || binding.catalog().keepsRules(before);
         }
         return keepsRules;
     }

@@ -25,12 +25,15 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** What a change works with, and the requests that all its steps make. */
 record ChangeContext(SqlCatalog catalog, InstantSource clock, ReadContext reads) {
-    private static final int PAGE_ROWS = 500;
+    private static final int FIRST_PAGE_ROWS = 64;
+    private static final int MOST_PAGE_ROWS = 500;
 
     ItemStore store() {
         return reads.store();
@@ -38,6 +41,10 @@ record ChangeContext(SqlCatalog catalog, InstantSource clock, ReadContext reads)
 
     Execution execution() {
         return reads.execution();
+    }
+
+    long nanoTime() {
+        return catalog.leases().nanoTime();
     }
 
     /** The table as the store has it now, or null. */
@@ -69,15 +76,33 @@ record ChangeContext(SqlCatalog catalog, InstantSource clock, ReadContext reads)
             }
             throw failure;
         } finally {
+            catalog.invalidate(table.name());
             catalog.invalidate(name);
         }
     }
 
-    void dropIfExists(String table) {
+    /** Waits while the endpoint is deleting a table of this name, and returns whether none is left. Its tags are gone before it. */
+    boolean awaitDeletion(ChangeLease lease, String table) {
+        while (true) {
+            Optional<TableDescription> now = catalog.freshKeysOf(table);
+            if (now.isEmpty() || now.get().status() != TableDescription.Status.DELETING) {
+                return now.isEmpty();
+            }
+            reads.workers().pause().inSteps(IndexWork.POLL, execution());
+            lease.keep();
+        }
+    }
+
+    void dropIfExists(ChangeLease lease, String table) {
         try {
-            store().deleteTable(table);
+            lease.around(() -> {
+                store().deleteTable(table);
+                return table;
+            });
         } catch (StoreException failure) {
-            if (failure.code() != ErrorCode.RESOURCE_NOT_FOUND) {
+            boolean isGone = failure.code() == ErrorCode.RESOURCE_NOT_FOUND
+                    || (failure.code() == ErrorCode.RESOURCE_IN_USE && awaitDeletion(lease, table));
+            if (!isGone || lease.isLost()) {
                 throw failure;
             }
         } finally {
@@ -85,9 +110,9 @@ record ChangeContext(SqlCatalog catalog, InstantSource clock, ReadContext reads)
         }
     }
 
-    void createIfAbsent(TableDefinition table) {
+    void createIfAbsent(ChangeLease lease, TableDefinition table) {
         try {
-            store().createTable(table);
+            lease.around(() -> store().createTable(table));
         } catch (StoreException failure) {
             if (failure.code() != ErrorCode.RESOURCE_IN_USE) {
                 throw failure;
@@ -113,19 +138,24 @@ record ChangeContext(SqlCatalog catalog, InstantSource clock, ReadContext reads)
 
     /**
      * Reads a table strongly, a page at a time. Like the building of an index, it is outside the scan policy.
+     * The pages of a slow or throttled table stay small, so that the lease is renewed in time.
      *
      * @param task what the progress is called
      */
     void forEachPage(SqlTable table, String task, ChangeLease lease, Consumer<List<Item>> action) {
-        ReadOptions options = ReadOptions.DEFAULT.withConsistent(true).withLimit(PAGE_ROWS);
+        ReadOptions options = ReadOptions.DEFAULT.withConsistent(true);
+        int pageRows = FIRST_PAGE_ROWS;
         long rows = 0;
         do {
             execution().checkRunning();
-            lease.renewIfDue();
-            Page page = store().scan(new ScanRequest(table.name(), null, 0, 1, options));
+            lease.keep();
+            long began = nanoTime();
+            Page page = store().scan(new ScanRequest(table.name(), null, 0, 1, options.withLimit(pageRows)));
             execution().addRequest(page.consumed(), page.scannedCount(), page.count());
             action.accept(page.items());
             rows += page.count();
+            boolean isQuick = nanoTime() - began < lease.renewal().toNanos() / 2;
+            pageRows = isQuick ? Math.min(MOST_PAGE_ROWS, 4 * pageRows) : Math.max(1, pageRows / 2);
             execution()
                     .report(new Execution.Progress(
                             task,
@@ -139,7 +169,12 @@ record ChangeContext(SqlCatalog catalog, InstantSource clock, ReadContext reads)
     }
 
     /** Sends writes to one table, and returns the failure of each one whose condition was false. */
-    List<@Nullable StoreException> send(List<WriteRequest> writes) {
-        return new BulkWrites(reads).send(writes);
+    List<@Nullable StoreException> send(ChangeLease lease, List<WriteRequest> writes) {
+        return send(lease, held -> writes);
+    }
+
+    /** The same for writes that name the schema version of the held table, which each renewal changes. */
+    List<@Nullable StoreException> send(ChangeLease lease, Function<SqlTable, List<WriteRequest>> writes) {
+        return lease.around(() -> new BulkWrites(reads).send(writes.apply(lease.table())));
     }
 }

@@ -1,11 +1,13 @@
 package io.partita.planner.execute.change;
 
+import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.expression.Update;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.execute.constraint.Guards;
@@ -31,6 +33,7 @@ import java.util.stream.Stream;
 /** A change after which the rows have the same keys. For one execution. */
 final class ChangeInPlace {
     private final ChangeContext context;
+    private final Settling settling;
     private final Completion completion;
     private final SqlTable before;
     private final SqlTable target;
@@ -45,13 +48,14 @@ final class ChangeInPlace {
     /** @param repairs whether hidden attributes are computed again although their columns stay */
     ChangeInPlace(
             ChangeContext context,
-            Completion completion,
+            Settling settling,
             SqlTable before,
             TableDefinition after,
             RowRewrite rewrite,
             boolean repairs) {
         this.context = context;
-        this.completion = completion;
+        this.settling = settling;
+        this.completion = settling.completion();
         this.before = before;
         this.rewrite = rewrite;
         Instant created = before.description().created();
@@ -116,14 +120,12 @@ final class ChangeInPlace {
                             || !before.definition().rules().isEmpty())
                     && (!target.definition().rules().isEmpty()
                             || context.catalog().keepsRules(before));
-            try (ChangeLease lease = new ChangeLease(context, before, isExclusive)) {
+            ChangeLease lease = new ChangeLease(context, before, isExclusive);
+            new ChangeOutcome(settling).run(lease, target.name(), () -> {
                 prepare(lease, steps, violations);
-                lease.hold(
-                        hasWritten || staged.isEmpty() ? steps : steps.withoutStaged(),
-                        target.name(),
-                        before.definition().schema());
+                lease.commit(hasWritten || staged.isEmpty() ? steps : steps.withoutStaged(), target.name());
                 completion.complete(lease);
-            }
+            });
         }
         return steps.addedIndexes().isEmpty() ? IndexWork.missing(target.definition(), before.definition()) : List.of();
     }
@@ -131,7 +133,7 @@ final class ChangeInPlace {
     /** Switches and plain indexes need no permission for the schema. */
     private void alterRecord(Steps steps) {
         for (String index : steps.droppedIndexes()) {
-            new IndexWork(context).drop(before.name(), index);
+            new IndexWork(context, before.fence()).drop(before.name(), index);
         }
         if (!target.name().equals(before.name())
                 || !steps.schema().equals(before.definition().schema())) {
@@ -178,9 +180,10 @@ final class ChangeInPlace {
     private void prepare(ChangeLease lease, Steps steps, BiConsumer<String, QueryException> violations) {
         lease.hold(undoing(true));
         try {
+            IndexWork.requireSame(before, lease.table());
             if (!keepsGuards && target.rules().guards() != null) {
                 context.createIfAbsent(
-                        TableDefinition.of(target.rules().guards().name(), Guards.KEY));
+                        lease, TableDefinition.of(target.rules().guards().name(), Guards.KEY));
             }
             Set<String> parents = RelatedTables.parents(target.rules(), target.name());
             parents.removeIf(parent -> !steps.announces()
@@ -189,13 +192,12 @@ final class ChangeInPlace {
                     && built.stream()
                             .noneMatch(each -> each instanceof TableConstraint.ForeignKey key
                                     && key.parent().equals(parent)));
-            completion.related().announce(target.name(), parents);
+            completion.related().announce(lease, target.name(), parents);
             if (readsRows()) {
-                RowAudit audit = new RowAudit(context, target, built, rewrite, violations);
-                context.forEachPage(
-                        before, "checking " + before.name(), lease, rows -> stage(lease.table(), rows, audit));
+                RowAudit audit = new RowAudit(context, lease, target, built, rewrite, violations);
+                context.forEachPage(before, "checking " + before.name(), lease, rows -> stage(lease, rows, audit));
                 audit.checkParents(
-                        before, row -> StagedRows.finishing(row, steps).applyTo(row), lease);
+                        before, row -> StagedRows.finishing(row, steps).applyTo(row));
                 conversion.finish();
             }
         } catch (QueryException | StoreException failure) {
@@ -204,13 +206,22 @@ final class ChangeInPlace {
         }
     }
 
-    private void stage(SqlTable table, List<Item> rows, RowAudit audit) {
+    private void stage(ChangeLease lease, List<Item> rows, RowAudit audit) {
         IdentityHashMap<Item, Item> converted = new IdentityHashMap<>();
         rows.forEach(row -> converted.put(row, conversion.convert(row)));
         audit.accept(rows.stream().map(converted::get).toList());
-        List<WriteRequest> writes = StagedRows.writes(table, rows, row -> staging(row, converted.get(row)));
-        hasWritten |= !writes.isEmpty();
-        context.send(writes);
+        context.send(lease, held -> {
+            List<WriteRequest> writes = StagedRows.writes(held, rows, row -> staging(row, converted.get(row)));
+            if (!writes.isEmpty() && !lease.isStored() && !context.catalog().isOnPartita()) {
+                throw new StoreException(
+                        ErrorCode.ACCESS_DENIED,
+                        "this change rewrites the rows of \"" + before.name()
+                                + "\", and would lose the writes that other clients make meanwhile; allow dynamodb:GetItem, PutItem and UpdateItem of "
+                                + SystemTable.SCHEMAS.tableName() + ", or add a column and fill it with UPDATE");
+            }
+            hasWritten |= !writes.isEmpty();
+            return writes;
+        });
     }
 
     /** No statement reads a new hidden attribute yet, so that is written in its place. */
@@ -222,6 +233,9 @@ final class ChangeInPlace {
                 actions.add(new Update.SetTo(
                         Path.of(StagedRows.attribute(attribute)),
                         new Update.Constant(value == null ? AttributeValue.nullValue() : value)));
+            } else if (row.get(StagedRows.attribute(attribute)) != null) {
+                // It is left from a change that was taken back.
+                actions.add(new Update.Remove(Path.of(StagedRows.attribute(attribute))));
             }
         }
         added.stream()

@@ -22,7 +22,11 @@ import java.util.stream.Stream;
 record Completion(ChangeContext context, RelatedTables related) {
 
     void complete(ChangeLease lease) {
-        Steps steps = lease.steps();
+        complete(lease, lease.steps(), false);
+    }
+
+    /** @param commits whether the record keeps steps that take the change back until its last write, which then commits it */
+    void complete(ChangeLease lease, Steps steps, boolean commits) {
         String name = lease.table().name();
         TableRules rules = TableRules.of(steps.schema());
         boolean isDropped = steps.discarded().contains(name);
@@ -32,42 +36,42 @@ record Completion(ChangeContext context, RelatedTables related) {
                             Stream.ofNullable(rules.guards())
                                     .map(TableRules.GuardTable::name)
                                     .filter(guards -> context.describe(guards) != null))
-                    .forEach(table -> new Truncation(context, lease::renewIfDue).truncate(table));
+                    .forEach(table -> new Truncation(context, lease).truncate(table));
         }
-        steps.droppedIndexes().forEach(index -> new IndexWork(context).drop(name, index));
+        steps.droppedIndexes().forEach(index -> new IndexWork(context, lease).drop(name, index));
         if (steps.changeRows()) {
             context.forEachPage(
                     lease.table(),
                     "rewriting " + name,
                     lease,
                     rows -> context.send(
-                            StagedRows.writes(lease.table(), rows, row -> StagedRows.finishing(row, steps))));
+                            lease, held -> StagedRows.writes(held, rows, row -> StagedRows.finishing(row, steps))));
         }
-        relate(lease, isDropped ? Set.of() : RelatedTables.parents(rules, name));
+        if (!isDropped || !steps.announces()) {
+            relate(lease, steps, isDropped ? Set.of() : RelatedTables.parents(rules, name));
+        }
         TableSchema schema = rules.guards() == null || isDropped
                 ? steps.schema()
                 : withGuards(lease, rules).in(steps.schema());
         if (!steps.addedIndexes().isEmpty()) {
-            lease.hold(steps, name, schema);
-            steps.addedIndexes().forEach(index -> new IndexWork(context).add(name, index, CapacityPlan.NONE));
+            lease.hold(steps.onlyIndexes(schema), name, schema);
+            steps.addedIndexes().forEach(index -> new IndexWork(context, lease).add(name, index, CapacityPlan.NONE));
         }
-        lease.renewIfDue();
-        steps.discarded().forEach(context::dropIfExists);
+        steps.discarded().forEach(table -> context.dropIfExists(lease, table));
         if (isDropped) {
             lease.forget();
         } else {
-            lease.end(schema);
+            lease.end(schema, commits);
         }
     }
 
-    private void relate(ChangeLease lease, Set<String> parents) {
+    private void relate(ChangeLease lease, Steps steps, Set<String> parents) {
         String name = lease.table().name();
         Set<String> former = RelatedTables.parents(lease.table().rules(), name);
         former.removeAll(parents);
-        lease.renewIfDue();
-        related.withdraw(name, former);
-        related.announce(name, lease.steps().announces() ? parents : Set.of());
-        related.follow(lease.steps().followers());
+        related.withdraw(lease, name, former);
+        related.announce(lease, name, steps.announces() ? parents : Set.of());
+        related.follow(lease, steps.followers());
     }
 
     /** A new or moved table makes its guards its own. */
@@ -80,22 +84,27 @@ record Completion(ChangeContext context, RelatedTables related) {
                     guards,
                     "removing guards of " + lease.table().name(),
                     lease,
-                    items -> context.send(items.stream()
-                            .filter(isLive.negate())
-                            .<WriteRequest>map(item ->
-                                    new WriteRequest.Delete(name, KeyValues.of(Guards.KEY, item), WriteOptions.DEFAULT))
-                            .toList()));
+                    items -> context.send(
+                            lease,
+                            items.stream()
+                                    .filter(isLive.negate())
+                                    .<WriteRequest>map(item -> new WriteRequest.Delete(
+                                            name, KeyValues.of(Guards.KEY, item), WriteOptions.DEFAULT))
+                                    .toList()));
         }
         if (rules.guards().owner() != TableRules.GuardTable.NO_OWNER) {
             return rules;
         }
-        context.createIfAbsent(TableDefinition.of(name, Guards.KEY));
+        context.createIfAbsent(lease, TableDefinition.of(name, Guards.KEY));
         return rules.withGuards(new TableRules.GuardTable(
                 name, lease.table().description().created().toEpochMilli()));
     }
 
-    /** Takes a change back after it has failed. If that fails too, the next writer of the table does it. */
+    /** Takes a change back after it has failed before its commit. If that fails too, the next writer of the table does it. */
     void undo(ChangeLease lease, Supplier<Steps> steps, RuntimeException cause) {
+        if (lease.isLost() || lease.stage() != ChangeLease.Stage.PREPARING) {
+            return;
+        }
         try {
             lease.hold(steps.get());
             complete(lease);

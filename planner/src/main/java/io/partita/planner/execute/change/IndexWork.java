@@ -3,22 +3,55 @@ package io.partita.planner.execute.change;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.engine.api.table.Fence;
 import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.PackedKey;
+import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.plan.CapacityPlan;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /** Adds and drops global indexes. A table builds one at a time, so each request waits for the one before it. */
-record IndexWork(ChangeContext context) {
-    private static final Duration POLL = Duration.ofMillis(250);
+record IndexWork(ChangeContext context, Fence fence) {
+    static final Duration POLL = Duration.ofMillis(250);
 
     /** The indexes of one definition that another one lacks. */
     static List<IndexDefinition> missing(TableDefinition having, TableDefinition lacking) {
         return having.indexes().stream()
                 .filter(index -> !lacking.indexes().contains(index))
                 .toList();
+    }
+
+    /** Has a change planned again if another client has added or dropped an index, which the version of a schema does not show. */
+    static void requireSame(SqlTable planned, SqlTable held) {
+        if (!Set.copyOf(planned.definition().indexes())
+                .equals(Set.copyOf(held.definition().indexes()))) {
+            throw StoreException.schemaChanged(planned.name());
+        }
+    }
+
+    /** Whether the key attributes of an index mean the same in two definitions. */
+    static boolean hasSameColumns(IndexDefinition index, TableDefinition one, TableDefinition other) {
+        return index.key().attributes().stream()
+                .map(KeySchema.KeyAttribute::name)
+                .allMatch(attribute -> meaning(attribute, one).equals(meaning(attribute, other)));
+    }
+
+    private static Optional<?> meaning(String attribute, TableDefinition table) {
+        PackedKey packed = TableRules.of(table.schema()).packed().get(attribute);
+        return packed != null
+                ? Optional.of(packed)
+                : table.columns().stream()
+                        .filter(column -> column.name().equals(attribute))
+                        .map(ColumnDefinition::type)
+                        .findFirst();
     }
 
     /** The table once none of its indexes is being built or dropped. */
@@ -56,7 +89,7 @@ record IndexWork(ChangeContext context) {
                 return false;
             }
             try {
-                context.store().updateTable(update);
+                fence.around(() -> context.store().updateTable(update));
                 return true;
             } catch (StoreException failure) {
                 if (failure.code().outcome() == ErrorCode.Outcome.UNKNOWN

@@ -1,12 +1,15 @@
 package io.partita.planner.execute.change;
 
 import io.partita.engine.api.system.SystemTable;
+import io.partita.engine.api.table.Fence;
 import io.partita.engine.api.table.SchemaAttempts;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.PendingChange.Follower;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
 import io.partita.planner.model.constraint.TableRules;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -26,29 +29,33 @@ record RelatedTables(ChangeContext context, Settling settling) {
     }
 
     /** Tells parents of a child. That outdates the plans of all their writers, which then wait for the child's change. */
-    void announce(String child, Set<String> parents) {
+    void announce(ChangeLease lease, String child, Set<String> parents) {
+        Duration delay = Duration.ZERO;
         for (String parent : parents) {
-            change(parent, rules -> {
+            Duration ofParent = change(lease, parent, rules -> {
                 TableRules living = rules;
                 for (String other : rules.referrers()) {
                     living = other.equals(child) || exists(other) ? living : living.notReferredToBy(other);
                 }
                 return living.referredToBy(child);
             });
+            delay = Collections.max(List.of(delay, ofParent));
         }
+        lease.outlast(delay);
     }
 
     private boolean exists(String table) {
         return context.describe(table) != null || context.describe(SystemTable.NEXT + table) != null;
     }
 
-    void withdraw(String child, Set<String> parents) {
-        parents.forEach(parent -> change(parent, rules -> rules.notReferredToBy(child)));
+    void withdraw(Fence fence, String child, Set<String> parents) {
+        parents.forEach(parent -> change(fence, parent, rules -> rules.notReferredToBy(child)));
     }
 
-    void follow(List<Follower> followers) {
+    void follow(Fence fence, List<Follower> followers) {
         for (Follower follower : followers) {
             change(
+                    fence,
                     follower.table(),
                     rules -> rules.withConstraints(
                             rules.constraints().stream()
@@ -64,17 +71,21 @@ record RelatedTables(ChangeContext context, Settling settling) {
         }
     }
 
-    private void change(String name, UnaryOperator<TableRules> change) {
-        SchemaAttempts.repeat(() -> {
+    /** Returns for how long other clients may go on writing by the former rules. */
+    private Duration change(Fence fence, String name, UnaryOperator<TableRules> change) {
+        return SchemaAttempts.repeat(() -> {
             SqlTable table = settling.idle(name, true);
             TableRules rules = table == null
                     ? TableRules.NONE
                     : TableRules.of(table.definition().schema());
             TableRules changed = table == null ? rules : change.apply(rules);
             return changed.equals(rules)
-                    ? name
-                    : context.alter(table, name, changed.in(table.definition().schema()))
-                            .name();
+                    ? Duration.ZERO
+                    : fence.around(() -> context.alter(
+                                    table, name, changed.in(table.definition().schema())))
+                            .schemaStatus()
+                            .fence()
+                            .delay();
         });
     }
 }

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 /** Checks the existing rows of a table against constraints, and writes the guards and links that these lack. For one thread. */
 final class RowAudit {
     private final ChangeContext context;
+    private final ChangeLease lease;
     private final SqlTable target;
     private final List<TableConstraint> built;
     private final RowRewrite rewrite;
@@ -46,11 +47,13 @@ final class RowAudit {
      */
     RowAudit(
             ChangeContext context,
+            ChangeLease lease,
             SqlTable target,
             List<TableConstraint> built,
             RowRewrite rewrite,
             BiConsumer<String, QueryException> violations) {
         this.context = context;
+        this.lease = lease;
         this.target = target;
         this.built = built;
         this.rewrite = rewrite;
@@ -109,10 +112,12 @@ final class RowAudit {
         KeyParts parts = target.rowRules().uniques().get(constraint.name());
         List<Item> valued =
                 rows.stream().filter(row -> parts.known(row) != null).toList();
-        List<@Nullable StoreException> refusals = context.send(valued.stream()
-                .map(row -> Guards.put(
-                        Guards.of(target).guard(constraint, parts.known(row)), key(row), 0, Guards.ifAbsent()))
-                .toList());
+        List<@Nullable StoreException> refusals = context.send(
+                lease,
+                valued.stream()
+                        .map(row -> Guards.put(
+                                Guards.of(target).guard(constraint, parts.known(row)), key(row), 0, Guards.ifAbsent()))
+                        .toList());
         for (int i = 0; i < valued.size(); i++) {
             StoreException taken = refusals.get(i);
             if (taken != null
@@ -124,14 +129,16 @@ final class RowAudit {
     }
 
     private void link(Reference reference, List<Item> rows) {
-        context.send(rows.stream()
-                .filter(row -> reference.valuesOfChild(row) != null)
-                .map(row -> Guards.put(
-                        Guards.of(target).link(reference.key(), reference.valuesOfChild(row), key(row)),
-                        key(row),
-                        0,
-                        WriteOptions.DEFAULT))
-                .toList());
+        context.send(
+                lease,
+                rows.stream()
+                        .filter(row -> reference.valuesOfChild(row) != null)
+                        .map(row -> Guards.put(
+                                Guards.of(target).link(reference.key(), reference.valuesOfChild(row), key(row)),
+                                key(row),
+                                0,
+                                WriteOptions.DEFAULT))
+                        .toList());
     }
 
     private Reference reference(ForeignKey key) {
@@ -147,7 +154,7 @@ final class RowAudit {
      * @param stored the table that has the rows now
      * @param finished makes one of its items what it is going to be
      */
-    void checkParents(SqlTable stored, UnaryOperator<Item> finished, ChangeLease lease) {
+    void checkParents(SqlTable stored, UnaryOperator<Item> finished) {
         List<Reference> references = target.rules().all(ForeignKey.class).stream()
                 .filter(key -> rewrite.checked().contains(key.name()))
                 .map(this::reference)

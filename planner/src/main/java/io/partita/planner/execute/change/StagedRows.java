@@ -54,15 +54,20 @@ final class StagedRows {
         return new Update(actions);
     }
 
-    /** The writes of some rows. None of them restores a row that another client has deleted. */
+    /** The writes of some rows. None of them restores a row that another client has deleted, or applies a staged value a second time. */
     static List<WriteRequest> writes(SqlTable table, List<Item> rows, Function<Item, Update> change) {
         KeySchema key = table.definition().key();
-        WriteOptions options = table.guard(
-                WriteOptions.onlyIf(new Condition.Exists(Path.of(key.partition().name()))));
+
         List<WriteRequest> writes = new ArrayList<>();
         for (Item row : rows) {
             Update update = change.apply(row);
             if (!update.actions().isEmpty()) {
+                Path required = row.attributes().keySet().stream()
+                        .filter(name -> name.startsWith(PREFIX))
+                        .findFirst()
+                        .map(Path::of)
+                        .orElse(Path.of(key.partition().name()));
+                WriteOptions options = table.guard(WriteOptions.onlyIf(new Condition.Exists(required)));
                 writes.add(new WriteRequest.UpdateItem(table.name(), KeyValues.of(key, row), update, options));
             }
         }

@@ -7,6 +7,7 @@ import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.table.Fence;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.SchemaAttempts;
 import io.partita.engine.api.table.TableDefinition;
@@ -22,6 +23,7 @@ import io.partita.planner.model.constraint.PendingChange;
 import io.partita.planner.model.constraint.PendingChange.Steps;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableRules;
+import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.plan.CapacityPlan;
@@ -29,12 +31,13 @@ import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.RowRewrite;
 import io.partita.planner.model.plan.TableSwitches;
 import io.partita.planner.model.session.Execution;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -51,6 +54,7 @@ public final class TableChanges {
     private final ChangeContext context;
     private final Settling settling;
     private final Completion completion;
+    private final ChangeOutcome outcome;
 
     /** A constraint or a NOT NULL column, and what is wrong with a row. */
     public record Violation(String rule, String message) {}
@@ -59,6 +63,7 @@ public final class TableChanges {
         this.context = new ChangeContext(catalog, clock, reads);
         this.settling = new Settling(context);
         this.completion = settling.completion();
+        this.outcome = new ChangeOutcome(settling);
     }
 
     /** Does what {@link TableUpkeep#settle} says. */
@@ -123,7 +128,7 @@ public final class TableChanges {
                 .withSchema(before.rules()
                         .withConstraints(renumbered, ids.get())
                         .in(before.definition().schema()));
-        new ChangeInPlace(context, completion, before, after, rewrite, checks).run(List.of(), (rule, violation) -> {
+        new ChangeInPlace(context, settling, before, after, rewrite, checks).run(List.of(), (rule, violation) -> {
             if (violations.size() < MOST_VIOLATIONS) {
                 violations.add(new Violation(rule, String.valueOf(violation.getMessage())));
             }
@@ -144,22 +149,37 @@ public final class TableChanges {
                 TableRules.of(after.schema()).packed(),
                 rows.renamed(),
                 rows.computed().keySet())) {
-            new TableMove(context, completion).run(before, after, rows, plan.followers());
+            new TableMove(context, settling).run(before, after, rows, plan.followers());
             return;
         }
-        IndexWork indexes = new IndexWork(context);
-        for (IndexDefinition index : new ChangeInPlace(context, completion, before, after, rows, false)
+        List<IndexDefinition> missing = new ChangeInPlace(context, settling, before, after, rows, false)
                 .run(plan.followers(), (rule, violation) -> {
                     throw violation;
-                })) {
-            if (!indexes.add(after.name(), index, plan.indexCapacity().getOrDefault(index.name(), CapacityPlan.NONE))
-                    && after.schema().equals(before.definition().schema())) {
+                });
+        boolean hasChanged = !after.schema().equals(before.definition().schema())
+                || !after.name().equals(before.name())
+                || !rows.computed().isEmpty();
+        for (IndexDefinition index : missing) {
+            CapacityPlan capacity = plan.indexCapacity().getOrDefault(index.name(), CapacityPlan.NONE);
+            if (!SchemaAttempts.repeat(() -> addIndex(after, index, capacity)) && !hasChanged) {
                 throw StoreException.schemaChanged(after.name());
             }
         }
         if (after.equals(before.definition()) && plan.switches().equals(TableSwitches.NONE)) {
-            indexes.awaitIdle(after.name());
+            new IndexWork(context, Fence.NONE).awaitIdle(after.name());
         }
+    }
+
+    /** Adds an index without holding its table, so that writes go on. Returns false if the table has an index of that name. */
+    private boolean addIndex(TableDefinition planned, IndexDefinition index, CapacityPlan capacity) {
+        SqlTable now = existing(planned.name());
+        if (!IndexWork.hasSameColumns(index, planned, now.definition())) {
+            throw new QueryException(
+                    QueryErrorCode.INVALID_DEFINITION,
+                    "index \"" + index.name()
+                            + "\" was not created, because another client has just changed its columns; the rest of the statement is done, so create only the index again");
+        }
+        return new IndexWork(context, now.fence()).add(now.name(), index, capacity);
     }
 
     /**
@@ -180,20 +200,22 @@ public final class TableChanges {
         }
         Steps settled = Steps.settling(List.of(), List.of(), definition.schema());
         Steps dropping = Steps.dropping(TableMove.withGuards(rules, name), definition.schema());
-        try (ChangeLease lease = isRelated || context.catalog().keepsRules()
-                ? ChangeLease.creating(context, definition, dropping, context.store()::createTable)
-                : new ChangeLease(context, context.catalog().of(context.store().createTable(definition)), false)) {
+        ChangeLease lease = new ChangeLease(
+                context,
+                context.imagine(definition, Instant.EPOCH),
+                isRelated || context.catalog().keepsRules());
+        outcome.run(lease, name, () -> {
+            lease.create(dropping);
             try {
                 if (rows != null) {
                     fill(lease, rows);
                 }
-                lease.proceed(settled);
-                completion.complete(lease);
+                completion.complete(lease, settled, true);
             } catch (QueryException | StoreException failure) {
                 completion.undo(lease, () -> dropping, failure);
                 throw failure;
             }
-        }
+        });
     }
 
     private void fill(ChangeLease lease, Supplier<RowSource> query) {
@@ -211,15 +233,14 @@ public final class TableChanges {
                 chunk.add(new WriteRequest.Put(table.name(), table.rowRules().complete(item), WriteOptions.DEFAULT));
                 bytes += item.sizeBytes();
                 if (++count % CHUNK_ROWS == 0 || bytes >= TransactWriteRequest.MAX_BYTES) {
-                    lease.renewIfDue();
-                    context.send(chunk);
+                    context.send(lease, chunk);
                     chunk.clear();
                     bytes = 0;
                     context.execution().report(new Execution.Progress("filling " + table.name(), count, 0));
                 }
             }
         }
-        context.send(chunk);
+        context.send(lease, chunk);
     }
 
     /**
@@ -228,19 +249,29 @@ public final class TableChanges {
      * @throws StoreException RESOURCE_NOT_FOUND
      */
     public void drop(String name, List<PendingChange.Follower> followers) {
-        SqlTable table = settling.idle(name, true);
+        // The statement may have dropped other tables, so it cannot be planned again.
+        SchemaAttempts.repeat(() -> {
+            drop(name, settling.idle(name, true), followers);
+            return name;
+        });
+    }
+
+    private void drop(String name, @Nullable SqlTable table, List<PendingChange.Follower> followers) {
         if (table != null && !table.definition().settings().deletionProtected()) {
-            completion.related().follow(followers);
+            completion.related().follow(table.fence(), followers);
             TableRules rules = table.rules().lackGuards(table.description().created())
                     ? table.rules().withGuards(null)
                     : table.rules();
             if (rules.guards() != null || !RelatedTables.parents(rules, name).isEmpty()) {
-                try (ChangeLease lease = new ChangeLease(context, table, true)) {
-                    lease.hold(Steps.dropping(
-                            TableMove.withGuards(rules, name),
-                            table.definition().schema()));
+                ChangeLease lease = new ChangeLease(context, table, true);
+                outcome.run(lease, name, () -> {
+                    lease.commit(
+                            Steps.dropping(
+                                    TableMove.withGuards(rules, name),
+                                    table.definition().schema()),
+                            name);
                     completion.complete(lease);
-                }
+                });
                 return;
             }
         }
@@ -248,27 +279,64 @@ public final class TableChanges {
             // The endpoint may refuse the name itself.
             throw new StoreException(ErrorCode.RESOURCE_NOT_FOUND, "there is no table \"" + name + "\"");
         }
-        context.store().deleteTable(name);
+        (table == null ? Fence.NONE : table.fence()).around(() -> {
+            context.store().deleteTable(name);
+            return name;
+        });
     }
 
     /** Empties tables, children before their parents. No writer finds some of those with constraints empty and others not. */
     public void truncate(List<String> names) {
-        Map<String, ChangeLease> leases = new HashMap<>();
+        Map<String, ChangeLease> leases = new LinkedHashMap<>();
         try {
             for (String name : names) {
                 SqlTable table = context.catalog()
                         .settled(existing(name), true, context.execution().options());
                 if (table.rules().guards() != null || !table.rules().referrers().isEmpty()) {
                     leases.put(name, new ChangeLease(context, table, true));
-                    leases.get(name).hold(Steps.truncating(table.definition().schema()));
+                    leases.get(name)
+                            .hold(Steps.undoing(
+                                    List.of(),
+                                    false,
+                                    List.of(),
+                                    table.definition().schema()));
                 }
             }
+            commitTruncations(leases.values());
             for (String name : names) {
-                Optional.ofNullable(leases.get(name))
-                        .ifPresentOrElse(completion::complete, () -> new Truncation(context, () -> {}).truncate(name));
+                ChangeLease lease = leases.get(name);
+                if (lease == null) {
+                    SchemaAttempts.repeat(() -> {
+                        new Truncation(context, existing(name).fence()).truncate(name);
+                        return name;
+                    });
+                } else {
+                    outcome.run(lease, name, () -> completion.complete(lease));
+                }
             }
         } finally {
             leases.values().forEach(ChangeLease::close);
+        }
+    }
+
+    /** Each table has its own commit. A failure between two leaves parents without their children, but no orphans. */
+    private static void commitTruncations(Collection<ChangeLease> leases) {
+        List<String> committed = new ArrayList<>();
+        for (ChangeLease lease : leases) {
+            SqlTable table = lease.table();
+            try {
+                lease.commit(Steps.truncating(lease.steps().schema()), table.name());
+            } catch (StoreException failure) {
+                if (lease.stage() != ChangeLease.Stage.COMMITTED) {
+                    throw committed.isEmpty()
+                            ? failure
+                            : ChangeOutcome.report(
+                                    failure,
+                                    "TRUNCATE has emptied " + String.join(", ", committed)
+                                            + "; repeat it for the other tables");
+                }
+            }
+            committed.add(table.name());
         }
     }
 }

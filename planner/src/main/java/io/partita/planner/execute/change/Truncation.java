@@ -14,6 +14,7 @@ import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.table.Fence;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.execute.read.BatchBackoff;
 import io.partita.planner.model.catalog.SqlCatalog;
@@ -30,15 +31,14 @@ final class Truncation {
     private final ItemStore store;
     private final SqlCatalog catalog;
     private final BatchBackoff backoff;
-    private final Runnable beforePage;
+    private final Fence fence;
     private long deleted;
 
-    /** @param beforePage is called between requests */
-    Truncation(ChangeContext context, Runnable beforePage) {
+    Truncation(ChangeContext context, Fence fence) {
         this.store = context.store();
         this.catalog = context.catalog();
         this.backoff = new BatchBackoff(context.reads().workers().pause(), context.execution());
-        this.beforePage = beforePage;
+        this.fence = fence;
     }
 
     /** @throws QueryException if it cannot go on; the message says how many items are gone */
@@ -59,7 +59,7 @@ final class Truncation {
     /** The store is asked for a history only after it has refused, because that needs a further permission. */
     private boolean truncateUnlessRecovered(String table) {
         try {
-            store.updateTable(new TableUpdate.Truncate(table));
+            fence.around(() -> store.updateTable(new TableUpdate.Truncate(table)));
             return true;
         } catch (StoreException refusal) {
             if (refusal.code() != ErrorCode.VALIDATION || store.backups().window(table) == null) {
@@ -73,7 +73,7 @@ final class Truncation {
         try {
             deleteAll(table);
         } catch (StoreException failure) {
-            throw halfWay(QueryException.of(failure));
+            throw failure.isSchemaChanged() ? failure : halfWay(QueryException.of(failure));
         } catch (QueryException failure) {
             throw halfWay(failure);
         }
@@ -114,7 +114,7 @@ final class Truncation {
         }
 
         while (!left.isEmpty()) {
-            beforePage.run();
+
             List<WriteRequest> batch = left.subList(0, Math.min(most, left.size()));
             List<WriteRequest> unprocessed = send(batch);
             deleted += batch.size() - unprocessed.size();
@@ -127,7 +127,8 @@ final class Truncation {
     /** What is left of a batch. The service refuses one of which it can process nothing. */
     private List<WriteRequest> send(List<WriteRequest> batch) {
         try {
-            return store.batchWrite(new BatchWriteRequest(batch)).unprocessed();
+            return fence.around(() -> store.batchWrite(new BatchWriteRequest(batch)))
+                    .unprocessed();
         } catch (StoreException failure) {
             if (failure.code() != ErrorCode.THROTTLED) {
                 throw failure;

@@ -8,6 +8,7 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.lease.Leases;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.TableUpdate;
@@ -213,6 +214,11 @@ public final class SqlCatalog {
     /** The columns of a view, which is bound for that. */
     public List<Column> columns(View view) {
         return upkeep.columns(view);
+    }
+
+    /** The leases of other clients on tables. They outlive a statement, which may not wait for a whole lease. */
+    public Leases<String> leases() {
+        return upkeep.leases();
     }
 
     public UUID randomUuid() {
@@ -447,6 +453,10 @@ public final class SqlCatalog {
             long asked = version.get();
             TableDescription description = store.describeTable(name);
             SqlTable table = of(description);
+            if (table.mayLackRecord() && hasSuccessor(name)) {
+                upkeep.settle(name, false, SessionOptions.DEFAULT);
+                return of(store.describeTable(name));
+            }
             SqlTable before = tables.put(name, table);
             if (version.get() != asked || description.status() == TableDescription.Status.CREATING) {
                 // The table may have changed meanwhile, or is not complete yet. The next caller asks again.

@@ -3,6 +3,7 @@ package io.partita.planner.model.catalog;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.restore.RestoreMark;
 import io.partita.engine.api.restore.SavedSequences;
+import io.partita.engine.api.table.Fence;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSchema;
@@ -71,7 +72,7 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
     public boolean isUnsettled(boolean writes) {
         PendingChange change = rules().change();
         return (change != null && (writes || change.steps().hidesRows()))
-                || definition().tags().containsKey(TableTraits.FILLING_TAG)
+                || isFilling()
                 || (writes && (rules().lackGuards(description.created()) || awaitsAdoption()));
     }
 
@@ -84,6 +85,20 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
         return schema.spansRows()
                 || schema.isChanging()
                 || !SavedSequences.names(schema).isEmpty();
+    }
+
+    /** Whether it has yet to get its rows back after a change of its key. */
+    public boolean isFilling() {
+        return definition().tags().containsKey(TableTraits.FILLING_TAG);
+    }
+
+    /** Whether it has no record, and tags that this user may not read. It could then be filling without showing it. */
+    public boolean mayLackRecord() {
+        return description.schemaStatus().fault() != null && !fence().delay().isZero();
+    }
+
+    public Fence fence() {
+        return description.schemaStatus().fence();
     }
 
     /** Whether CREATE TABLE made it without PARTITION KEY. Every other table is a document table. */
@@ -99,7 +114,7 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
     /** The options of a write that was planned for this table. A store that can refuses it if the schema has changed since. */
     public WriteOptions guard(WriteOptions options) {
         TableDescription.SchemaStatus status = description.schemaStatus();
-        return status.guardsWrites() ? options.withSchemaVersion(status.version()) : options;
+        return status.takesVersions() ? options.withSchemaVersion(status.version()) : options;
     }
 
     /** The text of the warning that its schema record cannot be read, if that is so. */

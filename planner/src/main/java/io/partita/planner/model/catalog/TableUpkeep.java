@@ -1,5 +1,6 @@
 package io.partita.planner.model.catalog;
 
+import io.partita.engine.api.lease.Leases;
 import io.partita.planner.model.constraint.RowRules;
 import io.partita.planner.model.session.SessionOptions;
 import java.util.List;
@@ -16,6 +17,11 @@ public interface TableUpkeep {
 
         @Override
         public void settle(String table, boolean writes, SessionOptions options) {}
+
+        @Override
+        public Leases<String> leases() {
+            throw new IllegalStateException("this catalog has no monotonic clock");
+        }
 
         @Override
         public UUID randomUuid() {
@@ -36,6 +42,8 @@ public interface TableUpkeep {
      * @throws io.partita.planner.model.error.QueryException LOCK_NOT_AVAILABLE after the lock time-out
      */
     void settle(String table, boolean writes, SessionOptions options);
+
+    Leases<String> leases();
 
     UUID randomUuid();
 

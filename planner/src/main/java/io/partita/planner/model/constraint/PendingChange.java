@@ -12,9 +12,11 @@ import org.jspecify.annotations.Nullable;
  * only checks and stages rows, this is what takes it back; one write of the record then replaces it by what finishes the change.
  *
  * @param owner the client that is working on it
- * @param renewed when the owner last showed that it is alive, in milliseconds since 1970
+ * @param renewed the heartbeat of the owner, which rises with each renewal, or {@link #RELEASED}
  */
 public record PendingChange(String owner, long renewed, Steps steps) {
+    /** The heartbeat of a change that any client may take over at once. */
+    public static final long RELEASED = 0;
 
     /**
      * The steps, in the order in which they are taken.
@@ -93,6 +95,28 @@ public record PendingChange(String owner, long renewed, Steps steps) {
             return new Steps(
                     true, false, List.of(), List.of(), Map.of(), List.of(), List.of(), false, List.of(), false,
                     discarded, schema);
+        }
+
+        /** Steps that drop a table whose successor has all its rows. Its parents go on knowing its name. */
+        public static Steps leaving(String table, TableSchema schema) {
+            return settling(List.of(), List.of(table), schema);
+        }
+
+        /** What remains when only indexes are missing. A client that takes over then does not drop them again. */
+        public Steps onlyIndexes(TableSchema finished) {
+            return new Steps(
+                    hidesRows,
+                    false,
+                    List.of(),
+                    List.of(),
+                    Map.of(),
+                    List.of(),
+                    addedIndexes,
+                    false,
+                    List.of(),
+                    false,
+                    discarded,
+                    finished);
         }
 
         public boolean changeRows() {

@@ -40,6 +40,11 @@ public final class Leases<K> {
         return now - first.since() >= length.toNanos();
     }
 
+    /** The monotonic clock, by which this process also renews its own leases. */
+    public long nanoTime() {
+        return nanoTime.getAsLong();
+    }
+
     /** Forgets a lease that has ended. */
     public void forget(K lease) {
         sightings.remove(lease);

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param returnValues which attributes to return
  * @param returnItemOnFailure whether a failed condition's exception carries the item as it is
  * @param schemaVersion the version that the table's schema record must have, or 0 for any. With another version, the write
- *     fails with {@code StoreException.isSchemaChanged}. Only for a table whose {@code SchemaStatus.guardsWrites}
+ *     fails with {@code StoreException.isSchemaChanged}. Only for a table whose {@code SchemaStatus.takesVersions}
  */
 public record WriteOptions(
         @Nullable Condition condition, ReturnValues returnValues, boolean returnItemOnFailure, long schemaVersion) {

@@ -182,6 +182,11 @@ public final class PrefixedStore implements ItemStore {
     }
 
     @Override
+    public List<String> attachments(String table) {
+        return store.attachments(prefix.stored(table));
+    }
+
+    @Override
     public Streams streams() {
         return new PrefixedStreams(store.streams(), prefix);
     }

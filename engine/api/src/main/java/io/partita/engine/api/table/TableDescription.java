@@ -56,12 +56,23 @@ public record TableDescription(
      *
      * @param version differs between different schemas, and between tables that have had the same name. Versions have
      *     no order. It is 0 if the record was not asked for
-     * @param guardsWrites whether the store takes {@code WriteOptions.schemaVersion}
+     * @param guardsWrites whether the store checks {@code WriteOptions.schemaVersion} as a part of each write
      * @param fault why declarations may be missing from the definition, with the cure; null if none are
+     * @param fence ties requests to this version
      */
     public record SchemaStatus(
-            long version, boolean guardsWrites, @Nullable String fault) {
+            long version, boolean guardsWrites, @Nullable String fault, Fence fence) {
         public static final SchemaStatus UNREAD = new SchemaStatus(0, false, null);
+
+        /** Without a fence. */
+        public SchemaStatus(long version, boolean guardsWrites, @Nullable String fault) {
+            this(version, guardsWrites, fault, Fence.NONE);
+        }
+
+        /** Whether a write may have a schema version. The store checks it with the write, or within the delay of the fence. */
+        public boolean takesVersions() {
+            return guardsWrites || !fence.delay().isZero();
+        }
     }
 
     /** An estimate of how much there is. */

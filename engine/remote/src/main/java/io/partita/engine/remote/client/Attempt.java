@@ -61,6 +61,10 @@ final class Attempt {
         return begin;
     }
 
+    boolean writes() {
+        return effect == CallEffect.WRITE;
+    }
+
     void waitsFor(Abortable next) {
         request = next;
         if (ending != null) {
@@ -90,7 +94,7 @@ final class Attempt {
             reason = limit.reasonToStop(waited);
             stoppedAfter = reason != null || caller.isInterrupted() ? waited : -1;
         }
-        long grace = sent && effect == CallEffect.WRITE ? WRITE_GRACE_NANOS : 0;
+        long grace = sent && writes() ? WRITE_GRACE_NANOS : 0;
         if (stoppedAfter >= 0 && waited - stoppedAfter >= grace) {
             end(Ending.STOPPED);
         } else if (waited >= patienceNanos) {

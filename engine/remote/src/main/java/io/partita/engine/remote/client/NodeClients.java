@@ -181,6 +181,7 @@ public final class NodeClients {
                 .overrideConfiguration(ClientOverrideConfiguration.builder()
                         .retryStrategy(AwsRetryStrategy.doNotRetry())
                         .addExecutionInterceptor(new OtherTarget())
+                        .addExecutionInterceptor(new WritePrecondition.Header())
                         .putAdvancedOption(SdkAdvancedClientOption.USER_AGENT_SUFFIX, "partita")
                         .build());
         if (address != null) {

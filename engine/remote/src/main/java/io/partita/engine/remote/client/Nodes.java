@@ -109,7 +109,7 @@ public final class Nodes implements AutoCloseable {
             DynamoDbRequest request,
             Function<DynamoDbClient, Page> bySdk) {
         return new RetriedCall(new RetryBudgets.Scope(resource, effect), Duration.ZERO).make(node -> {
-            Page compact = node.direct() == null
+            Page compact = node.direct() == null || WritePrecondition.current().header() != null
                     ? null
                     : node.direct().call(operation, request, Objects.requireNonNull(Attempt.current()));
             return compact == null ? bySdk.apply(node.client()) : compact;
@@ -163,6 +163,9 @@ public final class Nodes implements AutoCloseable {
         <T> T make(Function<NodeClient, T> call) {
             while (true) {
                 awaitTurn();
+                if (scope.effect() == CallEffect.WRITE) {
+                    WritePrecondition.current().check().run();
+                }
                 NodeClient node = first(nodes, tried);
                 // A read leaves time for the other nodes.
                 int shares = scope.effect() == CallEffect.READ

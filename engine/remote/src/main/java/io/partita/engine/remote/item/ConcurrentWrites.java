@@ -4,6 +4,7 @@ import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.remote.client.WritePrecondition;
 import io.partita.engine.remote.table.KnownKeys;
 import io.partita.engine.remote.value.KeyNames;
 import java.util.ArrayList;
@@ -56,10 +57,11 @@ public final class ConcurrentWrites {
         List<List<Integer>> groups = List.copyOf(byItem(requests).values());
         @Nullable WriteOutcome[] outcomes = new WriteOutcome[requests.size()];
         AtomicInteger next = new AtomicInteger();
+        WritePrecondition precondition = WritePrecondition.current();
         Runnable work = () -> {
             for (int group = next.getAndIncrement(); group < groups.size(); group = next.getAndIncrement()) {
                 for (int at : groups.get(group)) {
-                    outcomes[at] = write.apply(requests.get(at));
+                    outcomes[at] = precondition.apply(() -> write.apply(requests.get(at)));
                 }
             }
         };

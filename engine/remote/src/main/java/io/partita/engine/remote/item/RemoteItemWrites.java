@@ -11,7 +11,9 @@ import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.remote.client.CallEffect;
 import io.partita.engine.remote.client.Nodes;
 import io.partita.engine.remote.table.KnownKeys;
+import io.partita.engine.remote.table.RecentSchemas;
 import io.partita.engine.remote.value.EngineValues;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -30,17 +32,22 @@ import software.amazon.awssdk.services.dynamodb.model.UpdateItemResponse;
 public final class RemoteItemWrites {
     private final Nodes nodes;
     private final KnownKeys knownKeys;
+    private final RecentSchemas schemas;
     private final FailedConditions failedConditions;
 
-    public RemoteItemWrites(Nodes nodes, KnownKeys knownKeys, FailedConditions failedConditions) {
+    public RemoteItemWrites(
+            Nodes nodes, KnownKeys knownKeys, FailedConditions failedConditions, RecentSchemas schemas) {
         this.nodes = nodes;
         this.knownKeys = knownKeys;
+        this.schemas = schemas;
         this.failedConditions = failedConditions;
     }
 
     public WriteResponse write(WriteRequest request) {
         try {
-            return send(request);
+            return schemas.checks(request)
+                    ? schemas.send(List.of(request), () -> send(schemas.forEndpoint(request)))
+                    : send(request);
         } catch (StoreException failure) {
             throw request.options().returnItemOnFailure() ? failedConditions.withItem(request, failure) : failure;
         }

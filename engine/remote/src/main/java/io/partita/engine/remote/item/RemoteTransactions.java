@@ -18,6 +18,7 @@ import io.partita.engine.remote.client.Nodes;
 import io.partita.engine.remote.probe.EndpointProbe;
 import io.partita.engine.remote.table.KnownKeys;
 import io.partita.engine.remote.table.KnownKeys.Shape;
+import io.partita.engine.remote.table.RecentSchemas;
 import io.partita.engine.remote.value.EngineValues;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,13 +41,16 @@ import software.amazon.awssdk.services.dynamodb.model.TransactWriteItemsResponse
 public final class RemoteTransactions {
     private final Nodes nodes;
     private final KnownKeys knownKeys;
+    private final RecentSchemas schemas;
     private final EndpointProbe probe;
     private final RemotePageReads pages;
 
-    public RemoteTransactions(Nodes nodes, KnownKeys knownKeys, EndpointProbe probe, RemotePageReads pages) {
+    public RemoteTransactions(
+            Nodes nodes, KnownKeys knownKeys, EndpointProbe probe, RemotePageReads pages, RecentSchemas schemas) {
         this.pages = pages;
         this.nodes = nodes;
         this.knownKeys = knownKeys;
+        this.schemas = schemas;
         this.probe = probe;
     }
 
@@ -59,10 +63,12 @@ public final class RemoteTransactions {
         if (request.reads() != null) {
             throw new StoreException(ErrorCode.NOT_SUPPORTED, RefusalTexts.NO_RANGE_CHECKS);
         }
-        TransactWriteItemsResponse response = write(request, tables -> {
-            TransactWriteItemsRequest wire = wire(request);
-            return () -> nodes.call(CallEffect.WRITE, tables, client -> client.transactWriteItems(wire));
-        });
+        TransactWriteItemsResponse response = schemas.send(
+                request.writes(),
+                () -> write(request, tables -> {
+                    TransactWriteItemsRequest wire = wire(request);
+                    return () -> nodes.call(CallEffect.WRITE, tables, client -> client.transactWriteItems(wire));
+                }));
         return new TransactWriteResponse(responses(request.writes(), response.consumedCapacity()));
     }
 
@@ -93,7 +99,7 @@ public final class RemoteTransactions {
         RequestToken token = request.token();
         return TransactWriteItemsRequest.builder()
                 .transactItems(request.writes().stream()
-                        .map(write -> WireTransactions.write(write, knownKeys))
+                        .map(write -> WireTransactions.write(schemas.forEndpoint(write), knownKeys))
                         .toList())
                 .clientRequestToken(token == null ? null : token.text())
                 .returnConsumedCapacity(ReturnConsumedCapacity.INDEXES)

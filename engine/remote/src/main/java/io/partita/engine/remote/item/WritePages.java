@@ -10,6 +10,7 @@ import io.partita.engine.remote.client.OtherTarget;
 import io.partita.engine.remote.error.ServiceErrors;
 import io.partita.engine.remote.probe.EndpointProbe;
 import io.partita.engine.remote.table.KnownKeys;
+import io.partita.engine.remote.table.RecentSchemas;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -28,15 +29,18 @@ public final class WritePages {
 
     private final Nodes nodes;
     private final KnownKeys knownKeys;
+    private final RecentSchemas schemas;
     private final EndpointProbe probe;
     private final ConcurrentWrites singles;
     private final SecondAttempts secondAttempts;
     private volatile boolean refused;
 
     /** @param singles does what cannot go together */
-    public WritePages(Nodes nodes, KnownKeys knownKeys, EndpointProbe probe, ConcurrentWrites singles) {
+    public WritePages(
+            Nodes nodes, KnownKeys knownKeys, EndpointProbe probe, RecentSchemas schemas, ConcurrentWrites singles) {
         this.nodes = nodes;
         this.knownKeys = knownKeys;
+        this.schemas = schemas;
         this.probe = probe;
         this.singles = singles;
         this.secondAttempts = new SecondAttempts(singles, knownKeys);
@@ -47,7 +51,10 @@ public final class WritePages {
         List<WriteOutcome> outcomes = new ArrayList<>(writes.size());
         while (outcomes.size() < writes.size()) {
             List<WriteRequest> left = writes.subList(outcomes.size(), writes.size());
-            outcomes.addAll(left.size() > 1 && takesPages() ? writePage(left) : singles.write(left));
+            outcomes.addAll(
+                    left.size() > 1 && takesPages() && !schemas.checks(left.get(0))
+                            ? writePage(left)
+                            : singles.write(left));
         }
         return outcomes;
     }
@@ -66,7 +73,7 @@ public final class WritePages {
         WritePage page = new WritePage(knownKeys);
         try {
             for (WriteRequest write : writes) {
-                if (!page.add(write)) {
+                if (schemas.checks(write) || !page.add(write)) {
                     break;
                 }
             }

@@ -6,6 +6,7 @@ import io.partita.engine.api.table.ColumnTags;
 import io.partita.engine.api.table.SchemaEncoding;
 import io.partita.engine.api.table.TableDescription.SchemaStatus;
 import io.partita.engine.api.table.TableSchema;
+import io.partita.engine.remote.client.WritePrecondition;
 import io.partita.engine.remote.error.ServiceErrors;
 import io.partita.engine.remote.probe.EndpointProbe;
 import io.partita.engine.remote.table.SchemaItems.Revision;
@@ -32,6 +33,7 @@ final class ItemSchemas {
      * A table as it was read.
      *
      * @param record null if there is none, or it cannot be read
+     * @param isRecordKnown whether the record was read, or found to be absent
      * @param allTags null if the caller may not read them
      * @param obstacle why a change might overwrite declarations that were not read, or null
      */
@@ -39,6 +41,7 @@ final class ItemSchemas {
             TableDescription table,
             TableDeclarations declarations,
             @Nullable Revision record,
+            boolean isRecordKnown,
             @Nullable Map<String, String> allTags,
             @Nullable StoreException obstacle) {}
 
@@ -65,17 +68,23 @@ final class ItemSchemas {
             record = table.tableName().equals(systemTable()) ? null : items.read(table);
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.CORRUPTION) {
-                return fromTags(table, shown, failure);
+                return fromTags(table, shown, false, failure);
             } else if (!ServiceErrors.isDeniedByPolicy(failure)) {
                 throw failure;
             }
             // Policies deny the system table whether it exists or not, so only tags can show a record.
             boolean mayExist = shown == null || !hasTags(table) || SchemaTags.revision(shown) > 0;
-            return fromTags(table, shown, mayExist ? denial("its schema record", "GetItem of " + systemTable()) : null);
+            return fromTags(
+                    table, shown, false, mayExist ? denial("its schema record", "GetItem of " + systemTable()) : null);
         }
         return record == null
-                ? fromTags(table, shown, shown == null ? denial("its tags", "ListTagsOfResource") : null)
-                : new Reading(table, declarations(table, current(record, shown), shown, null), record, shown, null);
+                ? fromTags(
+                        table,
+                        shown,
+                        !table.tableName().equals(systemTable()),
+                        shown == null ? denial("its tags", "ListTagsOfResource") : null)
+                : new Reading(
+                        table, declarations(table, current(record, shown), shown, null), record, true, shown, null);
     }
 
     private static StoreException denial(String what, String action) {
@@ -84,7 +93,10 @@ final class ItemSchemas {
     }
 
     private Reading fromTags(
-            TableDescription table, @Nullable Map<String, String> shown, @Nullable StoreException obstacle) {
+            TableDescription table,
+            @Nullable Map<String, String> shown,
+            boolean isRecordKnown,
+            @Nullable StoreException obstacle) {
         Map<String, String> whole = shown == null ? null : tags.whole(table, shown);
         String fault = obstacle == null ? null : obstacle.getMessage();
         TableSchema schema = TableSchema.EMPTY;
@@ -95,7 +107,7 @@ final class ItemSchemas {
                     ? "its tags " + ColumnTags.PREFIX + "* are damaged; declare its columns again with ALTER TABLE"
                     : fault;
         }
-        return new Reading(table, declarations(table, schema, whole, fault), null, whole, obstacle);
+        return new Reading(table, declarations(table, schema, whole, fault), null, isRecordKnown, whole, obstacle);
     }
 
     private static TableSchema current(Revision record, @Nullable Map<String, String> shown) {
@@ -220,6 +232,10 @@ final class ItemSchemas {
 
     /** Forgets a table that was dropped or renamed. */
     void discard(TableDescription table) {
-        items.discard(table);
+        // The table is gone, so a fence of its version would refuse this.
+        WritePrecondition.NONE.apply(() -> {
+            items.discard(table);
+            return table;
+        });
     }
 }

@@ -9,17 +9,20 @@ import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.table.Fence;
 import io.partita.engine.api.table.SchemaEncoding;
 import io.partita.engine.api.table.TableDescription.SchemaStatus;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.remote.client.CallEffect;
 import io.partita.engine.remote.client.Nodes;
 import io.partita.engine.remote.client.OtherTarget;
+import io.partita.engine.remote.client.WritePrecondition;
 import io.partita.engine.remote.value.EngineValues;
 import io.partita.engine.remote.value.WireValues;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +40,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class OwnOperations {
     private OwnOperations() {}
+
+    private record ServerFence(String table, long version) implements Fence {
+        @Override
+        public <T> T around(Supplier<T> calls) {
+            return new WritePrecondition(version + " " + table, () -> {}).apply(calls);
+        }
+    }
 
     static void truncate(Nodes nodes, String table) {
         nodes.call(
@@ -80,7 +90,7 @@ final class OwnOperations {
             return new TableDeclarations(
                     SchemaEncoding.decode(item.get("schema")),
                     SchemaTags.others(tags),
-                    new SchemaStatus(version, true, fault));
+                    new SchemaStatus(version, true, fault, new ServerFence(table, version)));
         } catch (StoreException newer) {
             // Without the version, this driver cannot overwrite what it has not understood.
             return new TableDeclarations(

@@ -21,6 +21,7 @@ import io.partita.engine.remote.client.Nodes;
 import io.partita.engine.remote.error.ServiceErrors;
 import io.partita.engine.remote.probe.EndpointProbe;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,7 @@ public final class RemoteTableControl {
     private final KnownKeys knownKeys;
     private final TableTags tags;
     private final ItemSchemas schemas;
+    private final RecentSchemas recent;
     private final EndpointProbe capabilities;
     private final RemoteCapacity capacity;
     private final Backoff backoff;
@@ -73,8 +75,10 @@ public final class RemoteTableControl {
         this.nodes = nodes;
         this.knownKeys = knownKeys;
         this.tags = new TableTags(nodes, capabilities, backoff, nanoTime);
-        this.schemas = new ItemSchemas(
-                new SchemaItems(nodes, backoff, schemaPrefix + TableSchema.SYSTEM_TABLE), tags, capabilities, backoff);
+        SchemaItems records = new SchemaItems(nodes, backoff, schemaPrefix + TableSchema.SYSTEM_TABLE);
+        this.recent = new RecentSchemas(
+                nodes, records, table -> describe(table).schemaStatus().version(), nanoTime, InstantSource.system());
+        this.schemas = new ItemSchemas(records, tags, capabilities, backoff);
         this.capabilities = capabilities;
         this.capacity = new RemoteCapacity(nodes, capabilities);
         this.backoff = backoff;
@@ -172,6 +176,7 @@ public final class RemoteTableControl {
     }
 
     public TableDescription describe(String table) {
+        RecentSchemas.Moment asked = recent.now();
         // The record comes first: with a version that is older than the keys, a write is refused and planned again.
         TableDeclarations inCatalog = inCatalog(table);
         software.amazon.awssdk.services.dynamodb.model.TableDescription wire = afterCreation(table);
@@ -180,7 +185,23 @@ public final class RemoteTableControl {
                     new SchemaStatus(0, false, "the table is still being created; wait until it is active");
             return Descriptions.of(wire, new TableDeclarations(TableSchema.EMPTY, Map.of(), status));
         }
-        return Descriptions.of(wire, inCatalog == null ? schemas.read(wire).declarations() : inCatalog);
+        if (inCatalog != null) {
+            recent.forget(table);
+            return Descriptions.of(wire, inCatalog);
+        }
+        ItemSchemas.Reading reading = schemas.read(wire);
+        TableDeclarations read = reading.declarations();
+        return Descriptions.of(
+                wire,
+                reading.isRecordKnown()
+                        ? read.behind(recent.note(
+                                wire, reading.record(), read.status().version(), asked))
+                        : read);
+    }
+
+    /** The versions that the descriptions have shown. */
+    public RecentSchemas recentSchemas() {
+        return recent;
     }
 
     /** The record in the catalog of a Partita server, or null if the endpoint keeps none there. */
@@ -398,7 +419,14 @@ public final class RemoteTableControl {
         knownKeys.forget(table);
         DeleteTableResponse dropped =
                 nodes.call(CallEffect.WRITE, client -> client.deleteTable(request -> request.tableName(table)));
-        awaitThat(table, description -> description == null);
+        // Another client may create a table of this name as soon as the dropped one is gone.
+        await(
+                table,
+                now -> now == null
+                        || (dropped.tableDescription() != null
+                                && now.tableStatus() != TableStatus.DELETING
+                                && !SchemaItems.identity(now)
+                                        .equals(SchemaItems.identity(dropped.tableDescription()))));
         knownKeys.forget(table);
         if (dropped.tableDescription() != null) {
             schemas.discard(dropped.tableDescription());

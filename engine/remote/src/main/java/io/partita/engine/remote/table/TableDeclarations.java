@@ -1,5 +1,6 @@
 package io.partita.engine.remote.table;
 
+import io.partita.engine.api.table.Fence;
 import io.partita.engine.api.table.TableDescription.SchemaStatus;
 import io.partita.engine.api.table.TableSchema;
 import java.util.Map;
@@ -12,4 +13,9 @@ import java.util.Map;
 record TableDeclarations(TableSchema schema, Map<String, String> otherTags, SchemaStatus status) {
 
     static final TableDeclarations UNREAD = new TableDeclarations(TableSchema.EMPTY, Map.of(), SchemaStatus.UNREAD);
+
+    TableDeclarations behind(Fence fence) {
+        return new TableDeclarations(
+                schema, otherTags, new SchemaStatus(status.version(), status.guardsWrites(), status.fault(), fence));
+    }
 }

@@ -61,6 +61,11 @@ public final class AmazonImitation implements AutoCloseable {
         return "jdbc:partita:dynamodb://" + address + "?user=id&password=secret&region=us-east-1";
     }
 
+    /** Its {@code HOST:PORT}. */
+    public String address() {
+        return address;
+    }
+
     /** A further URL. Its connections share no catalog with the others, like those of another process. */
     public String urlOfAnotherProcess() {
         return url(endpoint.listen());

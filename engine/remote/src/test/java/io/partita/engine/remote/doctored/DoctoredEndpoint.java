@@ -49,8 +49,8 @@ public final class DoctoredEndpoint implements AutoCloseable {
     private volatile Function<Request, Answer> doctor = this::forward;
     private volatile Supplier<Answer> heartbeats = () -> Answer.json("");
 
-    /** A request, with the values of its X-Amz-Target and X-Partita-Snapshot. The latter may be empty. */
-    public record Request(String target, String snapshot, String body) {
+    /** A request, with the value of its X-Amz-Target, and the lines of the headers for its snapshot and its fence. */
+    public record Request(String target, String headers, String body) {
         public Request(String target, String body) {
             this(target, "", body);
         }
@@ -137,8 +137,7 @@ public final class DoctoredEndpoint implements AutoCloseable {
                 String target = header(message.head(), "X-Amz-Target", "");
                 answer = target.isEmpty()
                         ? heartbeats.get()
-                        : doctor.apply(
-                                new Request(target, header(message.head(), "X-Partita-Snapshot", ""), message.body()));
+                        : doctor.apply(new Request(target, ownHeaders(message.head()), message.body()));
                 answer.writeTo(link.out());
             } while (!answer.breaksOff());
         } catch (IOException | UncheckedIOException closed) {
@@ -158,9 +157,7 @@ public final class DoctoredEndpoint implements AutoCloseable {
                     .write(
                             ("POST / HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Type: application/x-amz-json-1.0\r\nX-Amz-Target: "
                                             + request.target()
-                                            + (request.snapshot().isEmpty()
-                                                    ? ""
-                                                    : "\r\nX-Partita-Snapshot: " + request.snapshot())
+                                            + request.headers()
                                             + "\r\nContent-Length: "
                                             + request.body().getBytes(UTF_8).length + "\r\n\r\n" + request.body())
                                     .getBytes(UTF_8));
@@ -195,6 +192,13 @@ public final class DoctoredEndpoint implements AutoCloseable {
         byte[] body = new byte[Integer.parseInt(header(head.toString(), "Content-Length", "0"))];
         link.in().readFully(body);
         return new Message(head.toString(), new String(body, UTF_8));
+    }
+
+    private static String ownHeaders(String head) {
+        return head.lines()
+                .filter(line -> line.matches("(?i)x-partita-(snapshot|fence):.*"))
+                .map(line -> "\r\n" + line)
+                .collect(Collectors.joining());
     }
 
     private static String header(String head, String name, String otherwise) {

@@ -9,6 +9,7 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.reduction.Reduction;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.Snapshot;
+import io.partita.engine.api.table.Fence;
 import io.partita.engine.server.call.Answer;
 import io.partita.engine.server.call.Call;
 import io.partita.engine.server.call.Operation;
@@ -52,6 +53,7 @@ public final class Endpoint implements HttpService {
 
     private final Map<String, Operation> operations;
     private final Authentication authentication;
+    private final FenceCheck fences;
     private final Observer observer;
     private final String greeting;
     private final Resources resources;
@@ -68,6 +70,7 @@ public final class Endpoint implements HttpService {
     public Endpoint(
             Map<String, List<Operation>> targets,
             Authentication authentication,
+            FenceCheck fences,
             Observer observer,
             Resources resources,
             Supplier<List<RouterAddress>> routers) {
@@ -75,6 +78,7 @@ public final class Endpoint implements HttpService {
         targets.forEach((version, those) ->
                 those.forEach(operation -> operations.put(version + "." + operation.name(), operation)));
         this.authentication = authentication;
+        this.fences = fences;
         this.observer = observer;
         // Tools look for these very words, the space at their end included.
         this.greeting = "healthy: dynamodb." + resources.region() + ".amazonaws.com ";
@@ -114,7 +118,11 @@ public final class Endpoint implements HttpService {
             return Pending.of(answer(call));
         }
         Operation operation = operation(call);
-        return operation != null && operation.isAsynchronous() && call.body().length <= BRIEF_BYTES && isProper(call)
+        return operation != null
+                        && operation.isAsynchronous()
+                        && call.body().length <= BRIEF_BYTES
+                        && isProper(call)
+                        && call.header(Fence.HEADER) == null
                 ? new Request(call).begin(operation)
                 : Pending.of(null);
     }
@@ -265,6 +273,10 @@ public final class Endpoint implements HttpService {
             operationName = operation.name();
             Caller caller = authenticated();
             callerName = caller.name();
+            String fence = call.header(Fence.HEADER);
+            if (fence != null) {
+                fences.require(fence);
+            }
             try (JsonParser json = JsonFormat.parser(call.body())) {
                 Call asked = new Call(
                         json,
