@@ -2,11 +2,9 @@ package io.partita.planner.model.catalog;
 
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.restore.RestoreMark;
-import io.partita.engine.api.restore.SavedSequences;
 import io.partita.engine.api.table.Fence;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
-import io.partita.engine.api.table.TableSchema;
 import io.partita.planner.model.constraint.PendingChange;
 import io.partita.planner.model.constraint.RowRules;
 import io.partita.planner.model.constraint.TableRules;
@@ -78,13 +76,9 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
 
     /** Whether it was restored, and has yet to get its own sequences or its place among its relatives. */
     public boolean awaitsAdoption() {
-        if (RestoreMark.in(definition().rules()) == null || !kept.isDecoded()) {
-            return false;
-        }
-        TableSchema schema = definition().schema();
-        return schema.spansRows()
-                || schema.isChanging()
-                || !SavedSequences.names(schema).isEmpty();
+        return RestoreMark.in(definition().rules()) != null
+                && kept.isDecoded()
+                && RestoreMark.reachesBeyondTable(definition().schema());
     }
 
     /** Whether it has yet to get its rows back after a change of its key. */
