@@ -71,6 +71,13 @@ public final class ConstraintCosts {
                 : constraint.id() == TableConstraint.NO_GUARDS ? 0 : items;
         String parent =
                 constraint instanceof TableConstraint.ForeignKey key && hasNew ? ", 1 check of " + key.parent() : "";
-        return writes == 0 ? null : (hasNew ? "1 read, " : "") + writes + (writes == 1 ? " write" : " writes") + parent;
+        int reads = constraint instanceof TableConstraint.Unique ? items : hasNew ? 1 : 0;
+        return writes == 0
+                ? null
+                : (reads == 0 ? "" : counted(reads, "read") + ", ") + counted(writes, "write") + parent;
+    }
+
+    private static String counted(int count, String noun) {
+        return count + " " + noun + (count == 1 ? "" : "s");
     }
 }

@@ -23,7 +23,7 @@ final class UniqueValues {
     private final Arguments arguments;
     private final long write;
 
-    /** A value that a row comes to have. */
+    /** A unique value of a row. */
     private record WantedValue(UniqueKey key, Item row, ItemId guard) {
         QueryException violation() {
             return key.duplicate(row);
@@ -75,17 +75,32 @@ final class UniqueValues {
      * @throws QueryException DUPLICATE_KEY
      */
     void follow(List<RowChange> changes) {
+        List<WantedValue> former = new ArrayList<>();
         List<WantedValue> claims = new ArrayList<>();
         for (RowChange change : changes) {
             UniqueKey.guarded(change.table())
                     .filter(unique -> change.affects(unique.parts().attributes()))
                     .forEach(unique -> {
-                        claims(unique, change.before()).forEach(old -> items.write(Guards.delete(old.guard())));
+                        claims(unique, change.before()).forEach(former::add);
                         claims(unique, change.after()).forEach(claims::add);
                     });
         }
-        fetch(claims);
+        fetch(Stream.concat(former.stream(), claims.stream()).toList());
+        former.forEach(this::free);
         claims.forEach(this::take);
+    }
+
+    /**
+     * A row that the protocol has written may share its value with the row that holds the guard. The commit need not depend on this read: no
+     * other row can take a guard while its row has the value.
+     */
+    private void free(WantedValue former) {
+        Item guard = items.read(former.guard());
+        if (guard != null
+                && Guards.row(guard)
+                        .equals(KeyValues.of(former.key().table().definition().key(), former.row()))) {
+            items.write(Guards.delete(former.guard()));
+        }
     }
 
     private void take(WantedValue claim) {
