@@ -13,6 +13,7 @@ import io.partita.planner.execute.namecheck.NameCheck;
 import io.partita.planner.execute.read.Contention;
 import io.partita.planner.execute.transaction.Transaction;
 import io.partita.planner.execute.write.OutdatedPlans;
+import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
@@ -124,6 +125,12 @@ public final class PreparedQuery {
      * @throws QueryException as {@link #execute(List, Execution)}
      */
     public Outcome execute(List<@Nullable AttributeValue> parameters, Execution execution, Transaction transaction) {
+        if (transaction.readsEarlierState(true)) {
+            // Another process may have declared the name since, and the earlier rows would read as NULL in it.
+            for (SqlTable table : current().samples().withUndeclaredNames()) {
+                SqlTable unused = execution.apply(() -> engine.catalog().fresh(table));
+            }
+        }
         return transaction.execute(
                 text,
                 isInsert(),

@@ -170,7 +170,7 @@ public final class PlanExecutor {
      */
     public List<BatchResult> executeEach(Plan plan, List<Arguments> arguments, Execution execution) {
         if (plan instanceof Plan.Writing writing && isSentTogether(writing.write())) {
-            checkColumns(writing.write());
+            checkColumns(writing.write(), execution);
             List<BatchResult> results = WriteExecutor.executeEach(
                             writing.write(),
                             forEachRow(writing.write(), execution).context(Arguments.NONE, execution),
@@ -312,7 +312,9 @@ public final class PlanExecutor {
                 hasSnapshots && ReadState.isNeeded(capabilities, accesses.all(), options, context.isOfWrite());
         if (transaction != null && transaction.readsEarlierState(isNeeded)) {
             for (TableAccess access : accesses.all()) {
-                access.path().targets().forEach(target -> transaction.checkColumns(target.table(), catalog));
+                access.path()
+                        .targets()
+                        .forEach(target -> transaction.checkColumns(target.table(), catalog, context.execution()));
             }
         }
         if (!hasSnapshots) {
@@ -353,9 +355,9 @@ public final class PlanExecutor {
         }
     }
 
-    private void checkColumns(WritePlan write) {
+    private void checkColumns(WritePlan write, Execution execution) {
         if (transaction != null && transaction.readsEarlierState(true)) {
-            transaction.checkColumns(write.table(), catalog);
+            transaction.checkColumns(write.table(), catalog, execution);
         }
     }
 
@@ -367,7 +369,7 @@ public final class PlanExecutor {
     }
 
     private Outcome write(Plan.Writing plan, Arguments arguments, Execution execution) {
-        checkColumns(plan.write());
+        checkColumns(plan.write(), execution);
         Function<ItemStore, Outcome> statement = own -> on(own).writeItems(plan, arguments, execution);
         Outcome outcome;
         if (ConstrainedWrites.areNeeded(plan.write())) {

@@ -13,6 +13,7 @@ import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.TransactionOptions;
 import java.util.ArrayList;
@@ -159,9 +160,19 @@ public final class Transaction {
      *
      * @throws QueryException if the table was altered in between
      */
-    public void checkColumns(SqlTable planned, SqlCatalog catalog) {
+    public void checkColumns(SqlTable planned, SqlCatalog catalog, Execution execution) {
         TransactionSnapshot own = snapshot;
-        layouts.check(planned, own == null ? null : own.shared().ifOpen(), catalog);
+        try {
+            // A read-only transaction is about to open its snapshot anyway.
+            Snapshot state = own == null
+                    ? null
+                    : isReadOnly
+                            ? execution.apply(own.shared()::get)
+                            : own.shared().ifOpen();
+            layouts.check(planned, state, catalog);
+        } catch (StoreException failure) {
+            throw QueryException.of(failure);
+        }
     }
 
     /** Whether a statement may see rows as they were before it began. The parameter is that of {@link #sharedState}. */

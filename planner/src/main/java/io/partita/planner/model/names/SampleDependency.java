@@ -7,17 +7,24 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** The samples that a plan would profit from if they showed more attributes. Safe to share between threads. */
 public final class SampleDependency {
-    public static final SampleDependency NONE = new SampleDependency(List.of(), List.of());
+    public static final SampleDependency NONE = new SampleDependency(List.of(), List.of(), List.of());
 
     private static final int EARLY_EXECUTIONS = 16;
 
     private final List<SqlTable> tables;
+    private final List<SqlTable> undeclared;
     private final List<UnsampledName> names;
     private final AtomicLong executions = new AtomicLong();
 
-    SampleDependency(List<SqlTable> tables, List<UnsampledName> names) {
+    SampleDependency(List<SqlTable> tables, List<SqlTable> undeclared, List<UnsampledName> names) {
+        this.undeclared = List.copyOf(undeclared);
         this.tables = List.copyOf(tables);
         this.names = List.copyOf(names);
+    }
+
+    /** The SQL tables of which the statement names an attribute that is no declared column. */
+    public List<SqlTable> withUndeclaredNames() {
+        return undeclared;
     }
 
     /** The names to look for in the items that the statement reads. */

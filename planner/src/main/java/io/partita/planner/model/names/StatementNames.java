@@ -32,6 +32,7 @@ public final class StatementNames {
     private final TableSamples samples;
     private final Map<SampleKey, SqlTable> sampled = new HashMap<>();
     private final Map<String, SqlTable> incomplete = new LinkedHashMap<>();
+    private final Map<String, SqlTable> undeclared = new LinkedHashMap<>();
     private final Map<MentionKey, Mention> unsampled = new LinkedHashMap<>();
     private BiConsumer<SqlTable, String> listener = (table, attribute) -> {};
 
@@ -130,6 +131,9 @@ public final class StatementNames {
                     mention,
                     (first, next) -> use.compareTo(first.use()) > 0 ? next : first);
         }
+        if (known.isEmpty() || known.get().origin() == Column.Origin.SAMPLED) {
+            tables.stream().filter(SqlTable::isSqlTable).forEach(table -> undeclared.put(table.name(), table));
+        }
         String attribute = known.map(Column::name).orElse(name.text());
         tables.forEach(table -> listener.accept(table, attribute));
         return attribute;
@@ -163,11 +167,12 @@ public final class StatementNames {
 
     /** Returns the result, once the whole statement is bound. */
     public SampleDependency dependency() {
-        if (incomplete.isEmpty()) {
+        if (incomplete.isEmpty() && undeclared.isEmpty()) {
             return SampleDependency.NONE;
         }
         return new SampleDependency(
                 List.copyOf(incomplete.values()),
+                List.copyOf(undeclared.values()),
                 unsampled.values().stream()
                         .sorted(Comparator.comparing(mention -> mention.use() != Use.READ))
                         .limit(MOST_REPORTED)
