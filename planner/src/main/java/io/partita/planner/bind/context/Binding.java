@@ -84,7 +84,7 @@ public record Binding(
 
     /** The same for a statement that writes a table. */
     public SqlTable table(Identifier name) {
-        return checked(catalog.settled(catalog.table(name), true, options));
+        return checked(catalog.settled(catalog.table(name), true, options).writable(name.position()));
     }
 
     /** The table, after a warning if its schema record cannot be read. */

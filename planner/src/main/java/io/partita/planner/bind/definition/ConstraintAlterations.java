@@ -210,7 +210,8 @@ final class ConstraintAlterations {
                 : new TableDraft(
                         draft.binding,
                         DefinitionBinder.current(
-                                draft.binding, draft.binding.catalog().table(rule.table())));
+                                        draft.binding, draft.binding.catalog().table(rule.table()))
+                                .writable(rule.table().position()));
         List<String> referenced = rule.referenced().isEmpty()
                 ? parent.key
                 : rule.referenced().stream().map(parent.scope()::name).toList();

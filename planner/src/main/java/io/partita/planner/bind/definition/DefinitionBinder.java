@@ -67,7 +67,9 @@ public final class DefinitionBinder {
         } else if (statement instanceof Statement.Truncate truncate) {
             return truncate(truncate);
         } else if (statement instanceof Statement.CheckTable check) {
-            return new Plan.CheckingTable(catalog.table(check.table()).name());
+            return new Plan.CheckingTable(catalog.table(check.table())
+                    .writable(check.table().position())
+                    .name());
         } else if (statement instanceof Statement.WithoutEffect foreign) {
             binding.warnWithoutEffect(foreign.text());
             return new Plan.InOrder(List.of());
@@ -188,7 +190,7 @@ public final class DefinitionBinder {
             }
             List<PendingChange.Follower> followers = new ArrayList<>();
             for (Referrers.Found found : target instanceof SqlTable table
-                    ? Referrers.of(catalog.fresh(table), binding)
+                    ? Referrers.ofDropped(catalog.fresh(table), together, binding, name.position())
                     : List.<Referrers.Found>of()) {
                 if (drop.dependents() != Statement.Dependents.CASCADE
                         && !together.contains(found.child().name())) {
@@ -219,7 +221,7 @@ public final class DefinitionBinder {
         if (!met.add(table.name())) {
             return;
         }
-        for (Referrers.Found found : Referrers.of(catalog.fresh(table), binding)) {
+        for (Referrers.Found found : Referrers.of(catalog.fresh(table).writable(truncate.position()), binding)) {
             if (found.key().isEnforced()
                     && !truncate.cascades()
                     && !listed.contains(found.child().name())) {

@@ -1,9 +1,11 @@
 package io.partita.planner.bind.definition;
 
+import io.partita.engine.api.scope.TablePrefix;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
+import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import java.util.ArrayList;
@@ -44,6 +46,22 @@ final class Referrers {
             }
         }
         return found;
+    }
+
+    /**
+     * The same for a table that is dropped together with some others. The foreign keys of another prefix cannot be changed, so a table of such a prefix
+     * must leave no child behind. Only Partita's engine shows its children.
+     */
+    static List<Found> ofDropped(SqlTable parent, List<String> together, Binding binding, Position position) {
+        String prefix = parent.definition().tags().get(TablePrefix.OPTION);
+        boolean mayOrphan = prefix != null
+                && (!binding.catalog().isOnPartita()
+                        || !parent.name().startsWith(prefix)
+                        || TableRules.of(parent.definition().schema()).referrers().stream()
+                                .map(prefix::concat)
+                                .anyMatch(child -> !together.contains(child)
+                                        && binding.catalog().exactly(child) != null));
+        return of(mayOrphan ? parent.writable(position) : parent, binding);
     }
 
     /** Those to a draft, its own included, without the ones that the statement has dropped. */

@@ -39,7 +39,11 @@ final class TableAlteration {
     private @Nullable TableDefinition billed;
 
     TableAlteration(SqlTable table, Binding binding) {
-        this.draft = new TableDraft(binding, DefinitionBinder.current(binding, table));
+        SqlTable current = DefinitionBinder.current(binding, table);
+        // At other endpoints, a table of another prefix does not show its rules.
+        boolean mayHaveRules =
+                !current.definition().rules().isEmpty() || !binding.catalog().isOnPartita();
+        this.draft = new TableDraft(binding, mayHaveRules ? current.writable(Position.NONE) : current);
         this.table = draft.before.definition();
         this.catalog = binding.catalog();
         this.indexes = new IndexAlterations(draft);

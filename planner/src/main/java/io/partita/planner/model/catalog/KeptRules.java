@@ -2,6 +2,7 @@ package io.partita.planner.model.catalog;
 
 import io.partita.engine.api.scope.TablePrefix;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.parser.syntax.Position;
 import io.partita.planner.model.constraint.PackedKey;
 import io.partita.planner.model.constraint.RowRules;
 import io.partita.planner.model.constraint.TableRules;
@@ -19,7 +20,17 @@ public final class KeptRules {
     private final Supplier<RowRules> binding;
     private volatile @Nullable RowRules bound;
 
+    /** Why this connection cannot keep the rules, or null if it can. */
+    private final @Nullable String obstacle;
+
+    private KeptRules(String obstacle) {
+        this.stored = TableRules.NONE;
+        this.binding = () -> RowRules.NONE;
+        this.obstacle = obstacle;
+    }
+
     private KeptRules(TableRules stored, Supplier<RowRules> binding) {
+        this.obstacle = null;
         this.stored = stored;
         this.binding = binding;
     }
@@ -28,12 +39,8 @@ public final class KeptRules {
     static KeptRules of(TableDefinition table, Function<KeptRules, RowRules> binding) {
         String prefix = table.tags().get(TablePrefix.OPTION);
         if (prefix != null) {
-            return new KeptRules(TableRules.NONE, () -> {
-                throw new QueryException(
-                        QueryErrorCode.INVALID_DEFINITION,
-                        "the constraints and sequences of table \"" + table.name()
-                                + "\" belong to a prefix; connect with tablePrefix=" + prefix + " to write it");
-            });
+            return new KeptRules("the constraints and sequences of table \"" + table.name()
+                    + "\" belong to a prefix; connect with tablePrefix=" + prefix + " to write it");
         } else if (table.rules().isEmpty() && !table.key().contains(PackedKey.ROW_ID)) {
             return NONE;
         }
@@ -41,9 +48,7 @@ public final class KeptRules {
             TableRules stored = TableRules.of(table.schema());
             return new KeptRules(stored, () -> binding.apply(new KeptRules(stored, () -> RowRules.NONE)));
         } catch (QueryException unreadable) {
-            return new KeptRules(TableRules.NONE, () -> {
-                throw unreadable;
-            });
+            return new KeptRules(String.valueOf(unreadable.getMessage()));
         }
     }
 
@@ -57,9 +62,16 @@ public final class KeptRules {
         return stored;
     }
 
+    void requireUsable(Position position) {
+        if (obstacle != null) {
+            throw new QueryException(QueryErrorCode.INVALID_DEFINITION, obstacle, position);
+        }
+    }
+
     RowRules bound() {
         RowRules known = bound;
         if (known == null) {
+            requireUsable(Position.NONE);
             known = binding.get();
             bound = known;
         }

@@ -5,6 +5,7 @@ import io.partita.engine.api.restore.RestoreMark;
 import io.partita.engine.api.table.Fence;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
+import io.partita.parser.syntax.Position;
 import io.partita.planner.model.constraint.PendingChange;
 import io.partita.planner.model.constraint.RowRules;
 import io.partita.planner.model.constraint.TableRules;
@@ -59,6 +60,16 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
      */
     public RowRules rowRules() {
         return kept.bound();
+    }
+
+    /**
+     * This table, for a statement that changes it.
+     *
+     * @throws io.partita.planner.model.error.QueryException INVALID_DEFINITION if its rules belong to another prefix or to a later release
+     */
+    public SqlTable writable(Position position) {
+        kept.requireUsable(position);
+        return this;
     }
 
     /** The columns of its primary key, in their order; none if it has no primary key. */

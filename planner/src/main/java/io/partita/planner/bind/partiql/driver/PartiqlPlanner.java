@@ -69,10 +69,12 @@ public final class PartiqlPlanner {
                     statement.position());
         }
         ParsedStatement parsed = ParsedStatement.of(statement, binding);
-        SqlTable table = session.checked(session.catalog().table(parsed.table()));
+        boolean writes = !(statement instanceof Statement.QueryStatement);
+        SqlTable table = session.checked(
+                session.catalog().settled(session.catalog().table(parsed.table()), writes, session.options()));
         return statement instanceof Statement.QueryStatement query
                 ? new BoundStatement.Queried(read(query.query(), table, parsed.index()))
-                : write(statement, table);
+                : write(statement, table.writable(statement.position()));
     }
 
     private BoundQuery read(Query query, SqlTable table, @Nullable String index) {

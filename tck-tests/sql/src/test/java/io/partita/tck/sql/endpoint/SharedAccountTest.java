@@ -105,6 +105,47 @@ class SharedAccountTest {
                 .hasMessageContaining("tablePrefix");
     }
 
+    private static void assertOnlyThePrefixChangesItsTables(String url) throws SQLException {
+        try (Connection shop = DriverManager.getConnection(url + "&tablePrefix=shop_");
+                Connection all = DriverManager.getConnection(url);
+                Connection partiql = DriverManager.getConnection(url + "&dialect=partiql")) {
+            use(shop);
+            for (String statement : List.of(
+                    "DELETE FROM shop_owners WHERE id = 1",
+                    "DELETE FROM shop_owners WHERE id IN (SELECT owner FROM shop_pets)",
+                    "MERGE INTO shop_owners o USING shop_pets p ON o.id = p.owner WHEN MATCHED THEN DELETE",
+                    "TRUNCATE shop_owners CASCADE",
+                    "DROP TABLE shop_owners",
+                    "DROP TABLE shop_owners CASCADE",
+                    "ALTER TABLE shop_owners RENAME TO shop_people",
+                    "ALTER TABLE shop_owners DROP COLUMN mail",
+                    "CHECK TABLE shop_owners",
+                    "CREATE TABLE cars (id INT PRIMARY KEY, owner INT REFERENCES shop_owners)")) {
+                assertThatThrownBy(() -> run(all, statement), statement).hasMessageContaining("tablePrefix=shop_");
+            }
+            assertThatThrownBy(() -> run(partiql, "DELETE FROM shop_owners WHERE id = 1"))
+                    .hasMessageContaining("tablePrefix=shop_");
+            assertThat(run(shop, "SELECT mail FROM owners JOIN pets ON owner = id"))
+                    .containsExactly("ada");
+        }
+    }
+
+    @Test
+    void onlyThePrefixChangesItsTables() throws SQLException {
+        String url = "jdbc:partita:mem:own-prefix?consistentReads=true";
+        try (Connection all = DriverManager.getConnection(url)) {
+            assertOnlyThePrefixChangesItsTables(url);
+            run(all, "DROP TABLE shop_owners, shop_pets");
+        }
+    }
+
+    @Test
+    void onlyThePrefixChangesItsTablesAtAmazon() throws Exception {
+        try (AmazonImitation amazon = new AmazonImitation(table -> true, false)) {
+            assertOnlyThePrefixChangesItsTables(amazon.url() + "&consistentReads=true");
+        }
+    }
+
     @Test
     void aWideUpdateFitsIntoTheExpressionsOfTheProtocol() throws Exception {
         try (AmazonImitation amazon = new AmazonImitation(table -> true, false);
