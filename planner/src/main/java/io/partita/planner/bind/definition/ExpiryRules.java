@@ -50,6 +50,7 @@ final class ExpiryRules {
     private void warnOfOrphans() {
         for (TableConstraint constraint : draft.constraints) {
             if (constraint instanceof ForeignKey key
+                    && key.isEnforced()
                     && isNew(key)
                     && expiry(key.parent()).isPresent()) {
                 warnOfOrphans(draft.name, key);

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param targets the new names of the tables that are restored together, by the names of their sources
  */
 public record RestoredRules(RestoreMark mark, Map<String, String> targets) {
-    /** The owner of a change that the source was under. It has never renewed its lease, so the next client takes over. */
+    /** The owner of a change that the source was under. It has released its lease, so the next client takes over. */
     private static final String OWNER = "restore";
 
     /** For a table that is restored alone. */
@@ -61,7 +61,9 @@ public record RestoredRules(RestoreMark mark, Map<String, String> targets) {
                         .toList(),
                 source.lastId(),
                 null,
-                change == null ? null : new PendingChange(OWNER, 0, ownSteps(change.steps(), adoption)));
+                change == null
+                        ? null
+                        : new PendingChange(OWNER, PendingChange.RELEASED, ownSteps(change.steps(), adoption)));
     }
 
     private Stream<TableConstraint> redirected(TableConstraint constraint) {
