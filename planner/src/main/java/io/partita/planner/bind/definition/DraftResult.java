@@ -240,11 +240,14 @@ final class DraftResult {
                                         && Truth.isKnown(constant.value())))
                         .map(Slot::name)
                         .collect(Collectors.toSet()),
-                draft.constraints.stream()
-                        .filter(each -> each.isEnforced()
-                                && draft.checked.contains(each.name())
-                                && !(each instanceof TableConstraint.Unique && each.id() == TableConstraint.NO_GUARDS))
-                        .map(TableConstraint::name)
+                Stream.concat(
+                                draft.constraints.stream()
+                                        .filter(each -> each.isEnforced()
+                                                && draft.checked.contains(each.name())
+                                                && !(each instanceof TableConstraint.Unique
+                                                        && each.id() == TableConstraint.NO_GUARDS))
+                                        .map(TableConstraint::name),
+                                Stream.of(draft.keyName()).filter(name -> movesRows()))
                         .collect(Collectors.toSet()),
                 referrers.stream()
                         .flatMap(found -> found.referenced().stream())

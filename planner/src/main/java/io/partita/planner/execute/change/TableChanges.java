@@ -16,8 +16,10 @@ import io.partita.planner.execute.write.RowSource;
 import io.partita.planner.execute.write.WriteKeys;
 import io.partita.planner.model.catalog.AlteredColumns;
 import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.MixedTimes;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.column.ColumnRules;
 import io.partita.planner.model.constraint.PendingChange;
 import io.partita.planner.model.constraint.PendingChange.Steps;
@@ -42,6 +44,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The definitions that concern the rows or the relatives of a table. For one execution; failures of the store are the caller's to translate. */
@@ -118,9 +121,12 @@ public final class TableChanges {
                                 .filter(Column::isRequired)
                                 .map(Column::name)
                                 .collect(Collectors.toSet()),
-                        renumbered.stream()
-                                .filter(TableConstraint::isEnforced)
-                                .map(TableConstraint::name)
+                        Stream.concat(
+                                        renumbered.stream()
+                                                .filter(TableConstraint::isEnforced)
+                                                .map(TableConstraint::name),
+                                        Stream.of(TableKeys.keyName(table.definition()))
+                                                .filter(key -> MixedTimes.areInKeyOf(table)))
                                 .collect(Collectors.toSet()),
                         Set.of());
         List<Violation> violations = new ArrayList<>();
