@@ -29,6 +29,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -261,6 +262,13 @@ final class SessionConnection extends TransactedConnection {
         if (property == ConnectionProperty.READ_ONLY) {
             setReadOnly(changed.is(property));
         }
+    }
+
+    /** @param zone null for that with which the connection was opened */
+    void setTimeZone(@Nullable ZoneId zone) throws SQLException {
+        setProperty(
+                ConnectionProperty.TIME_ZONE,
+                zone == null ? url.settings().text(ConnectionProperty.TIME_ZONE) : zone.getId());
     }
 
     // ---- ending ----

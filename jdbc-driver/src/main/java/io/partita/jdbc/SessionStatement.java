@@ -197,7 +197,11 @@ class SessionStatement extends StatementSettings implements PartitaStatement {
             throws SQLException {
         connection.requireMayWrite(query);
         try {
-
+            if (query.lastPlan() instanceof Plan.SettingTimeZone setting) {
+                connection.setTimeZone(setting.zone());
+                updateCount = 0;
+                return;
+            }
             Outcome outcome = connection.transactions().execute(query, parameters, begun);
             if (rowsAreKeys && outcome instanceof Outcome.Rows rows) {
                 updateCount = addKeys(rows.cursor());

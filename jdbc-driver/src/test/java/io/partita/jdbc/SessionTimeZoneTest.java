@@ -17,6 +17,7 @@ import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.util.Calendar;
+import java.util.List;
 import java.util.TimeZone;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,6 +65,74 @@ class SessionTimeZoneTest {
         assertThat(row.getDate(2)).isEqualTo(Date.valueOf(shown.toLocalDate()));
         assertThat(row.getInt(3)).isEqualTo(shown.getHour());
         assertThat(row.getBigDecimal(4)).isEqualByComparingTo("1714563015.25");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SET TIME ZONE 'Asia/Tokyo'",
+                "set session timezone to 'asia/tokyo';",
+                "SET time_zone = '+09:00'",
+                "SET TIME ZONE 9",
+                "SET TIME ZONE Japan"
+            })
+    void aStatementSetsTheZone(String setting) throws SQLException {
+        try (Connection connection = open("UTC");
+                Statement statement = connection.createStatement();
+                PreparedStatement hour = connection.prepareStatement("SELECT HOUR(TIMESTAMPTZ '2024-06-01 10:00Z')")) {
+            connection.setReadOnly(true);
+            for (String reset : List.of("SET TIME ZONE DEFAULT", "SET TIME ZONE LOCAL", "RESET timezone")) {
+                assertThat(statement.executeUpdate(setting)).isZero();
+                assertThat(first(hour)).isEqualTo("19");
+                statement.addBatch(reset);
+                statement.executeBatch();
+                assertThat(first(hour)).isEqualTo("10");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SET TIME ZONE 'Mars/Olympus'",
+                "SET TIME ZONE",
+                "SET TIME ZONE 99",
+                "SET TIME ZONE ?",
+                "SET LOCAL TIME ZONE 'UTC'"
+            })
+    void aWrongSettingNamesItsCure(String setting) throws SQLException {
+        try (Connection connection = open("UTC");
+                Statement statement = connection.createStatement()) {
+            assertThatThrownBy(() -> statement.execute(setting))
+                    .hasMessageMatching("(?s)line 1.*(Europe/Berlin|leave out LOCAL).*");
+        }
+    }
+
+    @Test
+    void aColumnWithATimeZoneGetsTheInstantOfATimestampWhateverItsCalendar() throws SQLException {
+        Calendar tokyo = Calendar.getInstance(TimeZone.getTimeZone("Asia/Tokyo"));
+        try (Connection connection = open("Europe/Berlin");
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE TABLE calls (id INT PRIMARY KEY, at TIMESTAMPTZ)");
+            for (String sql : List.of(
+                    "INSERT INTO calls VALUES (1, ?) RETURNING at",
+                    "UPDATE calls SET at = ? WHERE id = 1 RETURNING at",
+                    "SELECT at FROM calls WHERE at = ?",
+                    "SELECT at FROM calls WHERE at IN (?)",
+                    "SELECT CAST(? AS TIMESTAMPTZ)")) {
+                try (PreparedStatement prepared = connection.prepareStatement(sql)) {
+                    // Clocks in Berlin show 02:30 for the second time.
+                    prepared.setTimestamp(1, Timestamp.from(Instant.parse("2024-10-27T01:30:00Z")), tokyo);
+                    assertThat(first(prepared)).as(sql).isEqualTo("2024-10-27T01:30:00.000Z");
+                }
+            }
+        }
+    }
+
+    private static String first(PreparedStatement query) throws SQLException {
+        try (ResultSet rows = query.executeQuery()) {
+            return rows.next() ? rows.getString(1) : "no row";
+        }
     }
 
     @Test

@@ -149,6 +149,10 @@ final class StatementDispatch {
                         (f, begin) -> f.sql.add("BEGIN" + isolation(begin.isolation()))
                                 .addIf(begin.readOnly(), " READ ONLY"))
                 .on(
+                        Statement.SetTimeZone.class,
+                        (f, set) -> f.sql.add("SET TIME ZONE "
+                                + set.zone().map(zone -> "'" + zone + "'").orElse("DEFAULT")))
+                .on(
                         Statement.SetTransaction.class,
                         (f, set) -> f.sql.add("SET TRANSACTION" + isolation(set.isolation())
                                 + set.readOnly()

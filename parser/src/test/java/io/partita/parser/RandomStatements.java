@@ -451,7 +451,10 @@ final class RandomStatements {
             case 4 ->
                 new Begin(dice.chance(50), dice.maybe(50, () -> dice.pick(Statement.IsolationLevel.values())), NONE);
             case 5 -> dice.chance(50) ? new Commit(NONE) : setTransaction();
-            case 6 -> new Rollback(NONE);
+            case 6 ->
+                dice.chance(50)
+                        ? new Rollback(NONE)
+                        : new Statement.SetTimeZone(dice.maybe(50, () -> "Asia/Tokyo"), NONE);
             case 7 -> new Savepoint(dice.name(), NONE);
             case 8 -> new RollbackTo(dice.name(), NONE);
             case 9 -> new ShowViews(dice.maybe(50, dice::text), NONE);

@@ -39,7 +39,7 @@ public enum StatementKind {
                 || plan instanceof Plan.CheckingTable
                 || plan instanceof Plan.Locking) {
             return RETURNING;
-        } else if (plan instanceof Plan.Transacting) {
+        } else if (plan instanceof Plan.Transacting || plan instanceof Plan.SettingTimeZone) {
             return TRANSACTING;
         } else if (plan instanceof Plan.Explaining explaining) {
             return explaining.analyze() && of(explaining.plan()).writes ? RETURNING : READING;

@@ -213,7 +213,7 @@ unpivot
     ;
 
 pivotItem
-    : operand (AS (anyName | STRING) | IDENTIFIER | QUOTED_NAME)?
+    : expression (AS (anyName | STRING) | IDENTIFIER | QUOTED_NAME)?
     ;
 
 join

@@ -71,7 +71,7 @@ final class ForeignStatements {
     private ForeignStatements() {}
 
     /**
-     * The statement if it has no effect, or null if it is left to the grammar.
+     * The statement if it has no effect or sets the time zone, or null if it is left to the grammar.
      *
      * @throws SyntaxFailure if it is one that Partita refuses
      */
@@ -84,10 +84,15 @@ final class ForeignStatements {
         while (tokens.type(end) != Token.EOF && tokens.type(end) != PartitaLexer.SEMICOLON) {
             end++;
         }
-        StringBuilder words = new StringBuilder();
+        StringBuilder written = new StringBuilder();
         for (int at = 0; at < Math.min(end, WORDS); at++) {
-            words.append(Words.upperCase(source.text(tokens.get(at)))).append(' ');
+            written.append(source.text(tokens.get(at))).append(' ');
         }
+        Statement setting = TimeZoneSetting.recognize(source, tokens, written.toString(), end);
+        if (setting != null) {
+            return setting;
+        }
+        String words = Words.upperCase(written.toString());
         for (Refused refused : REFUSED) {
             if (refused.words().matcher(words).matches()) {
                 throw source.failure(tokens.get(0), refused.message());

@@ -85,7 +85,7 @@ final class RelationBuilder {
     private List<Query.Output> outputs(List<PartitaParser.PivotItemContext> items) {
         return items.stream()
                 .map(item -> new Query.Output(
-                        builders.expressions().operand(item.operand()),
+                        builders.expressions().expression(item.expression()),
                         item.getChildCount() == 1 ? Optional.empty() : Optional.of(label(item)),
                         source.position(item)))
                 .toList();

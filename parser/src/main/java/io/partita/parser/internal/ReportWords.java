@@ -179,7 +179,14 @@ final class ReportWords {
                     dropped.set(at);
                 }
             }
-            case "PIVOT" -> setIf(at, PartitaLexer.PIVOT, opens && tokens.type(at + 3) == PartitaLexer.LPAREN);
+            // An alias of this name has a list of columns in its parentheses.
+            case "PIVOT" ->
+                setIf(
+                        at,
+                        PartitaLexer.PIVOT,
+                        opens
+                                && tokens.type(at + 3) != PartitaLexer.COMMA
+                                && tokens.type(at + 3) != PartitaLexer.RPAREN);
             case "UNPIVOT" ->
                 setIf(
                         at,

@@ -562,6 +562,9 @@ public sealed interface Statement extends Node {
     record SetTransaction(Optional<Boolean> readOnly, Optional<IsolationLevel> isolation, Position position)
             implements Statement {}
 
+    /** SET TIME ZONE. The zone is empty for DEFAULT and LOCAL. */
+    record SetTimeZone(Optional<String> zone, Position position) implements Statement {}
+
     /** The level after ISOLATION LEVEL. */
     enum IsolationLevel {
         READ_UNCOMMITTED,

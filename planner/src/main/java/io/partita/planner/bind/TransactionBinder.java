@@ -2,13 +2,16 @@ package io.partita.planner.bind;
 
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Statement;
+import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.function.TimeZones;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.Plan.TransactionStep;
 import io.partita.planner.model.session.Isolation;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** BEGIN, SET TRANSACTION, COMMIT, ROLLBACK and savepoints. */
+/** BEGIN, SET TRANSACTION, COMMIT, ROLLBACK, savepoints and SET TIME ZONE, which a session executes by itself. */
 final class TransactionBinder {
     private TransactionBinder() {}
 
@@ -36,6 +39,12 @@ final class TransactionBinder {
             return new Plan.Transacting(TransactionStep.ROLLBACK_TO, name(rollback.name()));
         } else if (statement instanceof Statement.ReleaseSavepoint release) {
             return new Plan.Transacting(TransactionStep.RELEASE, name(release.name()));
+        } else if (statement instanceof Statement.SetTimeZone set) {
+            try {
+                return new Plan.SettingTimeZone(set.zone().map(TimeZones::zone).orElse(null));
+            } catch (QueryException unknown) {
+                throw BindingRefusals.at(unknown, set.position());
+            }
         }
         return null;
     }

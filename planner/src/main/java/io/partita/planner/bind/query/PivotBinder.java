@@ -2,7 +2,6 @@ package io.partita.planner.bind.query;
 
 import io.partita.parser.StatementFormatter;
 import io.partita.parser.syntax.Expression;
-import io.partita.parser.syntax.Expression.FunctionCall;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Operands;
@@ -62,7 +61,7 @@ final class PivotBinder {
                             "each of several aggregates of PIVOT needs a name: SUM(x) AS total", aggregate.position());
                 }
                 items.add(new Output(
-                        filtered(aggregate.expression(), matches),
+                        PivotCell.of(aggregate.expression(), matches),
                         Optional.of(quoted(label
                                 + aggregate
                                         .alias()
@@ -83,27 +82,6 @@ final class PivotBinder {
                 List.of(),
                 position);
         return new Relation.Derived(Query.of(groups), pivot.alias(), List.of(), pivot.position());
-    }
-
-    private static Expression filtered(Expression aggregate, Expression matches) {
-        if (!(aggregate instanceof FunctionCall call)
-                || call.over().isPresent()
-                || !SingleTableQuery.combinesRows(call)) {
-            throw BindingRefusals.invalid(
-                    "PIVOT begins with an aggregate, such as SUM(x) or COUNT(*)", aggregate.position());
-        }
-        Expression filter = call.filter()
-                .<Expression>map(own -> new Expression.And(List.of(matches, own), own.position()))
-                .orElse(matches);
-        return new FunctionCall(
-                call.name(),
-                call.distinct(),
-                call.star(),
-                call.arguments(),
-                call.withinGroup(),
-                Optional.of(filter),
-                Optional.empty(),
-                call.position());
     }
 
     private static String label(Expression value) {

@@ -78,6 +78,8 @@ final class PlanOutline {
             return Outline.of("Nothing");
         } else if (plan instanceof Plan.Transacting transacting) {
             return Outline.of("Transaction " + transacting.step().name().toLowerCase(Locale.ROOT));
+        } else if (plan instanceof Plan.SettingTimeZone) {
+            return Outline.of("Set time zone");
         } else if (plan instanceof Plan.Describing) {
             return Outline.of("Show columns");
         } else if (plan instanceof Plan.Showing showing) {

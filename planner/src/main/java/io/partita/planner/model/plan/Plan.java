@@ -16,6 +16,7 @@ import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -267,6 +268,13 @@ public sealed interface Plan {
             this(step, savepoint, null);
         }
     }
+
+    /**
+     * SET TIME ZONE, which the session executes.
+     *
+     * @param zone null for that with which the session began
+     */
+    record SettingTimeZone(@Nullable ZoneId zone) implements Plan {}
 
     /** What a statement does to the transaction of its session. */
     enum TransactionStep {
