@@ -20,6 +20,7 @@ import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.RowRewrite;
 import io.partita.planner.model.plan.TableSwitches;
+import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
 import java.util.ArrayList;
@@ -67,8 +68,24 @@ final class DraftResult {
         List<Slot> zoned = draft.columns.stream()
                 .filter(slot -> TypeNames.ofColumn(slot.definition, draft.isSqlTable()) == SqlType.TIMESTAMPTZ)
                 .toList();
-        if (!zoned.isEmpty() && zoned.stream().allMatch(slot -> slot.origin == null || slot.computed != null)) {
+        List<String> unconverted = zoned.stream()
+                .filter(slot -> slot.origin != null && slot.computed == null)
+                .map(Slot::name)
+                .toList();
+        if (unconverted.size() == zoned.size() || draft.options.containsKey(TableTraits.INSTANTS_TAG)) {
+            return;
+        }
+        if (unconverted.isEmpty()) {
             draft.options.put(TableTraits.INSTANTS_TAG, "true");
+        } else {
+            draft.binding
+                    .warnings()
+                    .add(new Execution.Warning(
+                            Execution.Warning.OTHER_TYPE,
+                            "table \"" + draft.name
+                                    + "\" is of release 0.3.0, and keeps local times in its TIMESTAMPTZ columns until one statement has"
+                                    + " ALTER COLUMN c TYPE TIMESTAMPTZ USING c for all of them; this one leaves out "
+                                    + String.join(", ", unconverted)));
         }
     }
 

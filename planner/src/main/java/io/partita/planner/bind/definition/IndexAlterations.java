@@ -17,16 +17,19 @@ import io.partita.planner.model.catalog.NameMatch;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.constraint.PackedKey;
 import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.constraint.SessionClock;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Hidden;
+import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -163,6 +166,8 @@ final class IndexAlterations {
                     .filter(column -> !column.isPackable())
                     .ifPresent(column -> KeyAttributes.of(column.name(), column.definition.type(), position));
         }
+        Stream.concat(parts.stream().filter(part -> slot(part).isEmpty()), Stream.ofNullable(condition))
+                .forEach(text -> warnOfClock(name, text));
         List<String> later = parts.subList(1, parts.size());
         boolean isPartitionPlain = condition == null && isPlain(parts.get(0));
         boolean areLaterPlain = later.stream().allMatch(this::isPlain)
@@ -190,6 +195,23 @@ final class IndexAlterations {
                     IndexDefinition.Scope.GLOBAL,
                     new KeySchema(partition, null),
                     projection));
+        }
+    }
+
+    private void warnOfClock(String index, String expression) {
+        Predicate<String> isZoned = column -> draft.slot(column)
+                .filter(slot -> TypeNames.ofColumn(slot.definition, draft.isSqlTable()) == SqlType.TIMESTAMPTZ)
+                .isPresent();
+        if (RuleText.columns(expression).stream().anyMatch(isZoned)
+                && SessionClock.isReadBy(
+                        RulesBinder.expression(expression, draft.scope(), draft.binding.catalog()), isZoned)) {
+            draft.binding
+                    .warnings()
+                    .add(
+                            new Execution.Warning(
+                                    Execution.Warning.WITHOUT_EFFECT,
+                                    "the index \"" + index + "\" computes " + expression
+                                            + " in UTC, and a query in the time zone of its session, so the index cannot serve queries; name a zone with AT TIME ZONE"));
         }
     }
 

@@ -78,7 +78,11 @@ public final class RulesBinder {
                 table.primaryKey().isEmpty() ? rowIds : null);
     }
 
-    private ExpressionBinder binder(String text) {
+    static Scalar expression(String text, ColumnScope scope, SqlCatalog catalog) {
+        return binder(text, scope, catalog).bind(RuleText.parse(text));
+    }
+
+    private static ExpressionBinder binder(String text, ColumnScope scope, SqlCatalog catalog) {
         return new ExpressionBinder(
                 new Binding(
                         RuleText.SELECT + text, catalog, SessionOptions.DEFAULT, new ParameterSlots(), Literals.FIXED),
@@ -86,7 +90,7 @@ public final class RulesBinder {
     }
 
     private Scalar condition(String text) {
-        return binder(text).condition(RuleText.parse(text));
+        return binder(text, scope, catalog).condition(RuleText.parse(text));
     }
 
     private KeyParts key(List<String> parts, @Nullable String condition) {
@@ -100,7 +104,7 @@ public final class RulesBinder {
     }
 
     private KeyPart part(String text) {
-        ExpressionBinder binder = binder(text);
+        ExpressionBinder binder = binder(text, scope, catalog);
         Scalar value = binder.bind(RuleText.parse(text));
         SqlType type = binder.types().of(value);
         return new KeyPart(text, value, null, type, false, PackedBytes.LIMIT + 1);

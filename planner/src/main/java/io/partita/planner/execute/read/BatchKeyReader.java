@@ -23,7 +23,6 @@ import io.partita.planner.model.expression.TimeValues;
 import io.partita.planner.model.path.AccessPath.BatchKeyLookup;
 import io.partita.planner.model.path.AccessPath.KeyGroup;
 import io.partita.planner.model.plan.TableAccess;
-import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -95,10 +94,7 @@ final class BatchKeyReader {
 
     /** A column of the type TIMESTAMPTZ holds a local time as an instant. */
     private static AttributeValue written(SqlTable table, KeyAttribute key, AttributeValue value, Arguments arguments) {
-        boolean isZoned = table.column(key.name())
-                .filter(column -> column.type() == SqlType.TIMESTAMPTZ)
-                .isPresent();
-        return isZoned && !TimeValues.isInstant(value)
+        return table.holdsInstants(key.name()) && !TimeValues.isInstant(value)
                 ? Objects.requireNonNullElse(TimeValues.otherKind(value, arguments), value)
                 : value;
     }

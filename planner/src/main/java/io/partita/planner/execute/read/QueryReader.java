@@ -43,12 +43,25 @@ final class QueryReader {
     private final boolean merged;
     private final boolean overlaps;
 
+    /** The sort key if the items need an {@link InstantOrder}, or null. */
+    private final @Nullable String instants;
+
     private QueryReader(AccessRead read, List<Branch> branches, boolean fetches, boolean merged) {
         this.read = read;
         this.branches = branches;
         this.fetches = fetches;
         this.merged = merged && branches.size() > 1;
         this.overlaps = overlap(branches);
+        this.instants = merged && read.work() == null ? instants(branches.get(0)) : null;
+    }
+
+    private static @Nullable String instants(Branch branch) {
+        List<KeySchema.KeyAttribute> sorts = branch.schema().sorts();
+        int fixed = branch.sortPrefix().size();
+        return fixed < sorts.size()
+                        && branch.table().holdsInstants(sorts.get(fixed).name())
+                ? sorts.get(fixed).name()
+                : null;
     }
 
     static Cursor<Item> open(AccessRead read, List<AccessPath> paths, boolean merged) {
@@ -88,6 +101,11 @@ final class QueryReader {
                 && Branch.of(List.of(path), arguments).size() == 1;
     }
 
+    /** Whether the pages of such a query have its items in the order of their values. */
+    static boolean arePagesInOrder(AccessPath path, Arguments arguments) {
+        return instants(Branch.of(List.of(path), arguments).get(0)) == null;
+    }
+
     private static boolean fetches(AccessPath path) {
         return path instanceof AccessPath.IndexQuery query && query.fetchesItems();
     }
@@ -98,6 +116,9 @@ final class QueryReader {
         Cursor<Item> items = branches.size() == 1
                 ? new PagedItems(pages(branches.get(0), options, size)).opened()
                 : manyBranches(options, size);
+        if (instants != null) {
+            items = new InstantOrder(items, instants, branches.get(0).ascending());
+        }
         KeySchema key = table().description().definition().key();
         if (overlaps) {
             items = new DeduplicatedItems(items, key, read.context().execution());
@@ -150,8 +171,14 @@ final class QueryReader {
                 branch.key(),
                 branch.ascending(),
                 options.withConsistent(read.isCurrent(branch.table(), index)));
-        Predicate<Page> isLast =
-                branches.size() > 1 || fetches ? null : page -> page.lastKey() == null || size.isEnough(page.count());
+        Predicate<Page> isLast = branches.size() > 1 || fetches
+                ? null
+                : page -> page.lastKey() == null
+                        || size.isEnough(page.count())
+                        || (instants != null
+                                && read.access().remainder() == null
+                                && InstantOrder.settles(
+                                        page.items(), read.demand().items(), instants));
         return new PageSequence(
                 pageOptions -> read.page(
                         pageOptions,
@@ -162,19 +189,23 @@ final class QueryReader {
     }
 
     private PageSize pageSize(@Nullable Condition filter) {
-        boolean everyItemCounts = filter == null && read.access().remainder() == null && !overlaps && !fetches;
-        boolean everyResultCounts = read.access().remainder() == null && !overlaps && !fetches;
+        boolean everyResultCounts = read.access().remainder() == null && !overlaps && !fetches && instants == null;
+        boolean everyItemCounts = filter == null && everyResultCounts;
         long most = read.store()
                 .affordableItems(
                         AccessRead.averageBytes(table(), branches.get(0).index()),
                         read.isConsistent(branches.get(0).index()));
         long first = 0;
         if (filter == null && read.access().remainder() == null) {
-            most = Math.min(most, read.demand().items());
+            if (instants == null) {
+                most = Math.min(most, read.demand().items());
+            } else if (read.demand().items() < Integer.MAX_VALUE) {
+                first = read.demand().items() + 1;
+            }
             int fetchSize = read.context().execution().fetchSize();
             most = fetchSize > 0 ? Math.min(most, fetchSize) : most;
         } else if (filter == null && read.demand().items() < Integer.MAX_VALUE && nearlyEveryItemCounts()) {
-            first = read.demand().items();
+            first = read.demand().items() + (instants == null ? 0 : 1);
         }
         if (merged) {
             most = Math.min(most, Math.max(20, MAX_MERGED_ITEMS / branches.size()));
@@ -196,7 +227,7 @@ final class QueryReader {
     }
 
     private Projection projection() {
-        if (!fetches && !merged && !overlaps) {
+        if (!fetches && !merged && !overlaps && instants == null) {
             return ReadPaths.filteredThere(table(), read.access());
         }
         KeySchema key = table().description().definition().key();

@@ -79,7 +79,7 @@ public final class TableReader {
     }
 
     /** Whether {@link #open(TableAccess, ReadContext, Demand, PageWork)} can read an access, and that is worth it. */
-    public static boolean takesWork(TableAccess access, ReadContext context) {
+    public static boolean takesWork(TableAccess access, ReadContext context, boolean keepsOrder) {
         if (access.path() instanceof SegmentedScan scan) {
             return !scan.fetchesItems();
         }
@@ -88,7 +88,8 @@ public final class TableReader {
         return store.reductions()
                 && !store.isEmbedded()
                 && !isOfOtherSegment(access)
-                && QueryReader.isOneSequence(access.path(), context.arguments());
+                && QueryReader.isOneSequence(access.path(), context.arguments())
+                && (!keepsOrder || QueryReader.arePagesInOrder(access.path(), context.arguments()));
     }
 
     /** The results of some work on all pages of an access, in an order that depends only on the items. */

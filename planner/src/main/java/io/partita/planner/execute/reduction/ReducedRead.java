@@ -73,7 +73,8 @@ public final class ReducedRead implements PageWork {
             steps.add(0, step);
             below = RowTree.inputs(below).get(0);
         }
-        if (!(below instanceof RowNode.Access leaf) || !TableReader.takesWork(leaf.access(), context)) {
+        boolean keepsOrder = summary instanceof PagePlan.AllRows || summary instanceof PagePlan.DistinctRows;
+        if (!(below instanceof RowNode.Access leaf) || !TableReader.takesWork(leaf.access(), context, keepsOrder)) {
             return null;
         }
         nodes.add(0, leaf);

@@ -9,6 +9,7 @@ import io.partita.parser.syntax.Position;
 import io.partita.planner.model.constraint.PendingChange;
 import io.partita.planner.model.constraint.RowRules;
 import io.partita.planner.model.constraint.TableRules;
+import io.partita.planner.model.type.SqlType;
 import java.util.List;
 import java.util.Optional;
 
@@ -133,5 +134,12 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
         return columns.stream()
                 .filter(column -> column.name().equals(attribute))
                 .findFirst();
+    }
+
+    /** Whether SQL stores only instants in a column. */
+    public boolean holdsInstants(String attribute) {
+        return column(attribute)
+                .filter(column -> TableTraits.writtenAs(column.type(), definition()) == SqlType.TIMESTAMPTZ)
+                .isPresent();
     }
 }

@@ -31,6 +31,9 @@ public enum TimeKeys implements ScalarFunction {
 
     private static final int DATE = 10;
 
+    /** The length of a timestamp up to its milliseconds. */
+    public static final int MILLISECOND = 23;
+
     /** A range of texts, both bounds included. */
     public record TextRange(String low, String high) {}
 
@@ -200,7 +203,8 @@ public enum TimeKeys implements ScalarFunction {
 
     /** What no text of the time, or of an earlier one, is behind. */
     private static String ended(String time, SqlType type) {
-        return (type == SqlType.DATE ? date(time) : time) + END;
+        // The Z of .123Z sorts after the further digits of a later time.
+        return (type == SqlType.DATE ? date(time) : time.substring(0, Math.min(time.length(), MILLISECOND))) + END;
     }
 
     private static List<TextRange> merged(List<TextRange> ranges) {

@@ -8,6 +8,7 @@ import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.constraint.KeyParts;
+import io.partita.planner.model.constraint.SessionClock;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.path.AccessChoice;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -234,8 +236,11 @@ public final class AccessPathChooser {
         if (request.rules().mustBeConsistent() && target.isGlobalIndex()) {
             return "it is not strongly consistent, as no global index is";
         }
-        KeyParts packed = PackedTerms.of(request.table(), target.key())
-                .get(target.key().partition().name());
+        Map<String, KeyParts> hidden = PackedTerms.of(request.table(), target.key());
+        if (hidden.values().stream().anyMatch(key -> SessionClock.isReadBy(key, request.table()::holdsInstants))) {
+            return "its expression depends on the time zone of the session";
+        }
+        KeyParts packed = hidden.get(target.key().partition().name());
         if (packed != null
                 && packed.condition() != null
                 && !new PackedTerms(request.conjuncts(), known).implies(packed.condition())) {

@@ -93,6 +93,10 @@ class StoredTimeKeysTest {
         open("Europe/Berlin", "TIMESTAMPTZ");
         assertThat(answer("SELECT HOUR(at AT TIME ZONE 'Asia/Tokyo') FROM single"))
                 .isEqualTo("19 19 19 19");
+        try (PreparedStatement add = connection.prepareStatement("ALTER TABLE indexed ADD COLUMN seen TIMESTAMPTZ")) {
+            add.execute();
+            assertThat(add.getWarnings().getMessage()).endsWith("leaves out at");
+        }
         for (String table : List.of("single", "indexed")) {
             try (PreparedStatement insert =
                     connection.prepareStatement("INSERT INTO " + table + " (n, at) VALUES (5, '2024-06-05 12:00')")) {
