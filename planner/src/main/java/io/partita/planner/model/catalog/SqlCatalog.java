@@ -453,6 +453,9 @@ public final class SqlCatalog {
             long asked = version.get();
             TableDescription description = store.describeTable(name);
             SqlTable table = of(description);
+            if (views.haveFollowed(table)) {
+                forget(views::forget);
+            }
             if (table.mayLackRecord() && hasSuccessor(name)) {
                 upkeep.settle(name, false, SessionOptions.DEFAULT);
                 return of(store.describeTable(name));

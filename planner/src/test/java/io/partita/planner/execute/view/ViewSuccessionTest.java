@@ -164,4 +164,15 @@ class ViewSuccessionTest {
 
         assertThat(ViewTable.read(bench.store())).isEqualTo(before);
     }
+
+    @Test
+    void aCachedViewDoesNotMeetTheChangedTable() {
+        createShop();
+        QueryEngine reader = client();
+        run(reader, "SHOW VIEWS");
+
+        run(client(), SWAP);
+
+        assertViews(reader);
+    }
 }
