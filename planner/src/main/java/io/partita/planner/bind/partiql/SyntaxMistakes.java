@@ -11,6 +11,7 @@ import java.util.Set;
 final class SyntaxMistakes {
     private static final Set<String> FIRST_WORDS = Set.of("SELECT", "INSERT", "UPDATE", "DELETE", "EXISTS", "WITH");
     private static final Set<String> RESERVED = StatementParser.reservedWords();
+    private static final String ON_AN_INDEX = "This operation is not supported on an index";
     private static final String EXISTS = "exists";
 
     private SyntaxMistakes() {}
@@ -22,8 +23,8 @@ final class SyntaxMistakes {
         boolean isUpdate = first.equals("FROM") && offset > text.skipped(0);
         if (!FIRST_WORDS.contains(first) && !isUpdate) {
             return PartiqlRefusals.noDataManipulation();
-        } else if (String.valueOf(failure.getMessage()).contains("This operation is not supported on an index")) {
-            return PartiqlRefusals.invalid("This operation is not supported on an index");
+        } else if (String.valueOf(failure.getMessage()).startsWith(failure.position() + ": " + ON_AN_INDEX)) {
+            return PartiqlRefusals.invalid(ON_AN_INDEX);
         } else if (text.before(offset) == '[') {
             return index(text, offset, failure.position());
         } else if (existsAt(text, offset) >= 0) {

@@ -123,8 +123,7 @@ public final class AtomicStatement {
     public static boolean isTooLarge(QueryException failure) {
         return failure.code() == QueryErrorCode.TRANSACTION_TOO_LARGE
                 || failure.code() == QueryErrorCode.TRANSACTION_REFUSED
-                || (failure.getCause() instanceof StoreException refusal
-                        && refusal.refusalReason() == RefusalReason.BEYOND_CAPACITY);
+                || (failure.getCause() instanceof StoreException refusal && CapacityWait.isBeyondCapacity(refusal));
     }
 
     /**

@@ -59,6 +59,17 @@ final class SharedUniqueValueTest extends DoctoredDatabase {
     }
 
     @Test
+    void theDialectPartiqlRebuildsLostGuards() throws SQLException {
+        endpoint.store().listTables().stream()
+                .filter(table -> table.startsWith("partita_guards_"))
+                .forEach(endpoint.store()::deleteTable);
+        try (Connection partiql = DriverManager.getConnection(url("//") + "&dialect=partiql")) {
+            assertThat(state(() -> run(partiql, "INSERT INTO users VALUE {'id': 3, 'mail': 'a'}")))
+                    .isEqualTo("23505");
+        }
+    }
+
+    @Test
     void theDialectPartiqlKeepsTheConstraint() throws SQLException {
         try (Connection partiql = DriverManager.getConnection(url("//") + "&dialect=partiql")) {
             run(partiql, "DELETE FROM users WHERE id = 2");
