@@ -38,6 +38,7 @@ public final class StepsWriter {
             Sequences sequences) {
         MemoryBound memory =
                 new MemoryBound(context.execution(), "of the rows that it writes", "write fewer rows at a time");
+        long items = 0;
         try {
             Set<PrimaryKey> matched = new HashSet<>();
             Queue<RowSource> found = new ArrayDeque<>();
@@ -46,7 +47,7 @@ public final class StepsWriter {
                     found.add(held(rows, step, matched, memory));
                 }
             }
-            long items = 0;
+
             List<Item> images = new ArrayList<>();
             for (WritePlan step : write.steps()) {
                 Written written = execute(step, found.remove(), queries, context, sequences);
@@ -54,6 +55,11 @@ public final class StepsWriter {
                 images.addAll(written.images());
             }
             return new Written(items, images);
+        } catch (QueryException failure) {
+            // A new plan would repeat the steps that are written for good.
+            throw items == 0 || new WriteSender(context).undoesFailures()
+                    ? failure
+                    : OutdatedPlans.afterWrites(failure);
         } finally {
             memory.release();
         }

@@ -129,6 +129,23 @@ final class AtomicStatementTest {
     }
 
     @Test
+    void aMergeIsNotPlannedAgainAfterOneOfItsStepsIsWritten() {
+        execution = Execution.of(options(TransactionOptions.AtomicStatements.FALSE));
+        bench.store().before(request -> {
+            if (request instanceof WriteRequest.Put) {
+                throw StoreException.schemaChanged("items");
+            }
+        });
+
+        assertThatThrownBy(
+                        () -> count(
+                                "MERGE INTO items USING (VALUES (1), (3)) AS g (k) ON p = 'a' AND s = k"
+                                        + " WHEN MATCHED THEN UPDATE SET n = n * 2 WHEN NOT MATCHED THEN INSERT (p, s) VALUES ('a', k)"))
+                .hasMessageContaining("while the statement was writing");
+        assertThat(n(1)).isEqualTo(AttributeValue.of(2));
+    }
+
+    @Test
     void aUserWhoMayNotCommitWritesRowByRow() {
         beforeCommits(1, number -> {
             throw new StoreException(ErrorCode.ACCESS_DENIED, "no transactions");
