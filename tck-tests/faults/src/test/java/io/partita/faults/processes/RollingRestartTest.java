@@ -116,7 +116,10 @@ class RollingRestartTest {
             history = load.stop();
             System.out.println("RollingRestartTest: " + load.summary());
         }
-        assertThat(history).extracting(Request::outcome).containsOnly(Outcome.DONE);
+        assertThat(history)
+                .isNotEmpty()
+                .filteredOn(request -> request.outcome() != Outcome.DONE)
+                .isEmpty();
         Map<String, Long> end = FinalState.read(cluster.urlFrom(0), true);
         assertThat(new HistoryCheck(history, end).violations()).isEmpty();
     }
