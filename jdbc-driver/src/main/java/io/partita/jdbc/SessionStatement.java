@@ -161,6 +161,10 @@ class SessionStatement extends StatementSettings implements PartitaStatement {
     private void executeParts(KeyedQuery keyed, Batch parameters, Execution begun, BatchCounts counts) {
         try {
             PreparedQuery query = keyed.forCount();
+            if (StatementKind.of(query) == StatementKind.TRANSACTING) {
+                throw SqlErrors.unsupported(
+                        "a prepared batch of a statement that controls the session (execute it by itself)");
+            }
             connection.requireMayWrite(query);
             while (parameters.hasNextPart()) {
                 begun.checkRunning();

@@ -108,6 +108,16 @@ class SessionTimeZoneTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"SET TIME ZONE 'UTC'", "COMMIT"})
+    void aPreparedBatchDoesNotControlTheSession(String sql) throws SQLException {
+        try (Connection connection = open("UTC");
+                PreparedStatement prepared = connection.prepareStatement(sql)) {
+            prepared.addBatch();
+            assertThatThrownBy(prepared::executeBatch).hasFieldOrPropertyWithValue("SQLState", "0A000");
+        }
+    }
+
     @Test
     void aColumnWithATimeZoneGetsTheInstantOfATimestampWhateverItsCalendar() throws SQLException {
         Calendar tokyo = Calendar.getInstance(TimeZone.getTimeZone("Asia/Tokyo"));
