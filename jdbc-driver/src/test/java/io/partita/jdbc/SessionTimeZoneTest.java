@@ -114,7 +114,7 @@ class SessionTimeZoneTest {
         try (Connection connection = open("UTC");
                 PreparedStatement prepared = connection.prepareStatement(sql)) {
             prepared.addBatch();
-            assertThatThrownBy(prepared::executeBatch).hasFieldOrPropertyWithValue("SQLState", "0A000");
+            assertThatThrownBy(prepared::executeBatch).hasFieldOrPropertyWithValue("SQLState", "HYC00");
         }
     }
 
