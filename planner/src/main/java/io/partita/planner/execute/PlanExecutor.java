@@ -19,6 +19,7 @@ import io.partita.planner.execute.restore.TableAdoption;
 import io.partita.planner.execute.transaction.AtomicStatement;
 import io.partita.planner.execute.transaction.Transaction;
 import io.partita.planner.execute.transaction.Transactions;
+import io.partita.planner.execute.write.OutdatedPlans;
 import io.partita.planner.execute.write.RowSource;
 import io.partita.planner.execute.write.StepsWriter;
 import io.partita.planner.execute.write.WriteExecutor;
@@ -390,6 +391,9 @@ public final class PlanExecutor {
     private Outcome writeItems(Plan.Writing plan, Arguments arguments, Execution execution) {
         ReadContext context = context(arguments, execution, true);
         Written written = written(plan.write(), context);
+        if (written.items() == 0 && !WriteExecutor.isSingle(plan.write())) {
+            OutdatedPlans.checkWithoutWrites(plan.write().table());
+        }
         catalog.wrote(plan.write().table().name(), written.items());
         Returned returned = plan.write().returned();
         return returned == null

@@ -177,6 +177,7 @@ final class ChangeLease implements Fence, AutoCloseable {
                 isLost |= isOvertaken(failure);
                 if (commits && failure.code().outcome() == ErrorCode.Outcome.UNKNOWN) {
                     stage = Stage.COMMIT_UNKNOWN;
+                    steps = next == null ? steps : next;
                 }
                 throw failure;
             }
@@ -275,6 +276,11 @@ final class ChangeLease implements Fence, AutoCloseable {
             throw StoreException.schemaChanged(table.name());
         }
         PendingChange change = now.rules().change();
+        if (stage == Stage.COMMIT_UNKNOWN
+                && change.renewed() == heartbeat
+                && change.steps().equals(steps)) {
+            stage = Stage.COMMITTED;
+        }
         return context.alter(
                 now, now.name(), holding(now.definition().schema(), PendingChange.RELEASED, change.steps()));
     }

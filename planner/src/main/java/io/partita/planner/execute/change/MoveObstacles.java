@@ -12,7 +12,6 @@ import java.util.List;
 
 /** Refuses a change of a key if the new table would silently lack something that the old one has. */
 record MoveObstacles(ChangeContext context) {
-    private static final String AUTO_SCALING_IS_LOST = "01P50";
 
     /** @throws QueryException INVALID_STATEMENT, with the obstacle and the way around it */
     void check(SqlTable before, TableDefinition after) {
@@ -33,7 +32,7 @@ record MoveObstacles(ChangeContext context) {
             context.execution()
                     .warn(
                             new Execution.Warning(
-                                    AUTO_SCALING_IS_LOST,
+                                    Execution.Warning.AUTO_SCALING_LOST,
                                     "table \"" + name
                                             + "\" is created again with its present units; if it has auto scaling, which the driver cannot see, register that again"));
         }

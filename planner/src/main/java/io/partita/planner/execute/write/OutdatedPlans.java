@@ -2,6 +2,7 @@ package io.partita.planner.execute.write;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 
@@ -13,6 +14,21 @@ public final class OutdatedPlans {
     /** Whether the store has refused the schema version of the plan, and the statement has changed nothing. */
     public static boolean isRefusal(QueryException failure) {
         return failure.getCause() instanceof StoreException refusal && refusal.isSchemaChanged();
+    }
+
+    /**
+     * Checks the schema of a statement that has found no rows to write, so that no write has carried its version. By the new schema
+     * it might find some.
+     */
+    public static void checkWithoutWrites(SqlTable table) {
+        try {
+            table.fence().check();
+        } catch (StoreException failure) {
+            // A description needs all replica sets of a table, and the statement needs only those that it has read.
+            if (failure.code() != ErrorCode.UNAVAILABLE) {
+                throw QueryException.of(failure);
+            }
+        }
     }
 
     /** A failure of a statement that has written items for good. It must not look like one that may be repeated. */

@@ -309,6 +309,9 @@ public final class Execution extends CallLimit {
 
         /** A definition has not reached the rows or the declarations of the other regions. */
         public static final String OTHER_REGIONS = "01P40";
+
+        /** A table was created again without the auto scaling that it may have had. */
+        public static final String AUTO_SCALING_LOST = "01P50";
     }
 
     /**

@@ -26,6 +26,9 @@ public interface Fence {
      */
     <T> T around(Supplier<T> calls);
 
+    /** Fails as a write behind this fence would. */
+    default void check() {}
+
     /**
      * For how long after a change of the record the store may still acknowledge writes for the version before. It is zero unless
      * the clients have to check the version, because the endpoint cannot.

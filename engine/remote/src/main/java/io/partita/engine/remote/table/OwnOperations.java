@@ -41,7 +41,15 @@ import org.jspecify.annotations.Nullable;
 final class OwnOperations {
     private OwnOperations() {}
 
-    private record ServerFence(String table, long version) implements Fence {
+    private record ServerFence(Nodes nodes, String table, long version) implements Fence {
+        @Override
+        public void check() {
+            TableDeclarations now = describeSchema(nodes, table);
+            if (now != null && now.status().version() != version) {
+                throw StoreException.schemaChanged(table);
+            }
+        }
+
         @Override
         public <T> T around(Supplier<T> calls) {
             return new WritePrecondition(version + " " + table, () -> {}).apply(calls);
@@ -90,7 +98,7 @@ final class OwnOperations {
             return new TableDeclarations(
                     SchemaEncoding.decode(item.get("schema")),
                     SchemaTags.others(tags),
-                    new SchemaStatus(version, true, fault, new ServerFence(table, version)));
+                    new SchemaStatus(version, true, fault, new ServerFence(nodes, table, version)));
         } catch (StoreException newer) {
             // Without the version, this driver cannot overwrite what it has not understood.
             return new TableDeclarations(

@@ -55,9 +55,12 @@ public final class RecentSchemas {
     private record CheckedFence(RecentSchemas schemas, String table, long version) implements Fence {
         @Override
         public <T> T around(Supplier<T> calls) {
-            return WritePrecondition.current()
-                    .and(() -> schemas.require(table, version, TRUSTED))
-                    .apply(calls);
+            return WritePrecondition.current().and(this::check).apply(calls);
+        }
+
+        @Override
+        public void check() {
+            schemas.require(table, version, TRUSTED);
         }
 
         @Override

@@ -25,6 +25,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -501,9 +502,18 @@ public final class RemoteTableControl {
                 && description.indexes().values().stream().allMatch(index -> index.status() == Status.ACTIVE);
     }
 
-    /** @param condition of the table as it is described, or of null if there is none */
+    /**
+     * Waits until a change shows. A table that stays idle or absent without it has been changed again by another client.
+     *
+     * @param condition of the table as it is described, or of null if there is none
+     */
     private void awaitThat(String table, Predicate<@Nullable TableDescription> condition) {
-        await(table, wire -> condition.test(wire == null ? null : Descriptions.ofKeys(wire)));
+        AtomicInteger idleLooks = new AtomicInteger();
+        await(table, wire -> {
+            TableDescription now = wire == null ? null : Descriptions.ofKeys(wire);
+            return condition.test(now)
+                    || ((now == null || isSettled(now)) && idleLooks.incrementAndGet() == LOOKS_FOR_A_NEW_TABLE);
+        });
     }
 
     private void await(

@@ -1,0 +1,103 @@
+package io.partita.tck.sql.history;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.planner.QueryEngine;
+import io.partita.planner.execute.Outcome;
+import io.partita.planner.execute.RowCursor;
+import io.partita.planner.execute.read.Workers;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.ScalarText;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.SessionOptions;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** The query layer of one process, with a catalog and a clock of its own. */
+final class Client implements AutoCloseable {
+    static final String DONE = "done";
+
+    private final ItemStore store;
+    private final QueryEngine engine;
+    private volatile Execution execution = Execution.of(SessionOptions.DEFAULT);
+    private volatile String lastMessage = "";
+
+    Client(ItemStore store, InstantSource clock, Workers.Pause pause) {
+        this.store = store;
+        this.engine = new QueryEngine(store, clock, new Workers(Runnable::run, 1, pause));
+    }
+
+    /**
+     * The rows of a query, the count of a write, {@link #DONE}, or an SQLSTATE after an exclamation mark. Writes and definitions use
+     * the schemas that this client has cached; queries ask for them again.
+     */
+    String run(String sql) {
+        boolean isQuery = sql.matches("(SELECT|SHOW|CHECK) .*");
+        if (isQuery) {
+            engine.catalog().invalidateAll();
+        }
+        execution = Execution.of(SessionOptions.DEFAULT);
+        try {
+            Outcome outcome = execution.apply(
+                    () -> engine.prepare(sql, SessionOptions.DEFAULT).execute(List.of(), execution));
+            if (outcome instanceof Outcome.Rows rows) {
+                try (RowCursor cursor = rows.cursor()) {
+                    return isQuery ? text(cursor) : DONE;
+                }
+            }
+            return outcome instanceof Outcome.Count count ? String.valueOf(count.items()) : DONE;
+        } catch (QueryException failure) {
+            lastMessage = failure.getMessage();
+            return "!"
+                    + (failure.getCause() instanceof StoreException cause && failure.code() == QueryErrorCode.STORE
+                            ? ofStore(cause.code())
+                            : failure.code().sqlState());
+        }
+    }
+
+    /** The driver gives these their SQLSTATEs. */
+    private static String ofStore(ErrorCode code) {
+        return code == ErrorCode.UNKNOWN_OUTCOME ? QueryErrorCode.OUTCOME_UNKNOWN.sqlState() : code.name();
+    }
+
+    /** Runs statements that have to succeed. */
+    void prepare(List<String> statements) {
+        for (String sql : statements) {
+            if (run(sql).startsWith("!")) {
+                throw new IllegalStateException(sql + ": " + lastMessage);
+            }
+        }
+    }
+
+    private static String text(RowCursor cursor) {
+        StringJoiner rows = new StringJoiner("; ");
+        while (cursor.next()) {
+            rows.add(IntStream.range(0, cursor.columns().size())
+                    .mapToObj(
+                            column -> cursor.columns().get(column).label() + "=" + ScalarText.of(cursor.value(column)))
+                    .collect(Collectors.joining(" ")));
+        }
+        return rows.toString();
+    }
+
+    /** That of the last statement that has failed. */
+    String lastMessage() {
+        return lastMessage;
+    }
+
+    /** That of the statement which runs, or ran last. */
+    Execution execution() {
+        return execution;
+    }
+
+    @Override
+    public void close() {
+        engine.close();
+        store.close();
+    }
+}

@@ -1,0 +1,228 @@
+package io.partita.tck.sql.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.remote.doctored.Answer;
+import io.partita.engine.remote.doctored.Behaviour;
+import io.partita.planner.model.session.Execution;
+import io.partita.tck.sql.history.World.Kind;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Changes that are cancelled, refused or raced, one story a test. */
+class InterruptedChangesTest {
+    private static final String NEW_KEY = "ALTER TABLE items DROP PRIMARY KEY, ADD PRIMARY KEY (shelf, id)";
+    private static final String CONVERT = "ALTER TABLE items ALTER COLUMN v TYPE BIGINT USING v * 100";
+    private static final String READ = "SELECT v FROM items ORDER BY id";
+
+    private World world;
+    private Client owner;
+    private Client other;
+
+    private void open(Kind kind) {
+        world = new World(kind);
+        owner = world.client(Duration.ZERO);
+        other = world.client(Duration.ofMinutes(30));
+        other.prepare(List.of(
+                "CREATE TABLE items (id INT PRIMARY KEY, shelf INT NOT NULL, v INT)",
+                "INSERT INTO items VALUES (1, 0, 1), (2, 0, 2)"));
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        world.close();
+    }
+
+    /** Does something once, between a request and its answer. */
+    private static Behaviour after(String operation, String part, Runnable action) {
+        AtomicBoolean isDue = new AtomicBoolean(true);
+        return (request, service) -> {
+            Answer answer = service.apply(request);
+            if (request.is(operation) && request.body().contains(part) && isDue.getAndSet(false)) {
+                action.run();
+            }
+            return answer;
+        };
+    }
+
+    private String ofOwner(Behaviour gateway, String sql) {
+        return world.behind(gateway, () -> owner.run(sql));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "AMAZON,DeleteTable",
+        "AMAZON_WITHOUT_TAGS,DeleteTable",
+        "AMAZON,CreateTable",
+        "AMAZON_WITHOUT_TAGS,CreateTable"
+    })
+    void aCancelledChangeOfTheKeyKeepsAllRows(Kind kind, String operation) {
+        open(kind);
+        assertThat(ofOwner(after(operation, "\"items\"", () -> owner.execution().cancel()), NEW_KEY))
+                .isEqualTo("!57014");
+        assertThat(owner.lastMessage()).contains("is committed");
+
+        assertThat(other.run("INSERT INTO items VALUES (1, 9, 3)"))
+                .as(other.lastMessage())
+                .isEqualTo("1");
+        assertThat(other.run(READ + ", shelf")).isEqualTo("v=1; v=3; v=2");
+        assertThat(world.tables()).doesNotContain("partita_next_items");
+    }
+
+    @Test
+    void aClientWithAFastClockWaitsForAWholeLease() {
+        open(Kind.SERVER);
+        AtomicReference<Duration> waited = new AtomicReference<>();
+        Runnable insert = () -> {
+            other.prepare(List.of("INSERT INTO items VALUES (3, 0, 3)"));
+            waited.set(world.age());
+        };
+
+        assertThat(ofOwner(after("Scan", "\"ConsistentRead\":true", insert), "ALTER TABLE items ADD UNIQUE (v)"))
+                .isEqualTo(Client.DONE);
+        assertThat(waited.get()).isGreaterThanOrEqualTo(Duration.ofSeconds(10));
+        assertThat(other.run("INSERT INTO items VALUES (4, 0, 3)")).isEqualTo("!23505");
+    }
+
+    @Test
+    void aLostAnswerToTheCommitIsNoReasonToRepeatTheChange() {
+        open(Kind.SERVER);
+        AtomicBoolean isDue = new AtomicBoolean(true);
+        Behaviour losing = (request, service) -> {
+            Answer answer = service.apply(request);
+            return request.body().contains("\"hidesRows\":{\"BOOL\":true}") && isDue.getAndSet(false)
+                    ? Answer.HANG_UP
+                    : answer;
+        };
+
+        assertThat(ofOwner(losing, CONVERT)).isEqualTo(Client.DONE);
+        assertThat(other.run(READ)).isEqualTo("v=100; v=200");
+    }
+
+    @Test
+    void aWriteThatAChangeOvertakesIsNotAcknowledged() {
+        open(Kind.AMAZON);
+        AtomicBoolean isDue = new AtomicBoolean(true);
+        Behaviour delaying = (request, service) -> {
+            if (request.is("UpdateItem") && isDue.getAndSet(false)) {
+                other.prepare(List.of("ALTER TABLE items RENAME COLUMN v TO w"));
+            }
+            return service.apply(request);
+        };
+
+        assertThat(ofOwner(delaying, "UPDATE items SET v = 77 WHERE id = 1")).isEqualTo("!08007");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aSearchByAnOlderPlanFindsTheConvertedRows(Kind kind) {
+        open(kind);
+        owner.prepare(List.of("ALTER TABLE items ALTER COLUMN v TYPE TEXT"));
+
+        assertThat(other.run("DELETE FROM items WHERE v = '1'")).isEqualTo("1");
+    }
+
+    @Test
+    void writesAtAmazonReadTheirRecordOnceInTwoSeconds() {
+        open(Kind.AMAZON);
+        List<String> operations = new ArrayList<>();
+        Behaviour noting = (request, service) -> {
+            operations.add(request.operation());
+            return service.apply(request);
+        };
+        for (int second = 1; second <= 4; second++) {
+            world.pass(Duration.ofSeconds(1));
+            assertThat(world.behind(noting, () -> other.run("UPSERT INTO items VALUES (1, 0, 1)")))
+                    .isEqualTo("1");
+        }
+
+        assertThat(operations).hasSize(6).filteredOn("GetItem"::equals).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        DescribeTable | "SSEDescription":{"Status":"ENABLED","SSEType":"KMS"} | an encryption key
+        GetResourcePolicy | "Policy":"{}" | a resource policy
+        DescribeKinesisStreamingDestination | "KinesisDataStreamDestinations":[{"DestinationStatus":"ACTIVE"}] | a Kinesis destination
+        """)
+    void aChangeOfTheKeyRefusesWhatItWouldLose(String operation, String member, String attachment) {
+        open(Kind.AMAZON);
+        Behaviour attached = (request, service) -> {
+            Answer answer = service.apply(request);
+            if (!request.is(operation) || !request.body().matches(".*[\"/]items\".*")) {
+                return answer;
+            }
+            return Answer.json(
+                    request.is("DescribeTable")
+                            ? answer.body().replace("\"Table\":{", "\"Table\":{" + member + ",")
+                            : "{" + member + "}");
+        };
+
+        assertThat(ofOwner(attached, NEW_KEY)).isEqualTo("!42000");
+        assertThat(owner.lastMessage()).contains(attachment, "INSERT ... SELECT");
+        assertThat(world.tables()).containsExactly("items", "partita_schemas");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"GetResourcePolicy", "DeleteTable"})
+    void aChangeOfTheKeyWithoutAPermissionLeavesTheTable(String operation) {
+        open(Kind.AMAZON);
+        Behaviour denying = (request, service) -> request.body().matches(".*[\"/]items\".*")
+                ? World.denying(operation).answer(request, service)
+                : service.apply(request);
+
+        assertThat(ofOwner(denying, NEW_KEY)).isEqualTo("!ACCESS_DENIED");
+        assertThat(other.run("INSERT INTO items VALUES (1, 9, 3)")).isEqualTo("!23505");
+        assertThat(world.tables()).containsExactly("items", "partita_schemas");
+    }
+
+    @Test
+    void aChangeOfTheKeyWarnsOfAutoScaling() {
+        open(Kind.AMAZON);
+        owner.prepare(
+                List.of("ALTER TABLE items SET (billing = 'provisioned', read_units = 5, write_units = 5)", NEW_KEY));
+
+        assertThat(owner.execution().warnings())
+                .extracting(Execution.Warning::sqlState)
+                .contains("01P50");
+    }
+
+    @Test
+    void rowsAreNotConvertedWithoutARecordThatHoldsOtherWritersBack() {
+        open(Kind.AMAZON);
+        Behaviour denying = (request, service) -> World.denying(request.body().contains("partita_schemas") ? ".*" : "")
+                .answer(request, service);
+        assertThat(ofOwner(denying, "CREATE TABLE notes (id INT PRIMARY KEY, v INT)"))
+                .isEqualTo(Client.DONE);
+        assertThat(ofOwner(denying, "INSERT INTO notes VALUES (1, 1)")).isEqualTo("1");
+
+        assertThat(ofOwner(denying, "ALTER TABLE notes RENAME COLUMN v TO w")).isEqualTo("!ACCESS_DENIED");
+        assertThat(other.run("SELECT * FROM notes")).isEqualTo("id=1 v=1");
+    }
+
+    @Test
+    void theRowsOfAMoveSurviveAnotherTableOfTheirName() {
+        open(Kind.SERVER);
+        Runnable create = () -> world.store()
+                .createTable(TableDefinition.of(
+                        "items", new KeySchema(new KeySchema.KeyAttribute("k", AttributeType.S), null)));
+
+        assertThat(ofOwner(after("AlterSchema", "\"name\":{\"S\":\"partita_former_items\"}", create), NEW_KEY))
+                .isEqualTo("!42P07");
+        other.prepare(List.of("DROP TABLE items"));
+        assertThat(other.run(READ)).isEqualTo("v=1; v=2");
+    }
+}
