@@ -40,8 +40,11 @@ import org.jspecify.annotations.Nullable;
  * name that matches without case, and is ambiguous if two do.
  */
 public final class SqlCatalog {
-    /** How long descriptions are believed before they are asked for again. Tests that record plans set it. */
+    /** How long descriptions are believed at most. Tests that record plans set it. */
     static final long REFRESH_MILLIS = Long.getLong("partita.refreshMillis", 30_000);
+
+    /** This long before descriptions expire, a catalog that is in use asks for them in the background. */
+    private static final long LEAD_MILLIS = REFRESH_MILLIS / 3;
 
     private final ItemStore store;
     private final InstantSource clock;
@@ -54,7 +57,10 @@ public final class SqlCatalog {
     private final Map<String, SqlTable> tables = new ConcurrentHashMap<>();
     private final Map<String, TimeToLive> timesToLive = new ConcurrentHashMap<>();
     private final AtomicLong version = new AtomicLong();
-    private final AtomicLong refreshAt;
+    private volatile long refreshAt;
+
+    /** The descriptions that have expired. They only show whether the samples of their tables still hold. */
+    private final Map<String, SqlTable> expired = new ConcurrentHashMap<>();
 
     private final Map<String, AtomicLong> written = new ConcurrentHashMap<>();
 
@@ -77,8 +83,8 @@ public final class SqlCatalog {
         this.sampledCollections = new SampleCache<>(clock);
         this.samples = new TableSamples(store, clock, this::inBackground, version::incrementAndGet);
         this.collections = new CollectionSamples(store, sampledCollections);
-        this.views = new Views(store);
-        this.refreshAt = new AtomicLong(clock.millis() + REFRESH_MILLIS);
+        this.views = new Views(store, version::incrementAndGet);
+        this.refreshAt = clock.millis() + REFRESH_MILLIS - LEAD_MILLIS;
     }
 
     /**
@@ -354,11 +360,29 @@ public final class SqlCatalog {
      */
     public long version() {
         long now = clock.millis();
-        long due = refreshAt.get();
-        if (now >= due && refreshAt.compareAndSet(due, now + REFRESH_MILLIS)) {
+        if (now >= refreshAt && beginPeriod(now)) {
             inBackground(this::refresh);
         }
         return version.get();
+    }
+
+    /**
+     * Returns whether the caller is to start a refresh. After an idle time it is too late for one, so the descriptions are forgotten
+     * before any thread goes on, and each statement asks for those that it needs.
+     */
+    private synchronized boolean beginPeriod(long now) {
+        if (now < refreshAt) {
+            return false;
+        }
+        boolean isInTime = now <= refreshAt + LEAD_MILLIS;
+        if (!isInTime) {
+            forget(() -> {
+                expired.putAll(tables);
+                forgetDescriptions();
+            });
+        }
+        refreshAt = now + REFRESH_MILLIS - LEAD_MILLIS;
+        return isInTime;
     }
 
     /**
@@ -377,7 +401,9 @@ public final class SqlCatalog {
 
     private void describeAgain(String table) {
         try {
-            describe(table);
+            if (describe(table) == null) {
+                invalidate(table);
+            }
         } catch (QueryException unreachable) {
             // What is known stays as it is; the next statement will meet the same failure and report it.
         }
@@ -395,6 +421,7 @@ public final class SqlCatalog {
     public void invalidate(String table) {
         forget(() -> {
             tables.remove(table);
+            expired.remove(table);
             timesToLive.remove(table);
             forgetSamples(table);
             views.forget();
@@ -404,12 +431,17 @@ public final class SqlCatalog {
     /** Forgets everything. */
     public void invalidateAll() {
         forget(() -> {
-            tables.clear();
-            timesToLive.clear();
+            forgetDescriptions();
+            expired.clear();
             samples.forgetAll();
             sampledCollections.forgetAll();
-            views.forget();
         });
+    }
+
+    private void forgetDescriptions() {
+        tables.clear();
+        timesToLive.clear();
+        views.forget();
     }
 
     private void forgetSamples(String table) {
@@ -460,11 +492,15 @@ public final class SqlCatalog {
                 upkeep.settle(name, false, SessionOptions.DEFAULT);
                 return of(store.describeTable(name));
             }
-            SqlTable before = tables.put(name, table);
+            SqlTable replaced = tables.put(name, table);
+            SqlTable before = replaced == null ? expired.remove(name) : replaced;
             if (version.get() != asked || description.status() == TableDescription.Status.CREATING) {
                 // The table may have changed meanwhile, or is not complete yet. The next caller asks again.
                 tables.remove(name, table);
-                return table;
+                if (replaced != null) {
+                    // No refresh looks at the table now, so no plan may rest on its former description.
+                    version.incrementAndGet();
+                }
             }
             if (before != null && Staleness.isStale(before.description(), description)) {
                 forgetSamples(name);
@@ -481,16 +517,10 @@ public final class SqlCatalog {
 
     private void refresh() {
         timesToLive.clear();
+        tables.keySet().forEach(this::describeAgain);
         try {
-            for (String name : tables.keySet()) {
-                if (describe(name) == null) {
-                    invalidate(name);
-                }
-            }
-            if (views.refresh()) {
-                version.incrementAndGet();
-            }
-        } catch (QueryException | StoreException unreachable) {
+            views.refresh();
+        } catch (StoreException unreachable) {
             // What is known stays as it is; the next statement will meet the same failure and report it.
         }
     }

@@ -11,12 +11,15 @@ import org.jspecify.annotations.Nullable;
 /** The views of a store, read together and kept until they are forgotten. Safe to share between threads. */
 final class Views {
     private final ItemStore store;
+    private final Runnable onChange;
 
     private final Map<String, String> marks = new ConcurrentHashMap<>();
     private final AtomicLong generation = new AtomicLong();
     private volatile @Nullable Map<String, View> known;
 
-    Views(ItemStore store) {
+    /** @param onChange runs when a read finds other views than were known */
+    Views(ItemStore store, Runnable onChange) {
+        this.onChange = onChange;
         this.store = store;
     }
 
@@ -34,10 +37,14 @@ final class Views {
         Map<String, View> read = ViewTable.read(store);
         read.replaceAll(
                 (name, view) -> isSucceeded(view) ? view.successor().view().withSuccessor(view.successor()) : view);
+        Map<String, View> before = known;
         known = read;
         if (generation.get() != begun) {
             // One was made or dropped meanwhile: whoever asks next reads again.
             known = null;
+        }
+        if (before != null && !before.equals(read)) {
+            onChange.run();
         }
         return read;
     }
@@ -64,10 +71,11 @@ final class Views {
         return !mark.isEmpty() && !mark.equals(marks.put(table.name(), mark));
     }
 
-    /** Reads those again that are known, and tells whether they have changed. */
-    boolean refresh() {
-        Map<String, View> before = known;
-        return before != null && !before.equals(read());
+    /** Reads the views again if they are known. */
+    void refresh() {
+        if (known != null) {
+            read();
+        }
     }
 
     void forget() {

@@ -201,4 +201,46 @@ class SqlCatalogTest {
         assertThat(table.columns()).extracting(Column::name).doesNotHaveDuplicates();
         assertThat(bench.table().columns()).extracting(Column::name).doesNotContain("colour");
     }
+
+    @Test
+    void usesNoOldDescriptionAfterAnIdleTime() {
+        SqlCatalog catalog = new SqlCatalog(bench.store(), bench.clock(), neverRun -> {});
+        create("others");
+        catalog.table("others");
+        catalog.table("items");
+        long before = catalog.version();
+        bench.store().updateTable(new TableUpdate.DropIndex("items", "keys_g"));
+        bench.store().forget();
+
+        bench.advance(REFRESH.plusMillis(1));
+
+        assertThat(catalog.version()).isGreaterThan(before);
+        assertThat(catalog.table("items").definition().index("keys_g")).isEmpty();
+        assertThat(described()).containsExactly("items");
+    }
+
+    @Test
+    void keepsPlansWhileItIsInUse() {
+        bench.catalog().table("items");
+        long before = bench.catalog().version();
+        for (int i = 0; i < 20; i++) {
+            bench.advance(REFRESH.dividedBy(4));
+            assertThat(bench.catalog().version()).isEqualTo(before);
+        }
+    }
+
+    @Test
+    void aDeniedTableDoesNotEndARefresh() {
+        create("others");
+        bench.catalog().table("items");
+        bench.catalog().table("others");
+        List<Object> asked = new ArrayList<>();
+        bench.store().before(request -> {
+            asked.add(request);
+            throw new StoreException(ErrorCode.ACCESS_DENIED, "denied");
+        });
+        bench.advance(REFRESH);
+        bench.catalog().version();
+        assertThat(asked).contains("items", "others");
+    }
 }

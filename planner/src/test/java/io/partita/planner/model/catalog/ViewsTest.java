@@ -148,4 +148,14 @@ class ViewsTest {
         assertThat(run(one, "SELECT x FROM v WHERE p='b' AND s = 1")).isEmpty();
         assertThat(run(one, "SELECT x FROM v WHERE p='a' AND s = 1")).containsExactly("one");
     }
+
+    @Test
+    void aListingThatFindsAReplacedViewEndsItsPlans() {
+        run(one, "CREATE VIEW v AS SELECT p, x FROM items WHERE s = 1");
+        PreparedQuery prepared = other.prepare("SELECT x FROM v WHERE p = 'a'", SessionOptions.DEFAULT);
+        assertThat(run(prepared)).containsExactly("one");
+        run(one, "CREATE OR REPLACE VIEW v AS SELECT p, x FROM items WHERE s = 2");
+        run(other, "SHOW VIEWS");
+        assertThat(run(prepared)).containsExactly("two");
+    }
 }
