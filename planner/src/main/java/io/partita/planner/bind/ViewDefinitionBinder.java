@@ -73,7 +73,9 @@ public final class ViewDefinitionBinder {
         List<String> columns = create.columns().stream().map(Identifier::text).toList();
         NameCase nameCase = existing == null ? NameCase.of(name) : existing.nameCase();
         View view = new View(stored, nameCase, columns, text, List.copyOf(views.tables()), Instant.EPOCH);
-        return new Plan.CreatingView(view, create.orReplace(), create.ifNotExists());
+        List<SqlTable> tables =
+                view.tables().stream().map(binding.catalog()::table).toList();
+        return new Plan.CreatingView(view, tables, create.orReplace(), create.ifNotExists());
     }
 
     private BoundView bound(CreateView create, OpenViews views) {

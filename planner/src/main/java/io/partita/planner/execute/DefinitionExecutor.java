@@ -119,8 +119,8 @@ final class DefinitionExecutor {
             views.change(
                     plan,
                     texts.following(plan, ofViews::add),
-                    after -> changes.change(
-                            plan, sequence == null ? after : TableLifecycle.withSequence(after, sequence)));
+                    (after, whenHeld) -> changes.change(
+                            plan, sequence == null ? after : TableLifecycle.withSequence(after, sequence), whenHeld));
             ofViews.forEach(execution::warn);
             plan.switches().apply(name, store);
             if (plan.switches().recoveryDays() != null) {
@@ -185,7 +185,7 @@ final class DefinitionExecutor {
     private void create(Plan.CreatingView plan) {
         String name = plan.view().name();
         try {
-            boolean isNew = ViewTable.put(store, plan.view().madeAt(clock.instant()), plan.replaces());
+            boolean isNew = views.create(plan, clock.instant(), execution::warn);
             if (!isNew && !plan.ifNotExists()) {
                 throw new QueryException(
                         QueryErrorCode.DUPLICATE_TABLE,

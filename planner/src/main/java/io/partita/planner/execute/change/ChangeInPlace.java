@@ -100,7 +100,8 @@ final class ChangeInPlace {
      * @param violations receives each broken constraint; it throws to take the change back
      * @return the indexes that are yet to be added
      */
-    List<IndexDefinition> run(List<PendingChange.Follower> followers, BiConsumer<String, QueryException> violations) {
+    List<IndexDefinition> run(
+            List<PendingChange.Follower> followers, Runnable whenHeld, BiConsumer<String, QueryException> violations) {
         Steps steps = committed(followers);
         boolean isRecordAlone = !readsRows()
                 && !steps.changeRows()
@@ -122,7 +123,7 @@ final class ChangeInPlace {
                             || context.catalog().keepsRules(before));
             ChangeLease lease = new ChangeLease(context, before, isExclusive);
             new ChangeOutcome(settling).run(lease, target.name(), () -> {
-                prepare(lease, steps, violations);
+                prepare(lease, steps, whenHeld, violations);
                 lease.commit(hasWritten || staged.isEmpty() ? steps : steps.withoutStaged(), target.name());
                 completion.complete(lease);
             });
@@ -177,10 +178,12 @@ final class ChangeInPlace {
                 before.definition().schema());
     }
 
-    private void prepare(ChangeLease lease, Steps steps, BiConsumer<String, QueryException> violations) {
+    private void prepare(
+            ChangeLease lease, Steps steps, Runnable whenHeld, BiConsumer<String, QueryException> violations) {
         lease.hold(undoing(true));
         try {
             IndexWork.requireSame(before, lease.table());
+            whenHeld.run();
             if (!keepsGuards && target.rules().guards() != null) {
                 context.createIfAbsent(
                         lease, TableDefinition.of(target.rules().guards().name(), Guards.KEY));

@@ -134,20 +134,24 @@ public final class TableChanges {
                 .withSchema(before.rules()
                         .withConstraints(renumbered, ids.get())
                         .in(before.definition().schema()));
-        new ChangeInPlace(context, settling, before, after, rewrite, checks).run(List.of(), (rule, violation) -> {
-            if (violations.size() < MOST_VIOLATIONS) {
-                violations.add(new Violation(rule, String.valueOf(violation.getMessage())));
-            }
-        });
+        new ChangeInPlace(context, settling, before, after, rewrite, checks)
+                .run(List.of(), () -> {}, (rule, violation) -> {
+                    if (violations.size() < MOST_VIOLATIONS) {
+                        violations.add(new Violation(rule, String.valueOf(violation.getMessage())));
+                    }
+                });
         return violations;
     }
 
-    /** Changes a table. If another client has changed it since the plan was made, this fails, and the statement is planned again. */
-    public void change(Plan.ChangingTable plan, TableDefinition planned) {
+    /**
+     * Changes a table. If another client has changed it since the plan was made, this fails, and the statement is planned again.
+     *
+     * @param whenHeld runs as soon as the change holds the table, if it has to; it throws to take the change back
+     */
+    public void change(Plan.ChangingTable plan, TableDefinition planned, Runnable whenHeld) {
         SqlTable before = plan.before();
         RowRewrite rows = plan.rows();
-        TableDefinition after = AlteredColumns.record(
-                before, planned, rows.altered(), context.reads().arguments().now());
+        TableDefinition after = AlteredColumns.record(before, planned, rows.altered());
         if (RowRewrite.movesRows(
                 before,
                 after.key(),
@@ -155,11 +159,11 @@ public final class TableChanges {
                 TableRules.of(after.schema()).packed(),
                 rows.renamed(),
                 rows.computed().keySet())) {
-            new TableMove(context, settling).run(before, after, rows, plan.followers());
+            new TableMove(context, settling).run(before, after, rows, plan.followers(), whenHeld);
             return;
         }
         List<IndexDefinition> missing = new ChangeInPlace(context, settling, before, after, rows, false)
-                .run(plan.followers(), (rule, violation) -> {
+                .run(plan.followers(), whenHeld, (rule, violation) -> {
                     throw violation;
                 });
         boolean hasChanged = !after.schema().equals(before.definition().schema())

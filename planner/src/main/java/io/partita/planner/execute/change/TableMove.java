@@ -41,7 +41,12 @@ import org.jspecify.annotations.Nullable;
  */
 record TableMove(ChangeContext context, Settling settling) {
 
-    void run(SqlTable before, TableDefinition after, RowRewrite rewrite, List<PendingChange.Follower> followers) {
+    void run(
+            SqlTable before,
+            TableDefinition after,
+            RowRewrite rewrite,
+            List<PendingChange.Follower> followers,
+            Runnable whenHeld) {
         new MoveObstacles(context).check(before, after);
         String name = before.name();
         TableRules rules =
@@ -65,6 +70,7 @@ record TableMove(ChangeContext context, Settling settling) {
             try (ChangeLease next = new ChangeLease(context, successor, true)) {
                 try {
                     IndexWork.requireSame(before, lease.table());
+                    whenHeld.run();
                     create(lease, next, target);
                     copy(lease, next.table(), target, rewrite);
                     next.hold(finishing);

@@ -63,8 +63,8 @@ final class ChangeRows {
                 AttributeValue.of(record.kind().name()),
                 AttributeValue.of(StoredTimeText.of(record.time().atOffset(ZoneOffset.UTC))),
                 keys(record),
-                image(record.oldImage(), record.time()),
-                image(record.newImage(), record.time()),
+                image(record.oldImage()),
+                image(record.newImage()),
                 AttributeValue.of(record.isExpiry()),
                 AttributeValue.of(record.sequenceNumber()));
     }
@@ -84,7 +84,7 @@ final class ChangeRows {
         Item image = record.newImage() == null ? record.oldImage() : record.newImage();
         Map<String, AttributeValue> values = new LinkedHashMap<>();
         for (String column : columns) {
-            if (image != null && image.get(column) != null && !altered.mayDiffer(column, record.time())) {
+            if (image != null && image.get(column) != null && !altered.mayDiffer(column)) {
                 values.put(column, image.get(column));
             }
         }
@@ -110,7 +110,7 @@ final class ChangeRows {
         }
     }
 
-    private AttributeValue image(@Nullable Item item, Instant time) {
+    private AttributeValue image(@Nullable Item item) {
         if (item == null) {
             return AttributeValue.nullValue();
         }
@@ -120,12 +120,10 @@ final class ChangeRows {
                 execution.withdraw(members.unknown(name));
             }
         }
-        if (time.isBefore(altered.until())) {
-            attributes.keySet().stream()
-                    .filter(name -> altered.mayDiffer(name, time) && reported.add(name))
-                    .sorted()
-                    .forEach(name -> execution.warn(formerColumn(name)));
-        }
+        attributes.keySet().stream()
+                .filter(name -> altered.mayDiffer(name) && reported.size() < MOST_NAMES && reported.add(name))
+                .sorted()
+                .forEach(name -> execution.warn(formerColumn(name)));
         return AttributeValue.of(attributes);
     }
 

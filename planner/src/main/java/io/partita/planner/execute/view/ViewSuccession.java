@@ -4,6 +4,7 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
@@ -13,10 +14,14 @@ import io.partita.planner.model.catalog.ViewSuccessor.Mark;
 import io.partita.planner.model.catalog.ViewTable;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>The table changes, and gets the mark that the successors name. From then on, readers use them.
  *   <li>The successors replace the views. If the client dies before that, the next change of one of their tables does it.
  * </ol>
+ *
+ * <p>A change reads the views again when it holds its table, and CREATE VIEW looks at the tables again when it has stored its view. So if
+ * they run at the same time, at least one of them sees the other.
  */
 public final class ViewSuccession {
     private final ItemStore store;
@@ -45,18 +53,27 @@ public final class ViewSuccession {
      * Takes the three steps. If another client changes a view meanwhile, this fails, and the statement is planned again.
      *
      * @param follow gives a view as it must be afterwards
-     * @param change gives the table a definition, unless another client has changed it since the plan was made
+     * @param change gives the table a definition, unless another client has changed it since the plan was made. It runs
+     *     its second argument when it holds the table
      */
-    public void change(Plan.ChangingTable plan, UnaryOperator<View> follow, Consumer<TableDefinition> change) {
+    public void change(
+            Plan.ChangingTable plan, UnaryOperator<View> follow, BiConsumer<TableDefinition, Runnable> change) {
         Mark before = Mark.of(plan.before().definition());
         List<View> readers = plan.changesNames() ? conclude(before.table()) : List.of();
         List<View> successors = readers.stream().map(follow).toList();
+        List<View> prepared = new ArrayList<>();
+        Runnable requireSameViews = () -> {
+            if (plan.changesNames()
+                    && !readersOf(before.table()).stream()
+                            .allMatch(view -> readers.contains(view) || prepared.contains(view))) {
+                throw StoreException.schemaChanged(before.table());
+            }
+        };
         if (successors.equals(readers)) {
-            change.accept(plan.after());
+            change.accept(plan.after(), requireSameViews);
             return;
         }
         Mark after = newMark(plan.after().name());
-        List<View> prepared = new ArrayList<>();
         for (int i = 0; i < readers.size(); i++) {
             if (!successors.get(i).equals(readers.get(i))) {
                 prepared.add(replace(
@@ -65,7 +82,7 @@ public final class ViewSuccession {
             }
         }
         try {
-            change.accept(plan.after().withSchema(after.in(plan.after().schema())));
+            change.accept(plan.after().withSchema(after.in(plan.after().schema())), requireSameViews);
         } catch (QueryException refusal) {
             withdraw(before.table(), refusal);
             throw refusal;
@@ -78,6 +95,49 @@ public final class ViewSuccession {
                 // successor.
             }
         }
+    }
+
+    /**
+     * Stores a view when no change holds its tables. If one of them has other names by then, this fails, and the statement is planned again.
+     *
+     * @return false if there is a view of its name, which stays
+     */
+    public boolean create(Plan.CreatingView plan, Instant now, Consumer<Execution.Warning> warnings) {
+        View view = plan.view().madeAt(now);
+        if (!plan.tables().stream().allMatch(this::keepsNames)) {
+            throw StoreException.schemaChanged(view.name());
+        } else if (!ViewTable.put(store, view, plan.replaces())) {
+            return false;
+        }
+        String fault = "another client altered one of its tables while it was created";
+        try {
+            if (plan.tables().stream().allMatch(this::keepsNames)) {
+                return true;
+            }
+        } catch (QueryException unchecked) {
+            fault = "its tables could not be checked when it was created (" + unchecked.getMessage() + ")";
+        }
+        // A view that has followed the change has another text, and stays as it is.
+        if (ViewTable.replace(store, view, view.rewritten(view.query(), view.tables(), fault))) {
+            warnings.accept(new Execution.Warning(
+                    Execution.Warning.VIEW_AFFECTED,
+                    "the view \"" + view.name() + "\" cannot be read: " + fault
+                            + "; replace it with CREATE OR REPLACE VIEW"));
+        }
+        return true;
+    }
+
+    /** Waits for a change that holds a table, and returns whether the table still has its name, and its columns in their places. */
+    private boolean keepsNames(SqlTable bound) {
+        return catalog.exactly(bound.name()) instanceof SqlTable now
+                && Collections.indexOfSubList(
+                                columnNames(catalog.settled(now, now.rules().change() != null, options)),
+                                columnNames(bound))
+                        == 0;
+    }
+
+    private static List<String> columnNames(SqlTable table) {
+        return table.definition().columns().stream().map(ColumnDefinition::name).toList();
     }
 
     /** Removes the successors after a refused change. Any that stay are harmless, but keep their views out of the cache. */

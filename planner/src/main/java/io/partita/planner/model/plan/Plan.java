@@ -162,7 +162,7 @@ public sealed interface Plan {
      * @param replaces whether a view of this name gives way
      * @param ifNotExists whether a view of this name is left as it is
      */
-    record CreatingView(View view, boolean replaces, boolean ifNotExists) implements Defining {}
+    record CreatingView(View view, List<SqlTable> tables, boolean replaces, boolean ifNotExists) implements Defining {}
 
     /**
      * DROP VIEW.

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A client dies or stands still at each write of a change that a view follows. */
 class ViewSuccessionTest {
     private static final String SWAP = "ALTER TABLE goods RENAME COLUMN price TO euros, RENAME COLUMN cents TO price";
+    private static final String LATE = "CREATE OR REPLACE VIEW late AS SELECT price FROM goods WHERE id = 1";
 
     private final Bench bench = Bench.withTable();
     private final List<QueryEngine> clients = new ArrayList<>();
@@ -174,5 +175,59 @@ class ViewSuccessionTest {
         run(client(), SWAP);
 
         assertViews(reader);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {SWAP, SWAP + ", RENAME TO wares", SWAP + ", RENAME COLUMN id TO code"})
+    void aViewThatIsCreatedBeforeTheTableIsHeldFollows(String change) {
+        createShop();
+
+        run(
+                client(write -> {
+                    if (write == 3) {
+                        run(client(), LATE);
+                    }
+                }),
+                change);
+
+        assertViews(client());
+        assertThat(run(client(), "SELECT price FROM late")).containsExactly(AttributeValue.of(3));
+    }
+
+    @Test
+    void aViewThatIsOvertakenByAChangeFailsUntilItIsReplaced() {
+        createShop();
+
+        run(
+                client(write -> {
+                    if (write == 1) {
+                        run(client(), SWAP);
+                    }
+                }),
+                LATE);
+
+        assertThatThrownBy(() -> run(client(), "SELECT price FROM late")).hasMessageContaining("while it was created");
+        assertThat(run(client(), LATE, "SELECT price FROM late")).containsExactly(AttributeValue.of(300));
+    }
+
+    @Test
+    void aViewOfAnInterruptedChangeKeepsItsFirstRows() {
+        for (int step = 1; step < 7; step++) {
+            createShop();
+            diesAt(step, SWAP);
+            List<AttributeValue> first = run(client(), LATE, "SELECT price FROM late");
+            assertThat(run(client(), "DELETE FROM goods WHERE id = 2", "SELECT price FROM late"))
+                    .isEqualTo(first);
+        }
+    }
+
+    @Test
+    void aViewIsNotBoundToCachedColumns() {
+        createShop();
+        QueryEngine creator = client();
+        assertViews(creator);
+        run(client(), SWAP);
+
+        assertThat(run(creator, LATE, "SELECT price FROM late")).containsExactly(AttributeValue.of(300));
     }
 }
