@@ -20,7 +20,7 @@ public interface TableUpkeep {
 
         @Override
         public Leases<String> leases() {
-            throw new IllegalStateException("this catalog has no monotonic clock");
+            return new Leases<>(() -> 0);
         }
 
         @Override
