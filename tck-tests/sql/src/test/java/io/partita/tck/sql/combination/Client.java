@@ -27,6 +27,7 @@ final class Client implements AutoCloseable {
     private final Home home;
     private final Path files;
     private final String database;
+    private final String firstProperties;
     private String url;
     private Connection connection;
     private @Nullable Connection other;
@@ -37,6 +38,7 @@ final class Client implements AutoCloseable {
         this.home = home;
         this.files = files;
         this.database = home.open();
+        this.firstProperties = properties;
         this.url = urlWith(properties);
         this.connection = DriverManager.getConnection(url);
     }
@@ -53,7 +55,7 @@ final class Client implements AutoCloseable {
         String verb = action.split(" ", 2)[0];
         String rest = action.substring(verb.length()).strip();
         return switch (verb) {
-            case "connect" -> connect(rest);
+            case "connect" -> connect(rest.replace("$first", firstProperties));
             case "other" -> Outcome.of(other(), rest);
             case "batch" -> batch(rest.split(" for ", 2));
             case "mark" -> mark();
