@@ -3,13 +3,15 @@ import { listing, openSession, run } from "../common/api.js";
 import { describe, tables } from "../common/catalog.js";
 import { reason } from "../common/dom.js";
 import { itemOf, selection } from "../common/rows.js";
-import { mentions, statementsOf } from "../common/script.js";
+import { mentions } from "../common/script.js";
 import { quotedName } from "../common/values.js";
+import { definitionsOf, refersTo } from "./definitions.js";
 import { sampleStatements } from "./sample-items.js";
 
 /** @typedef {import("../common/values.js").Item} Item */
+/** @typedef {{column: string, start: bigint, increment: bigint}} Identity */
 /**
- * @typedef {import("../common/catalog.js").Table & {definition: string, identity?: string, indexes: Record<string, string>[], items: Item[], collections: Item[][]}} DraftTable
+ * @typedef {import("../common/catalog.js").Table & {definition: string, identity?: Identity, indexes: Record<string, string>[], items: Item[], collections: Item[][]}} DraftTable
  *   its collections are the items of each path, in the order of its keys
  */
 
@@ -19,8 +21,18 @@ const OF_SYSTEM_TABLE = /^(CREATE TABLE|INSERT INTO) "?partita_(sequences|views)
 /** @param {import("./script-files.js").Model} model */
 export async function openDraft(model) {
   const session = await openSession("model");
+  /** Where each sequence began before the first item. A restart changes what SHOW SEQUENCES says. @type {Map<string, string>} */
+  const starts = new Map();
+  let hasNewSequences = false;
   for (const sql of model.statements.filter((each) => !OF_SYSTEM_TABLE.test(each))) {
     try {
+      if (hasNewSequences && /^(INSERT|UPSERT)\b/i.test(sql)) {
+        for (const row of await listing("SHOW SEQUENCES", session)) {
+          starts.set(row.sequence_name, starts.get(row.sequence_name) ?? row.start_value);
+        }
+        hasNewSequences = false;
+      }
+      hasNewSequences ||= /^(CREATE|ALTER)\b/i.test(sql);
       await run(sql, session);
     } catch (cause) {
       session.close();
@@ -28,6 +40,21 @@ export async function openDraft(model) {
     }
   }
   const sequences = model.statements.filter((sql) => /^CREATE\s+SEQUENCE/i.test(sql));
+
+  /** @param {string} table @returns {Promise<Identity | undefined>} */
+  async function identityOf(table) {
+    const [found] = await listing(
+      `SELECT column_name, PG_GET_SERIAL_SEQUENCE(table_name, column_name) AS sequence_name
+       FROM information_schema.columns WHERE table_name = ? AND is_identity = 'YES'`,
+      { ...session, parameters: [{ S: table }] },
+    );
+    const row = found && (await listing("SHOW SEQUENCES", session)).find((each) => each.sequence_name === found.sequence_name);
+    if (!row) {
+      return undefined;
+    }
+    const start = BigInt(starts.get(row.sequence_name) ?? row.start_value);
+    return { column: found.column_name, start, increment: BigInt(row.increment) };
+  }
 
   /** @param {Record<string, string>} listed @returns {Promise<DraftTable>} */
   async function read(listed) {
@@ -39,13 +66,9 @@ export async function openDraft(model) {
       collections.push((await run(`SELECT ${selection(table, path.name)}${order && ` ORDER BY ${order}`}`, session)).rows.map(itemOf));
     }
     const [{ statement }] = await listing(`SHOW CREATE TABLE ${name}`, session);
-    const [identity] = await listing("SELECT column_name FROM information_schema.columns WHERE table_name = ? AND is_identity = 'YES'", {
-      ...session,
-      parameters: [{ S: table.name }],
-    });
     return {
       ...table,
-      identity: identity?.column_name,
+      identity: await identityOf(table.name),
       definition: statement,
       indexes: await listing(`SHOW INDEXES FROM ${name}`, session),
       items: collections[0],
@@ -76,7 +99,7 @@ export async function openDraft(model) {
 
   return {
     ...session,
-    /** The tables as they are now, and the statements that make them. */
+    /** The tables as they are now, and the statements that make them without and with their items. */
     async state() {
       const all = [];
       // Unlike SHOW TABLES, this leaves out the system tables.
@@ -84,23 +107,16 @@ export async function openDraft(model) {
       for (const listed of (await tables(session)).filter((row) => own.has(row.table_name))) {
         all.push(await read(listed));
       }
-      const ordered = inOrder(all, refersTo);
+      const ordered = inOrder(all, (child, parent) => refersTo(child.definition, parent));
+      const { creations, lateKeys } = definitionsOf(ordered);
+      const first = [...sequences, ...creations, ...(await views())];
       return {
         tables: ordered,
-        definitions: [
-          ...sequences,
-          ...ordered.flatMap((table) => statementsOf(table.definition).map(({ text }) => text)),
-          ...(await views()),
-        ],
-        insertions: [...ordered.flatMap(sampleStatements), ...(await restarts())],
+        definitions: [...first, ...lateKeys],
+        statements: [...first, ...ordered.flatMap(sampleStatements), ...(await restarts()), ...lateKeys],
       };
     },
   };
-}
-
-/** @param {DraftTable} child @param {DraftTable} parent */
-function refersTo(child, parent) {
-  return [parent.name, quotedName(parent.name)].some((name) => child.definition.includes(`REFERENCES ${name} `));
 }
 
 /**

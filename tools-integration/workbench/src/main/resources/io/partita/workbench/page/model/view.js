@@ -134,7 +134,7 @@ export function modelView() {
 
   async function render() {
     const state = await draft.state();
-    model.statements = [...state.definitions, ...state.insertions];
+    model.statements = state.statements;
     const newTable = (/** @type {string} */ className) =>
       button(
         "Add table",
@@ -181,7 +181,7 @@ export function modelView() {
   }
 
   /** @param {Awaited<ReturnType<Draft["state"]>>} state */
-  async function create({ tables: wanted, definitions, insertions }) {
+  async function create({ tables: wanted, definitions, statements: withItems }) {
     const existing = (await tables()).find((row) => wanted.some((table) => table.name === row.table_name));
     if (existing) {
       throw new Error(`The database has a table ${existing.table_name} already. Nothing was created; drop or rename it first.`);
@@ -197,7 +197,7 @@ export function modelView() {
       await dialog(
         "Create the tables in the database",
         [el("pre", { tabIndex: 0 }, definitions.join(";\n"))],
-        ["Create with sample items", () => runAll([...definitions, ...insertions])],
+        ["Create with sample items", () => runAll(withItems)],
         ["Create", () => runAll(definitions)],
       )
     ) {

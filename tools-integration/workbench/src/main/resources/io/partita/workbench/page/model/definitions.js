@@ -1,0 +1,50 @@
+/** The statements that define the tables of a model, made of what SHOW CREATE TABLE prints. */
+import { statementsOf } from "../common/script.js";
+import { quotedName } from "../common/values.js";
+
+/** @typedef {import("./draft.js").DraftTable} DraftTable */
+
+// Both also match quoted text, so that they find nothing within it.
+const IDENTITY = /'[^']*'|"[^"]*"|( AS IDENTITY)/g;
+const FOREIGN_KEY = /'[^']*'|"[^"]*"|,\n +(CONSTRAINT (?:"[^"]*"|[^" ])+ FOREIGN KEY (?:"[^"]*"|[^"\n])*?)(?=,?\n)/g;
+
+/** @param {string} sql @param {DraftTable} parent */
+export function refersTo(sql, parent) {
+  return [parent.name, quotedName(parent.name)].some((name) => sql.includes(`REFERENCES ${name} `));
+}
+
+/** @param {string} table @param {string} column @param {bigint} next */
+export function restart(table, column, next) {
+  return `ALTER TABLE ${quotedName(table)} ALTER COLUMN ${quotedName(column)} RESTART WITH ${next}`;
+}
+
+/** Adds the start and the increment of the identity column. AUTO_INCREMENT has no place for them. @param {DraftTable} table */
+function withNumbering({ name, definition, identity }) {
+  if (!identity || (identity.start === 1n && identity.increment === 1n)) {
+    return definition;
+  }
+  const numbering = `(START WITH ${identity.start} INCREMENT BY ${identity.increment})`;
+  const numbered = definition.replace(IDENTITY, (text, clause) => (clause ? `${clause} ${numbering}` : text));
+  return numbered === definition ? `${definition};${restart(name, identity.column, identity.start)}` : numbered;
+}
+
+/**
+ * A foreign key to its own table or a later one is among `lateKeys`, which must run after all tables and items are there.
+ *
+ * @param {DraftTable[]} tables
+ */
+export function definitionsOf(tables) {
+  /** @type {string[]} */
+  const lateKeys = [];
+  const creations = tables.flatMap((table, place) => {
+    const script = withNumbering(table).replace(FOREIGN_KEY, (text, key) => {
+      if (!key || !tables.slice(place).some((parent) => refersTo(key, parent))) {
+        return text;
+      }
+      lateKeys.push(`ALTER TABLE ${quotedName(table.name)} ADD ${key}`);
+      return "";
+    });
+    return statementsOf(script).map(({ text }) => text);
+  });
+  return { creations, lateKeys };
+}
