@@ -64,7 +64,7 @@ import picocli.CommandLine.Spec;
             "A batch is the JSON that AWS Lambda gets. A command reads it on standard input.",
             "Each change comes at least once, and those of one item in their order.",
             "",
-            "Exit codes: 0 ended, 1 failed or gave up changes, 2 wrong usage, 3 no connection."
+            "Exit codes: 0 ended, 1 failed, or gave up or lost changes, 2 wrong usage, 3 no connection."
         })
 final class TriggerCommand implements Callable<Integer> {
     private static final int MAX_BATCH = 10_000;

@@ -8,15 +8,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.partita.engine.remote.doctored.AmazonImitation;
 import io.partita.engine.remote.doctored.RollingShards;
 import io.partita.tck.fixtures.Eventually;
+import io.partita.tck.fixtures.FreePorts;
+import io.partita.tck.fixtures.ServingProcess;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** CHANGES and the cache over shards that behave as those of Amazon do. */
 class AmazonChangesTest {
@@ -137,6 +142,21 @@ class AmazonChangesTest {
         try (Connection cached = DriverManager.getConnection(amazon.url() + "&cache=true&cacheStreams=false")) {
             run(cached, "SELECT id FROM orders WHERE id = 1");
             assertThat(shards.requests("DescribeStream")).isZero();
+        }
+    }
+
+    @Test
+    void theCacheServiceCanLeaveTheStreamAlone(@TempDir Path directory) throws Exception {
+        shards.open("a");
+        List<String> command = List.of("cache", "--no-auth", "--no-streams", "--upstream=" + amazon.url());
+        try (ServingProcess cache = new ServingProcess(FreePorts.one(), directory.resolve("log"), command)) {
+            cache.start("-XX:TieredStopAtLevel=1").awaitReady();
+            try (Connection cached = DriverManager.getConnection(cache.url())) {
+                assertThat(run(cached, "SELECT id FROM orders WHERE id = 1")).isEmpty();
+                statement.execute("INSERT INTO orders VALUES (1)");
+                assertThat(run(cached, "SELECT id FROM orders WHERE id = 1")).isEmpty();
+                assertThat(shards.requests("DescribeStream")).isZero();
+            }
         }
     }
 }
