@@ -129,11 +129,17 @@ public final class ViewSuccession {
 
     /** Waits for a change that holds a table, and returns whether the table still has its name, and its columns in their places. */
     private boolean keepsNames(SqlTable bound) {
-        return catalog.exactly(bound.name()) instanceof SqlTable now
-                && Collections.indexOfSubList(
-                                columnNames(catalog.settled(now, now.rules().change() != null, options)),
-                                columnNames(bound))
-                        == 0;
+        SqlTable now;
+        try {
+            now = catalog.of(store.describeTable(bound.name()));
+        } catch (StoreException failure) {
+            if (failure.code() == ErrorCode.RESOURCE_NOT_FOUND) {
+                return false;
+            }
+            throw QueryException.of(failure);
+        }
+        List<String> names = columnNames(catalog.settled(now, now.rules().change() != null, options));
+        return Collections.indexOfSubList(names, columnNames(bound)) == 0;
     }
 
     private static List<String> columnNames(SqlTable table) {
