@@ -92,6 +92,16 @@ public final class ConstrainedWrites implements StatementRules {
         return !Watched.relatesRows(plan);
     }
 
+    /** Whoever can write a row can insert it into a table without constraints. */
+    @Override
+    public boolean waive(StoreException refusal) {
+        String obstacle = Watched.keepsRules(plan) ? null : TimeSpellings.obstacle(plan.table(), refusal);
+        if (obstacle != null) {
+            execution.warn(ConstraintErrors.uncheckedTimes(plan.table(), obstacle));
+        }
+        return obstacle != null;
+    }
+
     @Override
     public Step begin(Transaction transaction) {
         Enforcement enforcement = new Enforcement(plan, transaction.current(), relatives, defaults, context, writeId());
@@ -140,7 +150,11 @@ public final class ConstrainedWrites implements StatementRules {
         int most = isSingly
                 ? 1
                 : execution.options().transactions().limit(store.capabilities()).items() / ITEMS_OF_A_ROW;
+        boolean onlyReads = transaction == null && !TimeSpellings.checksAtCommit(context) && !Watched.keepsRules(plan);
         return new Routing(store, transaction != null, requests -> {
+            if (onlyReads && TimeSpellings.areUnrivalled(plan.table(), requests, store, context)) {
+                return store.writeEach(requests);
+            }
             List<WriteOutcome> outcomes = new ArrayList<>(requests.size());
             for (int begin = 0; begin < requests.size(); begin += most) {
                 outcomes.addAll(attempt(transaction, requests.subList(begin, Math.min(requests.size(), begin + most))));

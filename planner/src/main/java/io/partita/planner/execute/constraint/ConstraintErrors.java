@@ -7,6 +7,7 @@ import io.partita.planner.model.constraint.KeyParts;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Execution;
 
 /** The errors of rows that break a constraint. Each names the constraint, the table and the values. */
 public final class ConstraintErrors {
@@ -21,6 +22,15 @@ public final class ConstraintErrors {
 
     static QueryException noPlace(UniqueKey key) {
         return new QueryException(QueryErrorCode.DUPLICATE_KEY, sameDigits(key));
+    }
+
+    static Execution.Warning uncheckedTimes(SqlTable table, String obstacle) {
+        return new Execution.Warning(
+                Execution.Warning.OTHER_TYPE,
+                "the key of table \"" + table.name()
+                        + "\" is not checked for the same time as a local time or an instant,"
+                        + " because " + obstacle
+                        + "; write only one kind");
     }
 
     static String sameDigits(UniqueKey key) {

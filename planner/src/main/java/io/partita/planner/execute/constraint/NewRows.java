@@ -10,7 +10,6 @@ import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.execute.transaction.ItemId;
-import io.partita.planner.model.catalog.MixedTimes;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
 import java.util.LinkedHashMap;
@@ -28,6 +27,7 @@ final class NewRows {
     private final Relatives relatives;
     private final ReadContext context;
     private final List<UniqueKey> uniques;
+    private final UniqueKey primary;
     private final long write;
     private final Map<ItemId, WriteRequest> writes = new LinkedHashMap<>();
 
@@ -37,6 +37,7 @@ final class NewRows {
         this.relatives = relatives;
         this.context = context;
         this.uniques = UniqueKey.guarded(table).toList();
+        this.primary = UniqueKey.primary(table);
         this.write = write;
     }
 
@@ -56,7 +57,7 @@ final class NewRows {
         if (!(put.options().condition() instanceof Condition.NotExists)
                 || put.options().returnValues() != ReturnValues.NONE
                 || !addOnce(new ItemId(table.name(), key), put)
-                || (MixedTimes.areInKeyOf(table) && !addOtherPlaces(UniqueKey.primary(table), put.item()))) {
+                || !addOtherPlaces(primary, put.item())) {
             return false;
         }
         for (UniqueKey unique : uniques) {

@@ -57,15 +57,26 @@ final class Watched {
 
     /** Whether a write needs more than its own requests. A new row gets its hidden attributes and its checks without a transaction. */
     static boolean concerns(WritePlan write) {
+        return keepsRules(write) || comparesNewKeys(write);
+    }
+
+    private static boolean comparesNewKeys(WritePlan write) {
+        return write instanceof WritePlan.Steps steps
+                ? steps.steps().stream().anyMatch(Watched::comparesNewKeys)
+                : write.inserts() && comparesTimes(write);
+    }
+
+    /** Whether it needs them for more than the other spellings of its keys. */
+    static boolean keepsRules(WritePlan write) {
         SqlTable table = write.table();
         if (write instanceof WritePlan.Steps steps) {
-            return steps.steps().stream().anyMatch(Watched::concerns);
+            return steps.steps().stream().anyMatch(Watched::keepsRules);
         }
         Set<String> assigned = write.assigned();
         boolean isAssigned = movesRows(write)
                 || (!assigned.isEmpty() && !beside(table, assigned).isEmpty());
         if (write.inserts()) {
-            return isAssigned || table.rules().needGuards() || comparesTimes(write);
+            return isAssigned || table.rules().needGuards();
         }
         return assigned.isEmpty()
                 ? table.rules().needGuards() || !table.rules().referrers().isEmpty()

@@ -87,6 +87,12 @@ public final class AtomicStatement {
                 break;
             }
         }
+        if (rules != null && cause.getCause() instanceof StoreException refusal && rules.waive(refusal)) {
+            ItemStore store = transactions.store();
+            return extent != Extent.PART && execution.options().transactions().areStatementsAtomic(store.capabilities())
+                    ? execute(plan, null, statement)
+                    : statement.apply(store);
+        }
         return inParts(rules, statement, reasonForParts(rules, extent, cause, isLost));
     }
 

@@ -1,6 +1,7 @@
 package io.partita.planner.execute.transaction;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import java.util.List;
@@ -22,6 +23,9 @@ public interface StatementRules {
 
     /** Whether no row can need a later one to keep a constraint. The rows of {@code SET m = m + 1} do, if {@code m} is unique. */
     boolean areRowsIndependent();
+
+    /** Asks to write without the rules, after the store has refused an attempt with them. If the answer is yes, it has warned. */
+    boolean waive(StoreException refusal);
 
     /** Executes the statement in an open transaction, which takes it back if it fails. */
     <T> T inTransaction(Transaction transaction, ItemStore store, Function<ItemStore, T> statement);
