@@ -1,7 +1,9 @@
 package io.partita.planner.bind.definition;
 
 import io.partita.parser.syntax.ConstraintClause;
+import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Operands;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Relation;
@@ -14,6 +16,7 @@ import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.query.RelationBinder;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.function.GeneratedSeries;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.DeclaredType;
@@ -114,10 +117,19 @@ final class CopyDeclaration {
         return statement.query().with().isEmpty()
                         && statement.query().body() instanceof Query.Select select
                         && select.groupBy().isEmpty()
+                        && select.items().stream().noneMatch(CopyDeclaration::makesRows)
                         && select.from().orElse(null) instanceof Relation.TableReference from
                         && binding.named(from.table()) instanceof SqlTable table
                 ? table
                 : null;
+    }
+
+    private static boolean makesRows(Query.SelectItem item) {
+        return item instanceof Query.Output output
+                && Operands.anyMatch(
+                        output.expression(),
+                        part -> part instanceof Expression.FunctionCall call
+                                && GeneratedSeries.makesRows(call.name().text()));
     }
 
     /** The places of the key columns among those of the query; none if one is missing. */
