@@ -45,7 +45,9 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class ReducerEncoding implements ReducerProvider {
+    /** Version 2 adds types of timestamps, which a reader of version 1 would take for TIME. The layout is the same. */
     private static final int VERSION = 2;
+
     private static final int MAX_SLOT = 1 << 16;
 
     private static final int ALL_ROWS = 1;
@@ -127,7 +129,8 @@ public final class ReducerEncoding implements ReducerProvider {
     }
 
     private static PlanReducer read(ByteReader reader) {
-        if (reader.readByte() != VERSION) {
+        int version = reader.readByte();
+        if (version < 1 || version > VERSION) {
             throw reader.corrupt("it has another version");
         }
 
