@@ -16,6 +16,7 @@ import io.partita.jdbc.value.StoredValues;
 import io.partita.jdbc.value.StreamedValues;
 import io.partita.jdbc.value.TargetType;
 import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.ColumnDescription;
 import java.io.InputStream;
@@ -77,6 +78,13 @@ final class SessionPreparedStatement extends SessionStatement implements Prepare
         return query;
     }
 
+    /** The same for an execution, which gets the warnings about the parameters. */
+    private KeyedQuery query(Execution begun) throws SQLException {
+        KeyedQuery current = query();
+        parameters.warnOfLostMoments(current.query().lastPlan(), begun);
+        return current;
+    }
+
     private List<@Nullable AttributeValue> values() throws SQLException {
         List<@Nullable AttributeValue> values =
                 parameters.snapshot(session().options().maxIntermediateBytes());
@@ -86,17 +94,17 @@ final class SessionPreparedStatement extends SessionStatement implements Prepare
 
     @Override
     public boolean execute() throws SQLException {
-        return executing(begun -> run(query(), values(), begun));
+        return executing(begun -> run(query(begun), values(), begun));
     }
 
     @Override
     public ResultSet executeQuery() throws SQLException {
-        return executing(begun -> rows(query().query(), values(), begun));
+        return executing(begun -> rows(query(begun).query(), values(), begun));
     }
 
     @Override
     public long executeLargeUpdate() throws SQLException {
-        return executing(begun -> count(query(), values(), begun));
+        return executing(begun -> count(query(begun), values(), begun));
     }
 
     @Override
@@ -118,7 +126,7 @@ final class SessionPreparedStatement extends SessionStatement implements Prepare
             if (entries.size() > 0) {
                 remember(sql, lastAdded);
             }
-            return executing(begun -> countEach(query(), entries, begun));
+            return executing(begun -> countEach(query(begun), entries, begun));
         }
     }
 
@@ -129,6 +137,9 @@ final class SessionPreparedStatement extends SessionStatement implements Prepare
     private void bind(int index, @Nullable AttributeValue value, @Nullable Object source) throws SQLException {
         requireOpen();
         parameters.set(index, value, source);
+        if (source instanceof Timestamp moment) {
+            parameters.checkMoment(index, moment, timeZone());
+        }
     }
 
     @Override
@@ -300,10 +311,10 @@ final class SessionPreparedStatement extends SessionStatement implements Prepare
 
     @Override
     public void setObject(int index, @Nullable Object value, int type, int scale) throws SQLException {
-        bind(
-                index,
-                TargetType.convert(value, type, scale, timeZone()),
-                type == Types.DATE || type == Types.TIMESTAMP || type == Types.TIMESTAMP_WITH_TIMEZONE ? value : null);
+        boolean isTime = type == Types.DATE || type == Types.TIMESTAMP || type == Types.TIMESTAMP_WITH_TIMEZONE;
+        // A timestamp that is cut to its date no longer names its moment.
+        Object source = type == Types.DATE && value instanceof Timestamp moment ? moment.toLocalDateTime() : value;
+        bind(index, TargetType.convert(value, type, scale, timeZone()), isTime ? source : null);
     }
 
     @Override

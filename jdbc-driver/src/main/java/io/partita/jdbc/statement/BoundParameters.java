@@ -7,15 +7,21 @@ import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.value.DocumentText;
 import io.partita.jdbc.value.StoredTimes;
+import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.type.ParameterDescription;
 import io.partita.planner.model.type.SqlType;
 import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.time.temporal.ChronoField;
 import java.time.temporal.TemporalAccessor;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Calendar;
 import java.util.Collections;
 import java.util.HashMap;
@@ -33,6 +39,7 @@ public final class BoundParameters {
     private final List<ParameterDescription> descriptions;
     private final @Nullable AttributeValue[] values;
     private final boolean[] given;
+    private final BitSet displaced = new BitSet();
     private Map<Integer, SqlType> times = Map.of();
 
     public BoundParameters(List<ParameterDescription> descriptions) {
@@ -65,8 +72,39 @@ public final class BoundParameters {
             values[index - 1] = value instanceof StringValue text ? DocumentText.read(text, expected) : value;
         }
         given[index - 1] = true;
+        displaced.clear(index - 1);
         if (value != null && (source != null || !times.isEmpty())) {
             noteTime(index - 1, source);
+        }
+    }
+
+    /** Notes whether the local time that a parameter has just got of a timestamp names another moment in the session. */
+    public void checkMoment(int index, Timestamp moment, ZoneId session) {
+        ParameterDescription use = descriptions.get(index - 1);
+        if (use.attribute() == null
+                && use.type() != SqlType.TIMESTAMPTZ
+                && values[index - 1] instanceof StringValue local
+                && !local.value().endsWith("Z")) {
+            ZonedDateTime shown = moment.toInstant().atZone(session);
+            displaced.set(
+                    index - 1,
+                    !shown.equals(shown.withEarlierOffsetAtOverlap())
+                            || !local.value().equals(StoredTimes.of(shown.toLocalDateTime())));
+        }
+    }
+
+    /** Warns of such a parameter if the statement may make an instant of it. */
+    public void warnOfLostMoments(Plan plan, Execution execution) {
+        if (!displaced.isEmpty()
+                && plan instanceof Plan.Writing writing
+                && writing.write().table().columns().stream()
+                        .map(Column::name)
+                        .anyMatch(writing.write().table()::holdsInstants)) {
+            execution.warn(new Execution.Warning(
+                    Execution.Warning.OTHER_TYPE,
+                    "parameter " + (displaced.nextSetBit(0) + 1)
+                            + " is bound as a local time, which names another moment in the time zone of the session;"
+                            + " if it is meant for a TIMESTAMPTZ column, write CAST(? AS TIMESTAMPTZ)"));
         }
     }
 

@@ -70,7 +70,12 @@ public final class ComparedOperands {
                 .mapToObj(place -> side(written.get(place), operands.get(place)))
                 .toList();
         if (sides.stream().anyMatch(side -> TimeComparison.hasOwnOrder(side.type()))) {
-            return expressions.comparison().operands(written, operands);
+            List<Scalar> times = expressions.comparison().operands(written, operands);
+            boolean areInstants = operands.stream().anyMatch(expressions::isInstant)
+                    && operands.stream().allMatch(each -> each.isConstant() || expressions.isInstant(each));
+            return areInstants
+                    ? times.stream().map(TimeComparison::besideInstants).toList()
+                    : times;
         }
         Side first = sides.get(0);
         List<Side> others = sides.subList(1, sides.size());

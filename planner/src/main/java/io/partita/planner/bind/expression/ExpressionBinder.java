@@ -376,17 +376,24 @@ public final class ExpressionBinder {
     public void expect(Expression expression, Scalar counterpart) {
         boolean isLeaf = counterpart instanceof Scalar.Attribute || counterpart instanceof Scalar.Column;
         if (scope != null && isLeaf) {
-            SqlType type = scope.type(counterpart);
-            String table = type == SqlType.TIMESTAMPTZ ? scope.table(counterpart) : null;
-            binding.parameters()
-                    .expect(
-                            expression,
-                            table == null
-                                    ? type
-                                    : TableTraits.writtenAs(
-                                            type, binding.catalog().table(table).definition()),
-                            scope.attribute(counterpart));
+            binding.parameters().expect(expression, writtenType(counterpart), scope.attribute(counterpart));
         }
+    }
+
+    /** The type of a scalar; TIMESTAMP for a TIMESTAMPTZ column that still takes local times. */
+    private SqlType writtenType(Scalar value) {
+        SqlType type = types.of(value);
+        boolean isLeaf = value instanceof Scalar.Attribute || value instanceof Scalar.Column;
+        String table = scope != null && isLeaf && type == SqlType.TIMESTAMPTZ ? scope.table(value) : null;
+        return table == null
+                ? type
+                : TableTraits.writtenAs(type, binding.catalog().table(table).definition());
+    }
+
+    /** Whether all values of a scalar are instants. The rules of a table are bound without it, so there that is unknown. */
+    boolean isInstant(Scalar value) {
+        boolean isOfRule = value instanceof Scalar.Attribute && scope != null && scope.table(value) == null;
+        return !isOfRule && writtenType(value) == SqlType.TIMESTAMPTZ;
     }
 
     /** The type of the key attribute that a scalar is, or null if it is none of the table's own key. */

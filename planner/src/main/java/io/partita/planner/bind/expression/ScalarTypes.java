@@ -23,7 +23,6 @@ public final class ScalarTypes {
     }
 
     public SqlType of(Scalar scalar) {
-
         if (scalar instanceof Scalar.Constant constant) {
             if (constant.type() == SqlType.TIMESTAMP) {
                 return TimestampTypes.ofLiteral(constant);

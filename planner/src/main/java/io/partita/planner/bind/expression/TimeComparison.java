@@ -86,6 +86,15 @@ public final class TimeComparison {
         return compared;
     }
 
+    /** Lets a compared constant mean the instant that a TIMESTAMPTZ column would store for it. */
+    static Scalar besideInstants(Scalar compared) {
+        return compared.isConstant() && orderedAs(compared) == SqlType.TIMESTAMP
+                ? ScalarFunctions.TIME_ORDER.of(
+                        ((Scalar.Call) compared).operands().get(0),
+                        new Scalar.Constant(AttributeValue.of(SqlType.TIMESTAMPTZ.name())))
+                : compared;
+    }
+
     /** A subtraction is what a date without quotes looks like. */
     private void check(Expression written, Scalar operand, SqlType type) {
         if (written instanceof StringLiteral text) {

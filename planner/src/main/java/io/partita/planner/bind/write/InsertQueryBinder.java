@@ -100,6 +100,7 @@ final class InsertQueryBinder {
     /** A column that its own INSERT left out is NULL in SQL and MISSING in the item. Its copy must not become a default. */
     private WritePlan ofColumns(Plan.Reading query, @Nullable OpenStar star) {
         List<String> attributes = attributes(query.columns(), star);
+        expectInstants(source.query().body(), attributes);
         WritePlan.Put each = new WritePlan.Put(
                 put.table(),
                 put.items(),
@@ -111,6 +112,22 @@ final class InsertQueryBinder {
                 put.returned());
         return new WritePlan.PutEach(
                 each, source.columns().isEmpty() ? query.revealed() : query, attributes, namesTable());
+    }
+
+    /** Notes the parameters that the query passes straight into TIMESTAMPTZ columns. */
+    private void expectInstants(Query.QueryBody body, List<String> attributes) {
+        if (body instanceof Query.SetOperation both) {
+            expectInstants(both.left(), attributes);
+            expectInstants(both.right(), attributes);
+        } else if (body instanceof Query.Select select && select.items().size() == attributes.size()) {
+            for (int place = 0; place < attributes.size(); place++) {
+                String attribute = attributes.get(place);
+                if (select.items().get(place) instanceof Query.Output output
+                        && put.table().holdsInstants(attribute)) {
+                    binding.parameters().expect(output.expression(), SqlType.TIMESTAMPTZ, attribute);
+                }
+            }
+        }
     }
 
     private static Plan.Reading wholeItems(Plan.Reading query) {

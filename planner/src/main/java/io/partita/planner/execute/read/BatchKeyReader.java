@@ -73,6 +73,18 @@ final class BatchKeyReader {
                 read.workers().pause(),
                 schema,
                 chunk -> new BatchGetRequest(path.table().name(), chunk, projection, consistent));
+        if (isOneKey(path) && MixedTimes.areInKeyOf(path.table())) {
+            // Writers in two time zones can store both kinds of one moment, so both are read before the older
+            // spellings.
+            List<PrimaryKey> written = keys.stream()
+                    .filter(key -> isAsWritten(path.table(), schema.itemOf(key), read.arguments()))
+                    .toList();
+            List<Item> found = written.isEmpty() ? List.of() : batch.read(written);
+            written.forEach(keys::remove);
+            if (!found.isEmpty() || keys.isEmpty()) {
+                return new QualifiedCursor<>(Cursor.of(found), read::qualifies);
+            }
+        }
         int ahead = read.workers().parallelism();
         Cursor<Item> items = new BatchedItems(chunks(keys), batch, read.workers(), ahead).opened();
         boolean allQualify = access.filter() == null && access.remainder() == null;
@@ -90,6 +102,11 @@ final class BatchKeyReader {
                 && group.sorts().size() <= 1
                 && Stream.concat(group.partitions().stream(), group.sorts().stream())
                         .noneMatch(key -> Spread.isSpread(compared(key)));
+    }
+
+    private static boolean isAsWritten(SqlTable table, Item key, Arguments arguments) {
+        return MixedTimes.of(table, List.copyOf(key.attributes().keySet())).columns().stream()
+                .allMatch(column -> TimeValues.isAsStored(key.get(column), arguments));
     }
 
     /** A column of the type TIMESTAMPTZ holds a local time as an instant. */

@@ -1,5 +1,7 @@
 package io.partita.planner.execute.read;
 
+import java.util.Iterator;
+import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -7,10 +9,16 @@ import org.jspecify.annotations.Nullable;
 public interface Cursor<T> extends AutoCloseable {
     /** A cursor without any. */
     static <T> Cursor<T> empty() {
+        return of(List.of());
+    }
+
+    /** A cursor over elements that are at hand. */
+    static <T> Cursor<T> of(List<T> elements) {
+        Iterator<T> rest = elements.iterator();
         return new Cursor<>() {
             @Override
             public @Nullable T next() {
-                return null;
+                return rest.hasNext() ? rest.next() : null;
             }
 
             @Override

@@ -5,6 +5,7 @@ import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.path.AccessPath.KeyLookup;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** GetItem. */
@@ -29,24 +30,6 @@ final class KeyLookupReader {
     }
 
     static Cursor<Item> cursor(AccessRead read, @Nullable Item item) {
-        return item != null && read.qualifies(item) ? new SingleItem(item) : Cursor.empty();
-    }
-
-    private static final class SingleItem implements Cursor<Item> {
-        private @Nullable Item item;
-
-        SingleItem(Item item) {
-            this.item = item;
-        }
-
-        @Override
-        public @Nullable Item next() {
-            Item next = item;
-            item = null;
-            return next;
-        }
-
-        @Override
-        public void close() {}
+        return item != null && read.qualifies(item) ? Cursor.of(List.of(item)) : Cursor.empty();
     }
 }

@@ -66,14 +66,14 @@ public final class ColumnRule {
 
     /** Whether every value of the stored type is taken as it is. */
     public boolean takesAll() {
-        return bound == null && canonical == null && !isTemporal() && !isJson;
+        return bound == null && canonical == null && !type.isTemporal() && !isJson;
     }
 
     /** Whether it takes every value of another column as it is. */
     public boolean takesAllOf(ColumnRule other) {
         boolean isSameKind = stored == other.stored
                 && isJson == other.isJson
-                && (type == other.type || (!isTemporal() && !other.isTemporal()));
+                && (type == other.type || (!type.isTemporal() && !other.type.isTemporal()));
         if (!isSameKind
                 || (canonical != null && canonical != other.canonical)
                 || (bound != null && other.bound == null)) {
@@ -105,10 +105,6 @@ public final class ColumnRule {
         return declared.isRequired() && role != Role.PRIMARY_KEY;
     }
 
-    private boolean isTemporal() {
-        return type.isTemporal();
-    }
-
     /**
      * What is stored for a value. NULL in the key of an index means that the item is not in it, so the attribute is left
      * out.
@@ -121,7 +117,7 @@ public final class ColumnRule {
         if (value.type() == AttributeType.NULL) {
             return assignNull(value);
         }
-        if (isTemporal()) {
+        if (type.isTemporal()) {
             return time(value, arguments);
         } else if ((value.type() == stored && !isJson && canonical == null) || stored == null) {
             return bound == null ? value : fitted(value, value);
@@ -174,7 +170,7 @@ public final class ColumnRule {
                             + Objects.requireNonNull(stored).words() + ", and the value is a "
                             + value.type().words());
         }
-        SqlType target = isTemporal() || (declared.isKept() && bound == null)
+        SqlType target = type.isTemporal() || (declared.isKept() && bound == null)
                 ? type
                 : SqlType.of(Objects.requireNonNull(stored));
         try {

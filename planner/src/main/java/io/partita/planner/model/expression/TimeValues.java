@@ -86,6 +86,11 @@ public final class TimeValues {
         return other != null && ordered(other, arguments).equals(ordered(time, arguments)) ? other : null;
     }
 
+    /** Whether a timestamp has the spelling that SQL writes for its kind. */
+    public static boolean isAsStored(AttributeValue time, Arguments arguments) {
+        return time.equals(tryStored(time, SqlType.TIMESTAMP, arguments));
+    }
+
     /** Whether a value is a time with an offset, or a number since 1970. */
     public static boolean isInstant(AttributeValue value) {
         try {
@@ -163,12 +168,14 @@ public final class TimeValues {
         }
     }
 
+    /** As a TIMESTAMPTZ, a local time that clocks skip counts as the later one that such a column stores for it. */
     static AttributeValue constant(AttributeValue value, SqlType type, Arguments arguments) {
-        AttributeValue time = comparable(value, type, arguments);
+        AttributeValue time = comparable(value, type.general(), arguments);
         if (time == null) {
-            throw refused(ScalarText.of(value), type);
+            throw refused(ScalarText.of(value), type.general());
         }
-        return time;
+        AttributeValue instant = type == SqlType.TIMESTAMPTZ ? tryStored(value, type, arguments) : null;
+        return instant == null ? time : ordered(instant, arguments);
     }
 
     /** What is compared of a value of a type: of a DATE the day, and of a TIME the time of day. */

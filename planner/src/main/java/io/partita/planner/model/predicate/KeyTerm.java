@@ -94,7 +94,7 @@ public sealed interface KeyTerm {
                         && call.operands().get(1) instanceof Scalar.Constant constant
                         && constant.value() instanceof StringValue type
                         && !type.value().equals(SqlType.INTERVAL.name())
-                ? SqlType.valueOf(type.value())
+                ? SqlType.valueOf(type.value()).general()
                 : null;
     }
 
