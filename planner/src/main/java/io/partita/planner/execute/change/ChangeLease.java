@@ -130,7 +130,7 @@ final class ChangeLease implements Fence, AutoCloseable {
         alter(next, name, isStored ? table.definition().schema() : next.schema(), true);
     }
 
-    /** Decides against a change after all, because the first step after its commit was refused. */
+    /** Decides against a change after all, because the step that would make it final was refused. */
     void revoke(Steps undoing) {
         stage = Stage.COMMIT_UNKNOWN;
         hold(undoing);

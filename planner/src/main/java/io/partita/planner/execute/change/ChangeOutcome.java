@@ -1,8 +1,10 @@
 package io.partita.planner.execute.change;
 
+import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import java.util.Objects;
 
 /** Runs a change for its owner, and reports what became of it, also if another client has taken it over. */
 record ChangeOutcome(Settling settling) {
@@ -44,6 +46,37 @@ record ChangeOutcome(Settling settling) {
                     "the change of table \"" + name
                             + "\" is committed, and the next statement on the table finishes it; do not repeat this statement");
         }
+    }
+
+    /**
+     * Does what a statement has left to do after its change. No failure of that may read as if the change had not happened.
+     *
+     * @param doubt what a failure leaves open
+     */
+    static void afterwards(String name, String doubt, Runnable rest) {
+        try {
+            rest.run();
+        } catch (QueryException | StoreException failure) {
+            QueryException cause = translated(failure);
+            String outcome = "the change of table \"" + name + "\" is committed, but " + doubt
+                    + "; do not repeat this statement";
+            boolean keepsCode = isRefusedForGood(cause)
+                    || cause.code() == QueryErrorCode.DUPLICATE_TABLE
+                    || cause.code() == QueryErrorCode.INVALID_DEFINITION;
+            throw keepsCode
+                    ? QueryException.of(
+                            cause.code(),
+                            cause.getMessage() + "; " + outcome,
+                            Objects.requireNonNullElse(cause.getCause(), cause))
+                    : report(cause, outcome);
+        }
+    }
+
+    /** Whether the store has refused a request for a reason that waiting does not cure. */
+    static boolean isRefusedForGood(RuntimeException failure) {
+        return translated(failure).getCause() instanceof StoreException cause
+                && !cause.isSchemaChanged()
+                && (cause.code() == ErrorCode.ACCESS_DENIED || cause.code() == ErrorCode.VALIDATION);
     }
 
     /** @param failure of the store or of the query layer */

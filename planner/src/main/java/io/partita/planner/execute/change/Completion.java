@@ -16,7 +16,6 @@ import io.partita.planner.model.plan.CapacityPlan;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Takes the steps of a pending change, which finish it or take it back. */
 record Completion(ChangeContext context, RelatedTables related) {
@@ -31,12 +30,8 @@ record Completion(ChangeContext context, RelatedTables related) {
         TableRules rules = TableRules.of(steps.schema());
         boolean isDropped = steps.discarded().contains(name);
         if (steps.truncates()) {
-            Stream.concat(
-                            Stream.of(name),
-                            Stream.ofNullable(rules.guards())
-                                    .map(TableRules.GuardTable::name)
-                                    .filter(guards -> context.describe(guards) != null))
-                    .forEach(table -> new Truncation(context, lease).truncate(table));
+            new Truncation(context, lease).truncate(name);
+            emptyGuards(lease, rules);
         }
         steps.droppedIndexes().forEach(index -> new IndexWork(context, lease).drop(name, index));
         if (steps.changeRows()) {
@@ -62,6 +57,12 @@ record Completion(ChangeContext context, RelatedTables related) {
             lease.forget();
         } else {
             lease.end(schema, commits);
+        }
+    }
+
+    void emptyGuards(ChangeLease lease, TableRules rules) {
+        if (rules.guards() != null && context.describe(rules.guards().name()) != null) {
+            new Truncation(context, lease).truncate(rules.guards().name());
         }
     }
 

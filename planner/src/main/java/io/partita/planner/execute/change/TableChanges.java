@@ -171,11 +171,18 @@ public final class TableChanges {
                 || !rows.computed().isEmpty();
         for (IndexDefinition index : missing) {
             CapacityPlan capacity = plan.indexCapacity().getOrDefault(index.name(), CapacityPlan.NONE);
-            if (!SchemaAttempts.repeat(() -> addIndex(after, index, capacity)) && !hasChanged) {
-                throw StoreException.schemaChanged(after.name());
+            Runnable adding = () -> {
+                if (!SchemaAttempts.repeat(() -> addIndex(after, index, capacity)) && !hasChanged) {
+                    throw StoreException.schemaChanged(after.name());
+                }
+            };
+            if (rows.computed().isEmpty()) {
+                adding.run();
+            } else {
+                ChangeOutcome.afterwards(after.name(), "its new indexes may be missing", adding);
             }
         }
-        if (after.equals(before.definition()) && plan.switches().equals(TableSwitches.NONE)) {
+        if (!hasChanged && after.equals(before.definition()) && plan.switches().equals(TableSwitches.NONE)) {
             new IndexWork(context, Fence.NONE).awaitIdle(after.name());
         }
     }
@@ -280,7 +287,7 @@ public final class TableChanges {
                                     TableMove.withGuards(rules, name),
                                     table.definition().schema()),
                             name);
-                    completion.complete(lease);
+                    new Removal(context, completion).drop(lease);
                 });
                 return;
             }
@@ -321,7 +328,8 @@ public final class TableChanges {
                         return name;
                     });
                 } else {
-                    outcome.run(lease, name, () -> completion.complete(lease));
+                    outcome.run(lease, name, () -> new Removal(context, completion).truncate(lease, leases.values()));
+                    leases.remove(name);
                 }
             }
         } finally {

@@ -1,6 +1,5 @@
 package io.partita.planner.execute.change;
 
-import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Path;
@@ -82,7 +81,7 @@ record TableMove(ChangeContext context, Settling settling) {
                 takePlace(next, name);
             }
         });
-        requireNoStrandedRows(name);
+        ChangeOutcome.afterwards(name, "its rows may not be under that name yet", () -> requireNoStrandedRows(name));
     }
 
     /** Whether a successor has all rows. Until then, its steps drop it. */
@@ -207,7 +206,7 @@ record TableMove(ChangeContext context, Settling settling) {
             try {
                 context.dropIfExists(lease, table.name());
             } catch (StoreException failure) {
-                if (failure.code() == ErrorCode.ACCESS_DENIED) {
+                if (ChangeOutcome.isRefusedForGood(failure)) {
                     lease.revoke(undoing);
                 }
                 throw failure;

@@ -11,10 +11,10 @@ import io.partita.engine.remote.table.SchemaItems.Revision;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -60,7 +60,7 @@ public final class RecentSchemas {
 
         @Override
         public void check() {
-            schemas.require(table, version, TRUSTED);
+            schemas.require(table, version);
         }
 
         @Override
@@ -142,13 +142,16 @@ public final class RecentSchemas {
                 .map(write -> Map.entry(write.table(), write.options().schemaVersion()))
                 .distinct()
                 .toList();
-        Consumer<Duration> check = age -> versions.forEach(each -> require(each.getKey(), each.getValue(), age));
-        // The first check also covers what the request reads to prepare itself, such as the key of a table that is
-        // gone.
-        check.accept(TRUSTED);
-        T answer = WritePrecondition.current().and(() -> check.accept(TRUSTED)).apply(request);
+        List<Reading> reliedOn = new ArrayList<>();
+        Runnable check = () -> {
+            reliedOn.clear();
+            versions.forEach(each -> reliedOn.add(require(each.getKey(), each.getValue())));
+        };
+        // The first check also covers what the request reads to prepare itself, such as the key of a dropped table.
+        check.run();
+        T answer = WritePrecondition.current().and(check).apply(request);
         try {
-            check.accept(DELAY);
+            reliedOn.forEach(this::confirm);
             return answer;
         } catch (StoreException failure) {
             throw new StoreException(
@@ -158,14 +161,29 @@ public final class RecentSchemas {
         }
     }
 
-    private void require(String table, long version, Duration age) {
-        for (int count = 0; count < MOST_READINGS; count++) {
+    /** A recent reading in which a table has this version. */
+    private Reading require(String table, long version) {
+        for (int count = 1; ; count++) {
             Reading last = readings.get(table);
-            if (last != null && last.version() == version && isWithin(age, last.asked())) {
-                return;
+            if (last != null && last.version() == version && isWithin(TRUSTED, last.asked())) {
+                return last;
             } else if (last == null || currentVersion(last) != version) {
                 throw StoreException.schemaChanged(table);
+            } else if (count == MOST_READINGS) {
+                return last;
             }
+        }
+    }
+
+    /**
+     * Fails if a change may have read rows since a reading. Within the delay none can have, whatever other threads have seen meanwhile.
+     * After it the revision decides, because a conversion of values can end with the version that it began with.
+     */
+    private void confirm(Reading reading) {
+        String table = reading.table().tableName();
+        if (!isWithin(DELAY, reading.asked())
+                && require(table, reading.version()).revision() != reading.revision()) {
+            throw StoreException.schemaChanged(table);
         }
     }
 

@@ -126,6 +126,22 @@ class InterruptedChangesTest {
         assertThat(ofOwner(delaying, "UPDATE items SET v = 77 WHERE id = 1")).isEqualTo("!08007");
     }
 
+    @Test
+    void aWriteIsNotAcknowledgedAfterAConversionThatKeepsTheSchema() {
+        open(Kind.AMAZON);
+        Runnable convert = () -> other.prepare(List.of("ALTER TABLE items ALTER COLUMN v TYPE INT USING v * 100"));
+        assertThat(ofOwner(after("UpdateItem", "77", convert), "UPDATE items SET v = 77 WHERE id = 1"))
+                .isEqualTo("!08007");
+    }
+
+    @Test
+    void aQuickWriteIsAcknowledgedAlthoughItsProcessHasSeenAChange() {
+        open(Kind.AMAZON);
+        Runnable add = () -> owner.prepare(List.of("ALTER TABLE items ADD COLUMN n INT"));
+        assertThat(ofOwner(after("UpdateItem", "77", add), "UPDATE items SET v = 77 WHERE id = 1"))
+                .isEqualTo("1");
+    }
+
     @ParameterizedTest
     @EnumSource
     void aSearchByAnOlderPlanFindsTheConvertedRows(Kind kind) {
@@ -187,6 +203,67 @@ class InterruptedChangesTest {
         assertThat(ofOwner(denying, NEW_KEY)).isEqualTo("!ACCESS_DENIED");
         assertThat(other.run("INSERT INTO items VALUES (1, 9, 3)")).isEqualTo("!23505");
         assertThat(world.tables()).containsExactly("items", "partita_schemas");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SERVER,DROP TABLE parts,parts",
+        "SERVER,DROP TABLE parts,\"parts",
+        "AMAZON,DROP TABLE parts,\"parts",
+        "SERVER,TRUNCATE items CASCADE,parts",
+        "AMAZON,TRUNCATE items CASCADE,parts"
+    })
+    void noOtherClientFinishesARemovalThatWasDenied(Kind kind, String sql, String tables) {
+        open(kind);
+        owner.prepare(List.of(
+                "CREATE TABLE parts (id INT PRIMARY KEY, item INT UNIQUE REFERENCES items)",
+                "INSERT INTO parts VALUES (1, 1)"));
+        Behaviour denying = (request, service) -> World.denying(
+                        request.body().contains(tables) ? "DeleteTable|Truncate.*|BatchWriteItem" : "")
+                .answer(request, service);
+        assertThat(ofOwner(denying, sql)).as(owner.lastMessage()).isEqualTo("!ACCESS_DENIED");
+        assertThat(other.run(READ)).isEqualTo("v=1; v=2");
+        assertThat(other.run("DELETE FROM items WHERE id = 1")).isEqualTo("!23503");
+        assertThat(other.run("INSERT INTO parts VALUES (2, 1)")).isEqualTo("!23505");
+    }
+
+    @Test
+    void aChildStaysUsableIfItsUserMayNotChangeTheParent() {
+        open(Kind.SERVER);
+        owner.prepare(List.of("CREATE TABLE parts (id INT PRIMARY KEY, item INT REFERENCES items)"));
+        Behaviour denying = (request, service) -> World.denying(
+                        request.body().contains("\"TableName\":\"items\"") ? "AlterSchema" : "")
+                .answer(request, service);
+        assertThat(ofOwner(denying, "DROP TABLE parts")).isEqualTo("!ACCESS_DENIED");
+        assertThat(ofOwner(denying, "INSERT INTO parts VALUES (1, 1)")).isEqualTo("1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {NEW_KEY, "ALTER TABLE items ALTER COLUMN v TYPE INT USING v * 100"})
+    void aCancelAfterTheEndOfAChangeDoesNotDenyIt(String sql) {
+        open(Kind.SERVER);
+        AtomicBoolean hasEnded = new AtomicBoolean();
+        Behaviour cancelling = (request, service) -> {
+            Answer answer = service.apply(request);
+            if (request.is("AlterSchema")) {
+                hasEnded.set(!request.body().contains("hidesRows"));
+            } else if (hasEnded.get() && request.is("DescribeTable")) {
+                owner.execution().cancel();
+            }
+            return answer;
+        };
+        assertThat(ofOwner(cancelling, sql) + owner.lastMessage()).matches("done|!57014.*is committed.*");
+    }
+
+    @Test
+    void aTableThatIsProtectedWhileItsKeyChangesStaysUsable() {
+        open(Kind.AMAZON);
+        Behaviour protecting = (request, service) ->
+                request.is("DeleteTable") && request.body().contains("\"items\"")
+                        ? Answer.error(400, "ValidationException")
+                        : service.apply(request);
+        assertThat(ofOwner(protecting, NEW_KEY)).isEqualTo("!42000");
+        assertThat(ofOwner(protecting, READ)).isEqualTo("v=1; v=2");
     }
 
     @Test
