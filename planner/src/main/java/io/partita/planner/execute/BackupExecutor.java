@@ -7,6 +7,7 @@ import io.partita.engine.api.backup.Job;
 import io.partita.engine.api.backup.RestoreRequest;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.planner.execute.change.TableChanges;
 import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.execute.restore.TableRestore;
@@ -19,8 +20,10 @@ import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Executes BACKUP, DROP BACKUP and RESTORE, and waits until they are done. */
@@ -114,11 +117,25 @@ record BackupExecutor(
                     .filter(backup -> backup.id().table().equalsIgnoreCase(plan.source()))
                     .toList();
         }
-        Backup newest = backups.stream()
+        Backup newest = Stream.concat(ofFormerTable(plan.source()).stream(), backups.stream())
+                .sorted(Comparator.comparing(Backup::created))
                 .filter(backup -> name.isEmpty() ? backup.state() == Backup.State.AVAILABLE : isCalled(backup, name))
                 .reduce((older, newer) -> newer)
                 .orElseThrow(() -> noBackup(
                         "table \"" + plan.source() + "\" has no backup" + (name.isEmpty() ? "" : " '" + name + "'")));
         return RestoreRequest.of(newest.id(), plan.target());
+    }
+
+    /** The parts that stand for a table in backups of the database, if a change of its key had just freed its name. */
+    private List<Backup> ofFormerTable(String table) {
+        try {
+            return catalog.isOnPartita() ? store.backups().list(SystemTable.FORMER + table) : List.of();
+        } catch (StoreException failure) {
+            // A policy may name only the table, and its name may be too long to have a companion.
+            if (failure.code() == ErrorCode.ACCESS_DENIED || failure.code() == ErrorCode.VALIDATION) {
+                return List.of();
+            }
+            throw failure;
+        }
     }
 }

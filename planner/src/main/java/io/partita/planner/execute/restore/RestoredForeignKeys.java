@@ -1,8 +1,10 @@
 package io.partita.planner.execute.restore;
 
+import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSchema;
@@ -20,6 +22,8 @@ import io.partita.planner.model.session.Execution.Warning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Decides what becomes of the foreign keys from and to a restored table, and says so in warnings. */
 record RestoredForeignKeys(SqlCatalog catalog, ReadContext reads, TableChanges changes) {
@@ -62,8 +66,7 @@ record RestoredForeignKeys(SqlCatalog catalog, ReadContext reads, TableChanges c
         }
         warn(text(key, child) + " is NOT ENFORCED, because "
                 + (parent == null
-                        ? "there is no table \"" + key.parent()
-                                + "\"; restore that table as it was at the same time, or drop the constraint"
+                        ? "there is no table \"" + key.parent() + "\"; restore that table, or drop the constraint"
                         : "\"" + key.parent()
                                 + "\" no longer has the key that it refers to; drop the constraint, and add it again"));
         return key.suspended();
@@ -97,6 +100,33 @@ record RestoredForeignKeys(SqlCatalog catalog, ReadContext reads, TableChanges c
                 now.created(),
                 now.size(),
                 now.indexes()));
+    }
+
+    /** The tables that may refer to a restored one. Its record lacks the children that were dropped before its backup, or made after it. */
+    List<String> children(SqlTable parent) {
+        Stream<String> waiting = unlessDenied(catalog::tableNames, List.<String>of()).stream()
+                .filter(name -> !SystemTable.contains(name))
+                .filter(name -> unlessDenied(() -> waitsFor(name, parent), false));
+        return Stream.concat(parent.rules().referrers().stream(), waiting)
+                .distinct()
+                .toList();
+    }
+
+    private boolean waitsFor(String name, SqlTable parent) {
+        return catalog.exactly(name) instanceof SqlTable child
+                && child.rules().all(ForeignKey.class).stream()
+                        .anyMatch(key -> key.isSuspended() && key.parent().equals(parent.name()));
+    }
+
+    private static <T> T unlessDenied(Supplier<T> question, T otherwise) {
+        try {
+            return question.get();
+        } catch (QueryException failure) {
+            if (failure.getCause() instanceof StoreException cause && cause.code() == ErrorCode.ACCESS_DENIED) {
+                return otherwise;
+            }
+            throw failure;
+        }
     }
 
     /**

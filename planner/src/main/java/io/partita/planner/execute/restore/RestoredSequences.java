@@ -41,7 +41,11 @@ final class RestoredSequences {
     private final Sequences sequences;
     private final TableDefinition table;
     private final RestoreMark mark;
-    private final List<String> created = new ArrayList<>();
+    private final List<Created> created = new ArrayList<>();
+
+    /** @param shared the live sequence of the source, as it was before the rows were read */
+    private record Created(
+            Sequence own, List<String> columns, @Nullable Sequence shared) {}
 
     /** @param table with its marked record */
     RestoredSequences(ReadContext reads, Sequences sequences, TableDefinition table, RestoreMark mark) {
@@ -85,13 +89,22 @@ final class RestoredSequences {
 
     /** Drops the new sequences, after the table has not got them. */
     void discard() {
-        created.forEach(sequences::drop);
+        created.forEach(each -> sequences.drop(each.own().name()));
+    }
+
+    /** Comes after the adoption. Until then, users who may not adopt the table have numbered its rows from the sequences of the source. */
+    void passLateRows() {
+        created.stream()
+                .filter(each -> each.shared() != null
+                        && !each.shared().equals(sequences.find(each.shared().name())))
+                .forEach(each -> passRows(each.own(), each.columns()));
     }
 
     private String create(String name, List<String> columns) {
+        Sequence shared = sequences.find(name);
         Sequence known = saved(name);
         if (known == null) {
-            known = sequences.find(name);
+            known = shared;
         }
         if (known == null) {
             known = new Sequence(name, 1, 1, 0);
@@ -101,7 +114,7 @@ final class RestoredSequences {
         String wanted =
                 !mark.isCopy() ? name : table.name() + "_" + (columns.isEmpty() ? name : columns.get(0) + "_seq");
         String own = sequences.createUnderFreeName(known.named(wanted));
-        created.add(own);
+        created.add(new Created(known.named(own), columns, shared));
         passRows(known.named(own), columns);
         return own;
     }

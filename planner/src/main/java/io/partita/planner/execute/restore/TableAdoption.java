@@ -56,7 +56,11 @@ public final class TableAdoption {
                         QueryErrorCode.UNKNOWN_TABLE,
                         "table \"" + name + "\" is still being restored; try again when that has ended");
             }
-            adopt(table, table.definition(), Map.of());
+            // A user who may not change the record learns that here, before sequences are made and rows are read.
+            SqlTable same = write(table, table.definition().schema());
+            if (same.awaitsAdoption()) {
+                adopt(same, same.definition(), Map.of());
+            }
             return true;
         });
         if (wasMarked) {
@@ -120,6 +124,7 @@ public final class TableAdoption {
             }
             throw failure;
         }
+        sequences.passLateRows();
         foreignKeys.warnOfDropped(marked, restored);
     }
 
@@ -129,15 +134,15 @@ public final class TableAdoption {
         return schema.withOptions(options);
     }
 
-    private void write(SqlTable table, TableSchema schema) {
+    private SqlTable write(SqlTable table, TableSchema schema) {
         try {
-            reads.store()
+            return catalog.of(reads.store()
                     .updateTable(new TableUpdate.Alter(
                             table.name(),
                             table.name(),
                             schema,
                             null,
-                            table.description().schemaStatus().version()));
+                            table.description().schemaStatus().version())));
         } finally {
             catalog.invalidate(table.name());
         }
@@ -147,7 +152,7 @@ public final class TableAdoption {
     List<String> resumeChildren(String name) {
         SqlTable parent = catalog.table(name);
         List<String> children = new ArrayList<>();
-        for (String child : parent.rules().referrers()) {
+        for (String child : foreignKeys.children(parent)) {
             if (SchemaAttempts.repeat(() -> foreignKeys.resume(child, parent))) {
                 adoptIfMarked(child);
                 adoptParents(child);

@@ -64,6 +64,9 @@ public final class SqlCatalog {
 
     private final Map<String, AtomicLong> written = new ConcurrentHashMap<>();
 
+    /** The schema versions of the restored tables that this user may not adopt. They draw from the sequences of their sources meanwhile. */
+    private final Map<String, Long> unadopted = new ConcurrentHashMap<>();
+
     /**
      * The catalog of a store.
      *
@@ -182,7 +185,20 @@ public final class SqlCatalog {
     public SqlTable settled(SqlTable table, boolean writes, SessionOptions options) {
         SqlTable now = table;
         while (now.isUnsettled(writes)) {
-            upkeep.settle(table.name(), writes, options);
+            Long schema = now.description().schemaStatus().version();
+            if (schema.equals(unadopted.get(now.name()))) {
+                return now;
+            }
+            try {
+                upkeep.settle(table.name(), writes, options);
+            } catch (QueryException failure) {
+                if (!now.lacksOnlyAdoption()
+                        || !(failure.getCause() instanceof StoreException cause)
+                        || cause.code() != ErrorCode.ACCESS_DENIED) {
+                    throw failure;
+                }
+                unadopted.put(now.name(), schema);
+            }
             invalidate(table.name());
             now = table(table.name());
         }

@@ -93,6 +93,11 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
                 && RestoreMark.reachesBeyondTable(definition().schema());
     }
 
+    /** Whether it awaits adoption, but can be written without that. */
+    public boolean lacksOnlyAdoption() {
+        return awaitsAdoption() && rules().change() == null && !rules().needGuards() && !isFilling();
+    }
+
     /** Whether it has yet to get its rows back after a change of its key. */
     public boolean isFilling() {
         return definition().tags().containsKey(TableTraits.FILLING_TAG);

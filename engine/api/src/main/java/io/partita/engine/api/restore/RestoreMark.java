@@ -3,6 +3,7 @@ package io.partita.engine.api.restore;
 import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.scope.TablePrefix;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.TableSchema;
 import java.util.HashMap;
 import java.util.Map;
@@ -43,7 +44,7 @@ public record RestoreMark(String source, String target, Kind kind) {
 
     /** The schema of a table that is restored from another one, both by their stored names. One that can name nothing else gets no mark. */
     public static TableSchema marked(TableSchema schema, String source, String target) {
-        return marked(schema, source, target, source.equals(target) ? Kind.REPLACEMENT : Kind.COPY);
+        return marked(schema, source, target, ownName(source).equals(target) ? Kind.REPLACEMENT : Kind.COPY);
     }
 
     /** The same for a caller that knows the kind. */
@@ -62,7 +63,8 @@ public record RestoreMark(String source, String target, Kind kind) {
                 schema.withOptions(options),
                 MEMBER,
                 Map.of(
-                        "source", AttributeValue.of(earlier == null ? without(prefix, source) : earlier.source),
+                        "source",
+                                AttributeValue.of(earlier == null ? without(prefix, ownName(source)) : earlier.source),
                         "target", AttributeValue.of(without(prefix, target)),
                         "kind", AttributeValue.of((earlier != null && earlier.isCopy() ? Kind.COPY : kind).name())));
     }
@@ -72,6 +74,11 @@ public record RestoreMark(String source, String target, Kind kind) {
         return schema.spansRows()
                 || schema.isChanging()
                 || !SavedSequences.names(schema).isEmpty();
+    }
+
+    /** A change of the key gives the old table another name for a moment, which its schema does not know. */
+    private static String ownName(String source) {
+        return source.replace(SystemTable.FORMER, "");
     }
 
     private static String without(String prefix, String name) {

@@ -74,6 +74,14 @@ class RestoresAtAmazonTest {
     }
 
     @Test
+    void aColumnHasTheNameThatItHadInTheBackup() throws SQLException {
+        client.run("CREATE TABLE items (id INT PRIMARY KEY, price INT); INSERT INTO items VALUES (1, 12)");
+        client.run("BACKUP TABLE items; ALTER TABLE items RENAME COLUMN price TO cents");
+        assertThat(client.run("RESTORE TABLE items AS saved")).isEmpty();
+        assertThat(client.rows("SELECT * FROM saved WHERE price = 12")).containsExactly("1|12");
+    }
+
+    @Test
     void declarationsAreThoseOfTheBackupOrTheRestoreWarns() throws SQLException {
         client.run("CREATE TABLE items (id INT PRIMARY KEY, price INT); INSERT INTO items VALUES (1, 12)");
         client.run("BACKUP TABLE items AS 'ours'");

@@ -41,7 +41,7 @@ class RestoresTest {
     }
 
     /** A time after all writes so far, and before all later ones. */
-    private static String now() {
+    static String now() {
         Instant time = Instant.now().plusMillis(2);
         while (!Instant.now().isAfter(time)) {
             Thread.onSpinWait();
@@ -96,6 +96,27 @@ class RestoresTest {
         client.run("DELETE FROM owners WHERE id = 1");
         assertThat(client.rows("SELECT id FROM pets")).containsExactlyInAnyOrder("2");
         client.assertRefused("INSERT INTO pets VALUES (4, 2, 2)", "23505");
+    }
+
+    @Test
+    void aChildWaitsForAParentWhoseBackupDoesNotKnowIt() throws SQLException {
+        client.run("CREATE TABLE kinds (id INT PRIMARY KEY); INSERT INTO kinds VALUES (1); BACKUP TABLE kinds");
+        client.run("CREATE TABLE notes (kind INT REFERENCES kinds) WITH (pitr = 1); INSERT INTO notes VALUES (1)");
+        client.run("DROP TABLE notes, kinds; RESTORE TABLE notes AS notes");
+        assertThat(client.run("RESTORE TABLE kinds AS kinds")).contains("is enforced again");
+        client.assertRefused("DELETE FROM kinds", "23503");
+    }
+
+    @Test
+    void aCopyKeepsItsInstantsAndLeavesTheViewsOfItsSource() throws SQLException {
+        client.run("CREATE TABLE visits (id INT PRIMARY KEY, seen TIMESTAMPTZ, a INT) WITH (stream = 'new_and_old')");
+        client.run("CREATE VIEW latest AS SELECT a FROM visits; ALTER TABLE visits RENAME COLUMN a TO b");
+        client.run("BACKUP TABLE visits; RESTORE TABLE visits AS saved; ALTER TABLE saved RENAME COLUMN b TO c");
+        for (String table : List.of("visits", "saved")) {
+            client.run("INSERT INTO " + table + " VALUES (1, '2030-01-01 10:00:00', 7)");
+        }
+        assertThat(client.rows("SELECT * FROM saved")).isEqualTo(client.rows("SELECT * FROM visits"));
+        assertThat(client.rows("SELECT a FROM latest")).containsExactly("7");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.partita.tck.sql.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.backup.BackupId;
@@ -13,6 +14,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,6 +66,91 @@ class UnfinishedRestoresTest {
         assertThat(client.rows("SELECT id FROM pets")).containsExactlyInAnyOrder("2");
         assertThat(client.rows("INSERT INTO owners (mail) VALUES ('cy') RETURNING id"))
                 .containsExactlyInAnyOrder("3");
+    }
+
+    @Test
+    void aUserWhoMayNotAlterACopyWritesItWithTheSequenceOfItsSource() throws SQLException {
+        client.run("CREATE TABLE notes (id SERIAL PRIMARY KEY, n INT); INSERT INTO notes (n) VALUES (1)");
+        backups.restore(RestoreRequest.of(backUp("notes"), "saved"));
+        List<String> denied = new CopyOnWriteArrayList<>();
+        server.doctor(request -> request.is("AlterSchema") && denied.add(request.operation())
+                ? Answer.error(400, "AccessDeniedException")
+                : server.forward(request));
+        client.run("INSERT INTO saved (n) VALUES (2); BEGIN; UPDATE saved SET n = 0 WHERE id = 1; COMMIT");
+        assertThat(denied).hasSize(1);
+
+        AtomicBoolean isDue = new AtomicBoolean(true);
+        server.doctor(request -> {
+            if (request.is("AlterSchema") && request.body().contains("saved_id_seq") && isDue.getAndSet(false)) {
+                assertThatCode(() -> client.run("INSERT INTO saved (n) VALUES (3)"))
+                        .doesNotThrowAnyException();
+            }
+            return server.forward(request);
+        });
+        try (Client admin = Client.of("jdbc:partita://" + server.listen(), "")) {
+            admin.run("CHECK TABLE saved");
+        }
+        client.run("INSERT INTO saved (n) VALUES (4)");
+        assertThat(client.rows("SELECT * FROM saved ORDER BY id")).containsExactly("1|0", "2|2", "3|3", "4|4");
+    }
+
+    @Test
+    void aNewChildDoesNotLeaveACopyWithTheSequenceOfItsSource() throws SQLException {
+        backups.restore(RestoreRequest.of(backUp("owners"), "saved"));
+        client.run("CREATE TABLE cars (owner INT REFERENCES saved); INSERT INTO saved (mail) VALUES ('cy')");
+        assertThat(client.rows("INSERT INTO owners (mail) VALUES ('cy') RETURNING id"))
+                .containsExactly("3");
+    }
+
+    @Test
+    void aBackupOfTheDatabaseHasATableWhoseKeyIsChanging() throws SQLException {
+        List<String> labels = new CopyOnWriteArrayList<>();
+        server.doctor(request -> {
+            if (request.operation().matches("AlterSchema|DeleteTable")) {
+                labels.add(backups.create(null, "any").get(0).id().label());
+            }
+            return server.forward(request);
+        });
+        client.run("ALTER TABLE pets RENAME COLUMN id TO num");
+        server.doctor(server::forward);
+        List<String> live = state();
+        for (String label : labels) {
+            assertThat(client.run("RESTORE TABLE owners AS one, pets AS two FROM BACKUP '" + label + "'"))
+                    .isEmpty();
+            client.run("DELETE FROM one WHERE id = 1");
+            assertThat(client.rows("SELECT * FROM two")).containsExactly("2|2|2");
+            client.assertRefused("INSERT INTO two VALUES (3, 2, 2)", "23505");
+            client.run("DROP TABLE two, one");
+            assertThat(state()).isEqualTo(live);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ALTER TABLE pets ALTER COLUMN chip TYPE TEXT USING chip || '!'",
+                "ALTER TABLE pets RENAME COLUMN chip TO tag",
+                "TRUNCATE pets"
+            })
+    void aTimeAtEachStepOfAChangeGivesTheTableBeforeOrAfterIt(String change) throws SQLException {
+        client.run("CREATE INDEX by_chip ON pets (chip); ALTER TABLE pets SET (pitr = 1)");
+        List<String> before = client.rows("SELECT * FROM pets ORDER BY 1");
+        List<String> times = new CopyOnWriteArrayList<>();
+        server.doctor(request -> {
+            if (request.operation().matches("AlterSchema|UpdateTable|.*Write.*")) {
+                times.add(RestoresTest.now());
+            }
+            return server.forward(request);
+        });
+        client.run(change);
+        server.doctor(server::forward);
+        List<String> after = client.rows("SELECT * FROM pets ORDER BY 1");
+        assertThat(times).hasSizeGreaterThan(2);
+        for (String time : times) {
+            client.run("RESTORE TABLE pets AS saved" + time);
+            assertThat(client.rows("SELECT * FROM saved.by_chip ORDER BY 1")).isIn(before, after);
+            client.run("DROP TABLE saved");
+        }
     }
 
     @Test
