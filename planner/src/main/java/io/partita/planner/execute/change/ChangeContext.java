@@ -8,6 +8,7 @@ import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.TableDefinition;
@@ -15,6 +16,7 @@ import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.execute.write.BulkWrites;
+import io.partita.planner.execute.write.WriteKeys;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.TableRules;
@@ -171,6 +173,24 @@ record ChangeContext(SqlCatalog catalog, InstantSource clock, ReadContext reads)
     /** Sends writes to one table, and returns the failure of each one whose condition was false. */
     List<@Nullable StoreException> send(ChangeLease lease, List<WriteRequest> writes) {
         return send(lease, held -> writes);
+    }
+
+    /**
+     * Puts rows of a table into the table that stores them for now.
+     *
+     * @throws QueryException DUPLICATE_KEY if the condition of the options refuses one
+     */
+    void insert(ChangeLease lease, String stored, SqlTable table, List<Item> rows, WriteOptions options) {
+        List<@Nullable StoreException> refusals = send(
+                lease,
+                rows.stream()
+                        .<WriteRequest>map(row -> new WriteRequest.Put(stored, row, options))
+                        .toList());
+        for (int place = 0; place < rows.size(); place++) {
+            if (refusals.get(place) != null) {
+                throw WriteKeys.duplicate(table, rows.get(place));
+            }
+        }
     }
 
     /** The same for writes that name the schema version of the held table, which each renewal changes. */

@@ -6,7 +6,6 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteOptions;
-import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.Fence;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.SchemaAttempts;
@@ -238,7 +237,11 @@ public final class TableChanges {
     private void fill(ChangeLease lease, Supplier<RowSource> query) {
         SqlTable table = lease.table();
         ColumnRules columns = ColumnRules.of(table.definition());
-        List<WriteRequest> chunk = new ArrayList<>();
+        // The source may have one moment under two keys, as a local time and as an instant.
+        WriteOptions options = table.primaryKey().stream().anyMatch(table::holdsInstants)
+                ? TableMove.ifAbsent(table)
+                : WriteOptions.DEFAULT;
+        List<Item> chunk = new ArrayList<>();
         long count = 0;
         long bytes = 0;
         try (RowSource rows = query.get()) {
@@ -247,17 +250,17 @@ public final class TableChanges {
                         Item.of(Hidden.without(((AttributeValue.MapValue) row).entries())),
                         context.reads().arguments());
                 WriteKeys.require(table, item);
-                chunk.add(new WriteRequest.Put(table.name(), table.rowRules().complete(item), WriteOptions.DEFAULT));
+                chunk.add(table.rowRules().complete(item));
                 bytes += item.sizeBytes();
                 if (++count % CHUNK_ROWS == 0 || bytes >= TransactWriteRequest.MAX_BYTES) {
-                    context.send(lease, chunk);
+                    context.insert(lease, table.name(), table, chunk, options);
                     chunk.clear();
                     bytes = 0;
                     context.execution().report(new Execution.Progress("filling " + table.name(), count, 0));
                 }
             }
         }
-        context.send(lease, chunk);
+        context.insert(lease, table.name(), table, chunk, options);
     }
 
     /**

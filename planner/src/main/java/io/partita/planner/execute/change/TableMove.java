@@ -14,7 +14,6 @@ import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.planner.execute.constraint.Guards;
-import io.partita.planner.execute.write.WriteKeys;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.constraint.PendingChange;
@@ -29,7 +28,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -162,24 +160,14 @@ record TableMove(ChangeContext context, Settling settling) {
                     .map(conversion::convert)
                     .map(row -> withoutNullKeys(row, target.definition()))
                     .toList();
-            List<@Nullable StoreException> refusals = context.send(
-                    lease,
-                    rows.stream()
-                            .<WriteRequest>map(row -> new WriteRequest.Put(successor.name(), row, ifAbsent))
-                            .toList());
-            IntStream.range(0, rows.size())
-                    .filter(place -> refusals.get(place) != null)
-                    .findFirst()
-                    .ifPresent(place -> {
-                        throw WriteKeys.duplicate(target, rows.get(place));
-                    });
+            context.insert(lease, successor.name(), target, rows, ifAbsent);
             audit.accept(rows);
         });
         audit.checkParents(successor, UnaryOperator.identity());
         conversion.finish();
     }
 
-    private static WriteOptions ifAbsent(SqlTable table) {
+    static WriteOptions ifAbsent(SqlTable table) {
         return WriteOptions.onlyIf(new Condition.NotExists(
                 Path.of(table.definition().key().partition().name())));
     }

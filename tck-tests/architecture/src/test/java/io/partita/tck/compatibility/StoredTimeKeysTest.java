@@ -112,6 +112,20 @@ class StoredTimeKeysTest {
         }
     }
 
+    @Test
+    void noCopyMergesTwoRowsOfOneMoment() throws SQLException {
+        open("Europe/Berlin", "TIMESTAMPTZ");
+        assertThat(answer("CREATE TABLE copied AS SELECT * FROM twice")).startsWith("23505");
+        assertThat(answer("CREATE TABLE copied AS SELECT * FROM twice WITH NO DATA"))
+                .isEqualTo("0");
+        assertThat(answer("INSERT INTO copied SELECT * FROM twice")).startsWith("23505");
+        assertThat(answer("ALTER TABLE twice ALTER COLUMN at TYPE TIMESTAMPTZ USING at"))
+                .startsWith("23505");
+        assertThat(answer("ALTER TABLE twice DROP PRIMARY KEY, ADD PRIMARY KEY (k, j, at)"))
+                .startsWith("23505");
+        assertThat(answer("SELECT COUNT(*) FROM twice")).isEqualTo("5");
+    }
+
     private void reads(String table, int n, Object time) {
         assertThat(answer("SELECT n FROM " + table + BY_TIME + "= ?", time))
                 .as(table)
