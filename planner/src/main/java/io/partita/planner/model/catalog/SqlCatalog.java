@@ -18,11 +18,13 @@ import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.table.TimeToLive;
 import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Position;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.SessionOptions;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,7 +61,7 @@ public final class SqlCatalog {
     private final AtomicLong version = new AtomicLong();
     private volatile long refreshAt;
 
-    /** The descriptions that have expired. They only show whether the samples of their tables still hold. */
+    /** The descriptions that have expired. They show whether samples still hold, and serve while the store gives no new ones. */
     private final Map<String, SqlTable> expired = new ConcurrentHashMap<>();
 
     private final Map<String, AtomicLong> written = new ConcurrentHashMap<>();
@@ -104,6 +106,33 @@ public final class SqlCatalog {
         if (view != null) {
             return view;
         }
+        try {
+            return lookUp(name);
+        } catch (QueryException failure) {
+            return lastKnown(name, failure);
+        }
+    }
+
+    /** Items may be readable while the store describes nothing, so an expired definition then holds until the next refresh. */
+    private Named lastKnown(Identifier name, QueryException failure) {
+        if (!(failure.getCause() instanceof StoreException)) {
+            throw failure;
+        }
+        Map<String, Named> former = new HashMap<>(views.expired());
+        former.putAll(expired);
+        Named found = former.get(NameMatch.of(name, former.keySet()).found());
+        if (found == null) {
+            throw failure;
+        } else if (found instanceof View) {
+            views.revive();
+        }
+        // This is atomic with the removal by which a change invalidates the table.
+        expired.computeIfPresent(found.name(), (key, table) -> tables.computeIfAbsent(key, absent -> table));
+        return found;
+    }
+
+    private Named lookUp(Identifier name) {
+        SqlTable table;
         try {
             table = describe(name.text());
         } catch (QueryException failure) {
@@ -394,7 +423,9 @@ public final class SqlCatalog {
         if (!isInTime) {
             forget(() -> {
                 expired.putAll(tables);
-                forgetDescriptions();
+                tables.clear();
+                timesToLive.clear();
+                views.expire();
             });
         }
         refreshAt = now + REFRESH_MILLIS - LEAD_MILLIS;
@@ -436,8 +467,8 @@ public final class SqlCatalog {
     /** Forgets what is known of a table, because it was changed. */
     public void invalidate(String table) {
         forget(() -> {
-            tables.remove(table);
             expired.remove(table);
+            tables.remove(table);
             timesToLive.remove(table);
             forgetSamples(table);
             views.forget();
@@ -447,17 +478,13 @@ public final class SqlCatalog {
     /** Forgets everything. */
     public void invalidateAll() {
         forget(() -> {
-            forgetDescriptions();
             expired.clear();
+            tables.clear();
+            timesToLive.clear();
+            views.forget();
             samples.forgetAll();
             sampledCollections.forgetAll();
         });
-    }
-
-    private void forgetDescriptions() {
-        tables.clear();
-        timesToLive.clear();
-        views.forget();
     }
 
     private void forgetSamples(String table) {
@@ -474,7 +501,13 @@ public final class SqlCatalog {
 
     private @Nullable SqlTable find(String name) {
         SqlTable known = tables.get(name);
-        return known == null ? describeOrRecover(name) : known;
+        try {
+            return known == null ? describeOrRecover(name) : known;
+        } catch (QueryException failure) {
+            return lastKnown(new Identifier(name, true, Position.NONE), failure) instanceof SqlTable table
+                    ? table
+                    : null;
+        }
     }
 
     /** A table is missing for a moment while its key changes, and stays so if that was interrupted. */
@@ -509,7 +542,8 @@ public final class SqlCatalog {
                 return of(store.describeTable(name));
             }
             SqlTable replaced = tables.put(name, table);
-            SqlTable before = replaced == null ? expired.remove(name) : replaced;
+            SqlTable former = expired.remove(name);
+            SqlTable before = replaced == null ? former : replaced;
             if (version.get() != asked || description.status() == TableDescription.Status.CREATING) {
                 // The table may have changed meanwhile, or is not complete yet. The next caller asks again.
                 tables.remove(name, table);
@@ -525,6 +559,9 @@ public final class SqlCatalog {
             return table;
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.RESOURCE_NOT_FOUND) {
+                if (expired.containsKey(name)) {
+                    invalidate(name);
+                }
                 return null;
             }
             throw QueryException.of(failure);

@@ -4,6 +4,7 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ final class Views {
     private final Map<String, String> marks = new ConcurrentHashMap<>();
     private final AtomicLong generation = new AtomicLong();
     private volatile @Nullable Map<String, View> known;
+    private volatile Map<String, View> expired = Map.of();
 
     /** @param onChange runs when a read finds other views than were known */
     Views(ItemStore store, Runnable onChange) {
@@ -39,6 +41,7 @@ final class Views {
                 (name, view) -> isSucceeded(view) ? view.successor().view().withSuccessor(view.successor()) : view);
         Map<String, View> before = known;
         known = read;
+        expired = Map.of();
         if (generation.get() != begun) {
             // One was made or dropped meanwhile: whoever asks next reads again.
             known = null;
@@ -78,7 +81,26 @@ final class Views {
         }
     }
 
-    void forget() {
+    /** Forgets the views, but keeps them for {@link #revive}. */
+    synchronized void expire() {
+        Map<String, View> last = Objects.requireNonNullElse(known, expired);
+        forget();
+        expired = last;
+    }
+
+    Map<String, View> expired() {
+        return expired;
+    }
+
+    /** Takes the expired views as known again. */
+    synchronized void revive() {
+        if (known == null && !expired.isEmpty()) {
+            known = expired;
+        }
+    }
+
+    synchronized void forget() {
+        expired = Map.of();
         generation.incrementAndGet();
         known = null;
     }

@@ -3,6 +3,8 @@ package io.partita.planner.model.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.QueryEngine;
@@ -156,6 +158,26 @@ class ViewsTest {
         assertThat(run(prepared)).containsExactly("one");
         run(one, "CREATE OR REPLACE VIEW v AS SELECT p, x FROM items WHERE s = 2");
         run(other, "SHOW VIEWS");
+        assertThat(run(prepared)).containsExactly("two");
+    }
+
+    @Test
+    void anIdleClientUsesOldDefinitionsOnlyWhileItGetsNoNewOnes() {
+        Duration idle = Duration.ofMillis(2 * SqlCatalog.REFRESH_MILLIS);
+        run(one, "CREATE VIEW v AS SELECT p, x FROM ITEMS WHERE s = 1");
+        PreparedQuery prepared = other.prepare("SELECT x FROM v WHERE p = 'a'", SessionOptions.DEFAULT);
+        run(one, "CREATE OR REPLACE VIEW v AS SELECT p, x FROM items WHERE s = 2");
+        bench.store().before(request -> {
+            if (request instanceof String) {
+                throw new StoreException(ErrorCode.UNAVAILABLE, "no descriptions");
+            }
+        });
+        bench.advance(idle);
+        assertThat(run(prepared)).containsExactly("one");
+        assertThat(run(other, "SELECT x FROM items WHERE p = 'a' AND s = 2")).containsExactly("two");
+
+        bench.store().before(request -> {});
+        bench.advance(idle);
         assertThat(run(prepared)).containsExactly("two");
     }
 }
