@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.partita.engine.api.backup.RestoreRequest;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.table.ResourcePolicy;
+import io.partita.jdbc.PartitaStatement;
 import io.partita.jdbc.open.ConnectionUrl;
 import io.partita.jdbc.open.SharedStores;
 import io.partita.jdbc.open.StoreLease;
@@ -12,7 +13,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.Comparator;
@@ -99,6 +103,28 @@ final class BackupCommandTest {
                 .contains("4,4,1");
         assertThat(failed(1, "backup", "restore", "--archive", archive, "--url", restored))
                 .contains("restore into an empty one");
+    }
+
+    @Test
+    void aBackupDuringAChangeOfTheKeyBringsBackAllRows() throws SQLException {
+        sql(data, "INSERT INTO notes SELECT n FROM GENERATE_SERIES(2, 100) AS g(n)");
+        try (Connection connection = DriverManager.getConnection(data);
+                Statement statement = connection.createStatement()) {
+            statement.unwrap(PartitaStatement.class).setProgressListener((task, rows, total) -> {
+                if (rows < total) {
+                    sql(data, "BACKUP DATABASE AS 'night'");
+                }
+            });
+            statement.execute("ALTER TABLE notes ALTER COLUMN id TYPE TEXT");
+        }
+        sql(data, "BACKUP TABLE orders");
+        Path latest = directory.resolve("latest");
+        Path named = directory.resolve("named");
+        done("backup", "restore", "--archive", archive, "--url", latest);
+        done("backup", "restore", "--archive", archive, "--backup", "night", "--url", named);
+
+        assertThat(sql(latest, "SELECT COUNT(*) FROM notes")).contains("100");
+        assertThat(sql(named, "SELECT COUNT(*) FROM notes")).contains("100");
     }
 
     @Test

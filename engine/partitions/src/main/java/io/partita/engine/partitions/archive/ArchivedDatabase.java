@@ -1,6 +1,7 @@
 package io.partita.engine.partitions.archive;
 
 import io.partita.engine.api.backup.Backup;
+import io.partita.engine.api.backup.BackupId;
 import io.partita.engine.api.backup.SourceTable;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -76,6 +77,7 @@ public record ArchivedDatabase(ArchiveFiles archive) {
             } else {
                 backups.stream()
                         .filter(stored -> isOf(stored, table))
+                        .flatMap(stored -> withAllRows(stored, table, backups))
                         .reduce((older, newer) -> newer)
                         .ifPresentOrElse(
                                 stored -> tables.add(restorable(table.name(), stored)),
@@ -89,6 +91,19 @@ public record ArchivedDatabase(ArchiveFiles archive) {
     private static boolean isOf(StoredBackup stored, Inventory.Entry table) {
         return stored.source().created().equals(table.created())
                 && (stored.table() == table.id() || stored.backup().id().table().equals(table.name()));
+    }
+
+    /** A table that was still the successor in a change of a key may have lacked rows. The same backup has them in the table that it replaced. */
+    private static Stream<StoredBackup> withAllRows(
+            StoredBackup stored, Inventory.Entry table, List<StoredBackup> backups) {
+        BackupId id = stored.backup().id();
+        if (!id.table().contains(SystemTable.NEXT) || table.name().equals(id.table())) {
+            return Stream.of(stored);
+        }
+        List<BackupId> replaced = Stream.of("", SystemTable.FORMER)
+                .map(prefix -> new BackupId(id.table().replace(SystemTable.NEXT, prefix), id.label()))
+                .toList();
+        return backups.stream().filter(other -> replaced.contains(other.backup().id()));
     }
 
     private Restorable restorable(String name, StoredBackup stored) {
