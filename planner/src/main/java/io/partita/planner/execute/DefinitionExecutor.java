@@ -122,10 +122,12 @@ final class DefinitionExecutor {
                     (after, whenHeld) -> changes.change(
                             plan, sequence == null ? after : TableLifecycle.withSequence(after, sequence), whenHeld));
             ofViews.forEach(execution::warn);
-            plan.switches().apply(name, store);
-            if (plan.switches().recoveryDays() != null) {
-                store.backups().keepHistory(name, plan.switches().recoveryDays());
-            }
+            TableChanges.afterChange(plan, "its new options may be missing", () -> {
+                plan.switches().apply(name, store);
+                if (plan.switches().recoveryDays() != null) {
+                    store.backups().keepHistory(name, plan.switches().recoveryDays());
+                }
+            });
         } catch (QueryException | StoreException failure) {
             lifecycle.dropIfUnused(sequence, name);
             throw failure;

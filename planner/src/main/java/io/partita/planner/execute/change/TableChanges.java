@@ -170,19 +170,28 @@ public final class TableChanges {
                 || !rows.computed().isEmpty();
         for (IndexDefinition index : missing) {
             CapacityPlan capacity = plan.indexCapacity().getOrDefault(index.name(), CapacityPlan.NONE);
-            Runnable adding = () -> {
+            afterChange(plan, "its new indexes may be missing", () -> {
                 if (!SchemaAttempts.repeat(() -> addIndex(after, index, capacity)) && !hasChanged) {
                     throw StoreException.schemaChanged(after.name());
                 }
-            };
-            if (rows.computed().isEmpty()) {
-                adding.run();
-            } else {
-                ChangeOutcome.afterwards(after.name(), "its new indexes may be missing", adding);
-            }
+            });
         }
         if (!hasChanged && after.equals(before.definition()) && plan.switches().equals(TableSwitches.NONE)) {
             new IndexWork(context, Fence.NONE).awaitIdle(after.name());
+        }
+    }
+
+    /**
+     * Does what a statement has left to do after its change. If that has converted values, a failure says so, because repeating the
+     * statement would convert them again.
+     *
+     * @param doubt what a failure leaves open
+     */
+    public static void afterChange(Plan.ChangingTable plan, String doubt, Runnable rest) {
+        if (plan.rows().computed().isEmpty()) {
+            rest.run();
+        } else {
+            ChangeOutcome.afterwards(plan.after().name(), doubt, rest);
         }
     }
 

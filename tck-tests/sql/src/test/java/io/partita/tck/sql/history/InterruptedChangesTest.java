@@ -113,6 +113,15 @@ class InterruptedChangesTest {
     }
 
     @Test
+    void aRefusedOptionSaysThatTheConversionStays() {
+        open(Kind.AMAZON);
+        assertThat(ofOwner(World.denying("UpdateTimeToLive"), CONVERT + ", SET (ttl = v)"))
+                .isEqualTo("!ACCESS_DENIED");
+        assertThat(owner.lastMessage()).contains("is committed", "do not repeat");
+        assertThat(other.run(READ)).isEqualTo("v=100; v=200");
+    }
+
+    @Test
     void aWriteThatAChangeOvertakesIsNotAcknowledged() {
         open(Kind.AMAZON);
         AtomicBoolean isDue = new AtomicBoolean(true);
