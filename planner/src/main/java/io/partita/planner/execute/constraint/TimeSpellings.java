@@ -155,11 +155,11 @@ final class TimeSpellings {
         throw ConstraintErrors.noPlace(key);
     }
 
-    /** Makes the commit fail if another client stores the value of a row in another spelling. */
+    /** Makes the commit fail if another client stores the value of a row in another spelling. That never makes a transaction too large. */
     void keepFree(UniqueKey key, Item row) {
         if (checksAtCommit) {
             Set<String> seen = key.constraint() == null ? Set.copyOf(key.times().columns()) : Guards.IDENTITY;
-            key.otherPlaces(row, arguments).forEach(place -> items.depend(place, seen));
+            key.otherPlaces(row, arguments).forEach(place -> items.dependIfRoom(place, seen));
         }
     }
 }

@@ -78,6 +78,15 @@ public final class CurrentItems {
         depend(id, SeenAttributes.ALL);
     }
 
+    /** Does what {@link #depend} does, unless the transaction needs the room for other items. */
+    public void dependIfRoom(ItemId id, Set<String> attributes) {
+        if (transaction.tracked(id) == null) {
+            transaction.checkIfRoom(TrackedItem.read(id, stored.take(id)).showing(SeenAttributes.of(attributes)));
+        } else {
+            depend(id, attributes);
+        }
+    }
+
     private void depend(ItemId id, SeenAttributes attributes) {
         TrackedItem known = transaction.tracked(id);
         TrackedItem read = known == null

@@ -7,11 +7,13 @@ public final class Savepoint {
     private final TrackedItems items;
     private final int keptReads;
     private final PStack<ItemId> blindWrites;
+    private final PStack<TrackedItem> spareChecks;
 
-    Savepoint(TrackedItems items, int keptReads, PStack<ItemId> blindWrites) {
+    Savepoint(TrackedItems items, int keptReads, PStack<ItemId> blindWrites, PStack<TrackedItem> spareChecks) {
         this.items = items;
         this.keptReads = keptReads;
         this.blindWrites = blindWrites;
+        this.spareChecks = spareChecks;
     }
 
     TrackedItems items() {
@@ -26,5 +28,9 @@ public final class Savepoint {
     /** The items whose only write no read had followed. */
     PStack<ItemId> blindWrites() {
         return blindWrites;
+    }
+
+    PStack<TrackedItem> spareChecks() {
+        return spareChecks;
     }
 }

@@ -50,6 +50,9 @@ public final class Transaction {
     /** The items that were written once, by a write that the store evaluates again, with no read since. */
     private PStack<ItemId> blindWrites = ConsPStack.empty();
 
+    /** The reads that the commit checks as far as its limits leave room. */
+    private PStack<TrackedItem> spareChecks = ConsPStack.empty();
+
     private volatile TrackedItems items = TrackedItems.NONE;
     private volatile @Nullable LockOwner locks;
     private volatile @Nullable TransactionSnapshot snapshot;
@@ -184,7 +187,7 @@ public final class Transaction {
 
     /** The state to which {@link #restore} returns. */
     public synchronized Savepoint save() {
-        return new Savepoint(items, keptReads.size(), blindWrites);
+        return new Savepoint(items, keptReads.size(), blindWrites, spareChecks);
     }
 
     /** Takes back what was written since. Locks stay held, and what the commit has to check of reads stays. */
@@ -201,6 +204,7 @@ public final class Transaction {
         }
         items = restored;
         blindWrites = savepoint.blindWrites();
+        spareChecks = savepoint.spareChecks();
     }
 
     /**
@@ -221,13 +225,31 @@ public final class Transaction {
                 releaseSnapshot();
                 return null;
             }
-            return new Commit(items.all(), tables, owner, snapshot, token, store.capabilities());
+            return new Commit(withSpareChecks().all(), tables, owner, snapshot, token, store.capabilities());
         } catch (RuntimeException failure) {
             discard();
             throw failure;
         } finally {
             statement.unlock();
         }
+    }
+
+    private synchronized TrackedItems withSpareChecks() {
+        TrackedItems all = items;
+        for (TrackedItem check : spareChecks) {
+            if (all.get(check.id()) == null) {
+                TrackedItems next = all.with(check, tables.indexed(check.id().table()));
+                if (limits().excess(next, lockCount()) != null) {
+                    break;
+                }
+                all = next;
+            }
+        }
+        return all;
+    }
+
+    private TransactionLimits limits() {
+        return new TransactionLimits(store.capabilities(), limit, maxHeapBytes, tables);
     }
 
     private boolean hasOnlyReadItsSnapshot() {
@@ -386,6 +408,10 @@ public final class Transaction {
         }
     }
 
+    synchronized void checkIfRoom(TrackedItem read) {
+        spareChecks = spareChecks.plus(read);
+    }
+
     /** Keeps an item that was read, unless another thread has done so before; returns the one that is kept. */
     synchronized TrackedItem trackRead(TrackedItem read) {
         TrackedItem known = tracked(read.id());
@@ -406,7 +432,7 @@ public final class Transaction {
         boolean isKept = checksReads() || lockedItems.contains(id);
         TrackedItem old = isKept ? items.get(id) : null;
         TrackedItems next = items.with(item, tables.indexed(id.table()));
-        new TransactionLimits(store.capabilities(), limit, maxHeapBytes, tables).check(next, lockCount(), item);
+        limits().check(next, lockCount(), item);
         items = next;
         if (isKept && (old == null || !old.seen().equals(item.seen()))) {
             keptReads.add(id);

@@ -6,6 +6,7 @@ import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.ConditionLimits;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.TransactionLimit;
+import org.jspecify.annotations.Nullable;
 
 /** What one request can commit. A statement that would pass it is refused, so that no commit is. */
 record TransactionLimits(Capabilities capabilities, TransactionLimit limit, long maxHeapBytes, UsedTables tables) {
@@ -25,21 +26,28 @@ record TransactionLimits(Capabilities capabilities, TransactionLimit limit, long
             throw TransactionRefusals.notPossible(capabilities.endpoint()
                     + " has no transactions of several items, so that a transaction can have one item; this one has "
                     + text(items.all().get(0)) + ", and the statement would add " + text(changed));
-        } else if (items.size() + locks > limit.items()) {
-            throw TransactionRefusals.tooLarge(
-                    "the transaction would have " + (items.size() + locks) + " items, and it can have " + limit.items(),
-                    CURE);
-        } else if (items.bytes() > limit.bytes()) {
-            throw TransactionRefusals.tooLarge(
-                    "the items of the transaction would have " + items.bytes() + " bytes together, and they can have "
-                            + limit.bytes(),
-                    CURE);
-        } else if (items.size() > TransactWriteRequest.MAX_WRITES
-                && items.heapBytes() + WRITE_HEAP * items.size() > maxHeapBytes) {
-            // A transaction that Amazon would take always has room.
-            throw TransactionRefusals.tooLarge("its rows take more memory than maxIntermediateBytes allows", CURE);
+        }
+        String excess = excess(items, locks);
+        if (excess != null) {
+            throw TransactionRefusals.tooLarge(excess, CURE);
         }
         checkCondition(changed);
+    }
+
+    /** Which limit the items pass, in words; null if they fit. */
+    @Nullable
+    String excess(TrackedItems items, int locks) {
+        if (items.size() + locks > limit.items()) {
+            return "the transaction would have " + (items.size() + locks) + " items, and it can have " + limit.items();
+        } else if (items.bytes() > limit.bytes()) {
+            return "the items of the transaction would have " + items.bytes() + " bytes together, and they can have "
+                    + limit.bytes();
+        }
+        // A transaction that Amazon would take always has room.
+        return items.size() > TransactWriteRequest.MAX_WRITES
+                        && items.heapBytes() + WRITE_HEAP * items.size() > maxHeapBytes
+                ? "its rows take more memory than maxIntermediateBytes allows"
+                : null;
     }
 
     /** @param items how many the transaction would have with further locks */

@@ -36,6 +36,19 @@ class EqualTimesTest {
 
     private final String url = "jdbc:partita:mem:" + UUID.randomUUID() + "?timeZone=Europe/Berlin";
 
+    @Test
+    void theChecksOfOtherKindsTakeNoRoomFromRows() throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement()) {
+            statement.execute(COLUMNS + ", PRIMARY KEY (k, at))");
+            connection.setAutoCommit(false);
+            statement.execute(
+                    "INSERT INTO marks (k, at) SELECT g, '2024-06-01 12:00' FROM GENERATE_SERIES(1, 50001) AS s(g)");
+            connection.commit();
+            assertThat(count(statement, "TRUE")).isEqualTo(50_001);
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"GetItem BatchGetItem", "GetItem BatchGetItem TransactWriteItems"})
     void aUserWhoMayOnlyWriteInsertsWithAWarning(String operations) throws Exception {
