@@ -62,7 +62,7 @@ final class SessionConnection extends TransactedConnection {
         this.engine = engine;
         this.nanoClock = nanoClock;
         this.settings = url.settings();
-        this.options = url.settings().options();
+        this.options = url.settings().options().in(url.settings().timeZone());
     }
 
     // ---- what statements ask ----
@@ -80,6 +80,14 @@ final class SessionConnection extends TransactedConnection {
 
     /** The same object until a property is changed. */
     SessionOptions options() {
+        return options;
+    }
+
+    /** The options for a statement that begins in this zone. The default zone of the JVM may have changed since the last one. */
+    SessionOptions optionsIn(ZoneId zone) {
+        if (options.in(zone).isInUtc() != options.isInUtc()) {
+            options = options.in(zone);
+        }
         return options;
     }
 
@@ -258,7 +266,7 @@ final class SessionConnection extends TransactedConnection {
         }
         ConnectionSettings changed = settings.with(property, value);
         settings = changed;
-        options = changed.options();
+        options = changed.options().in(changed.timeZone());
         if (property == ConnectionProperty.READ_ONLY) {
             setReadOnly(changed.is(property));
         }

@@ -27,6 +27,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
+import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -188,8 +189,8 @@ class SessionStatement extends StatementSettings implements PartitaStatement {
         dropResults();
 
         keys = null;
-        Execution begun =
-                newExecution(connection.options(), connection.settings().timeZone(), connection.nanoClock());
+        ZoneId zone = connection.settings().timeZone();
+        Execution begun = newExecution(connection.optionsIn(zone), zone, connection.nanoClock());
         ProgressListener listener = progressListener;
         begun.onProgress(progress -> listener.at(progress.task(), progress.rows(), progress.total()));
         execution = begun;

@@ -86,7 +86,7 @@ public final class ConnectionSettings {
                 is(ConnectionProperty.CACHE_STREAMS));
     }
 
-    /** What the query layer is told. */
+    /** What the query layer is told, in UTC. */
     public SessionOptions options() {
         return new SessionOptions(
                 Dialect.valueOf(text(ConnectionProperty.DIALECT).toUpperCase(Locale.ROOT)),
@@ -112,7 +112,8 @@ public final class ConnectionSettings {
                         Duration.ofSeconds(number(ConnectionProperty.THROTTLE_TIMEOUT))),
                 new WorkLimits(number(ConnectionProperty.MAX_SPILL_BYTES), (int)
                         number(ConnectionProperty.MAX_RECURSION_DEPTH)),
-                is(ConnectionProperty.PUSH_DOWN));
+                is(ConnectionProperty.PUSH_DOWN),
+                true);
     }
 
     /** About as long as the retries of a throttled request to an endpoint take. */

@@ -125,6 +125,7 @@ class ConnectionUrlTest {
                         false,
                         ThrottleOptions.DEFAULT,
                         WorkLimits.DEFAULT,
+                        true,
                         true));
         assertThat(settings.number(ConnectionProperty.FETCH_SIZE)).isEqualTo(7);
         assertThat(settings.number(ConnectionProperty.QUERY_TIMEOUT)).isEqualTo(3);

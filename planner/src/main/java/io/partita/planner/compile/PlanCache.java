@@ -42,10 +42,20 @@ final class PlanCache {
     }
 
     private record TextKey(
-            String text, Dialect dialect, boolean consistentReads, ScanPolicy scanPolicy, double scanLimitUnits) {
+            String text,
+            Dialect dialect,
+            boolean consistentReads,
+            ScanPolicy scanPolicy,
+            double scanLimitUnits,
+            boolean isInUtc) {
         static TextKey of(String text, SessionOptions options) {
             return new TextKey(
-                    text, options.dialect(), options.consistentReads(), options.scanPolicy(), options.scanLimitUnits());
+                    text,
+                    options.dialect(),
+                    options.consistentReads(),
+                    options.scanPolicy(),
+                    options.scanLimitUnits(),
+                    options.isInUtc());
         }
     }
 

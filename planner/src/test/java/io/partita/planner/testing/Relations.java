@@ -126,6 +126,7 @@ public final class Relations {
                 false,
                 ThrottleOptions.DEFAULT,
                 new WorkLimits(0, 10),
+                true,
                 true);
     }
 

@@ -211,7 +211,7 @@ final class IndexAlterations {
                             new Execution.Warning(
                                     Execution.Warning.WITHOUT_EFFECT,
                                     "the index \"" + index + "\" computes " + expression
-                                            + " in UTC, and a query in the time zone of its session, so the index cannot serve queries; name a zone with AT TIME ZONE"));
+                                            + " in UTC, and a query in the time zone of its session, so the index serves only sessions in UTC; name a zone with AT TIME ZONE"));
         }
     }
 

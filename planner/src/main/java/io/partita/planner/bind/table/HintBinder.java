@@ -67,7 +67,8 @@ public final class HintBinder {
                 withoutIndexes,
                 consistent,
                 binding.options().consistentReads(),
-                segments);
+                segments,
+                binding.options().isInUtc());
         ScanPolicy settled = policy == null ? tablePolicy(scope.table()) : policy;
         return new BoundHints(
                 rules, new AccessHints(settled, segments, units, segment), consistent ? Boolean.TRUE : null);

@@ -92,7 +92,7 @@ public final class ConstrainedWrites implements StatementRules {
         return !Watched.relatesRows(plan);
     }
 
-    /** Whoever can write a row can insert it into a table without constraints. */
+    /** A user who may write a row can insert it into a table without constraints. */
     @Override
     public boolean waive(StoreException refusal) {
         String obstacle = Watched.keepsRules(plan) ? null : TimeSpellings.obstacle(plan.table(), refusal);

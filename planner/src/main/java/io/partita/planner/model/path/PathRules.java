@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param mustBeConsistent whether a hint asks for strong consistency, which global indexes do not have
  * @param consistentUnits whether reads of the table and its local indexes are strongly consistent and cost so
  * @param segments of a scan, by hint; 0 for none
+ * @param isInUtc whether the session computes times as the expressions of indexes do
  */
 public record PathRules(
         boolean namedOnly,
@@ -19,10 +20,11 @@ public record PathRules(
         Set<String> withoutIndexes,
         boolean mustBeConsistent,
         boolean consistentUnits,
-        int segments) {
+        int segments,
+        boolean isInUtc) {
 
     /** No limits. */
-    public static final PathRules NONE = new PathRules(false, null, Set.of(), false, false, 0);
+    public static final PathRules NONE = new PathRules(false, null, Set.of(), false, false, 0, false);
 
     public PathRules {
         withoutIndexes = Set.copyOf(withoutIndexes);

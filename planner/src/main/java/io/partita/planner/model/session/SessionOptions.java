@@ -1,5 +1,7 @@
 package io.partita.planner.model.session;
 
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.function.Consumer;
 
 /**
@@ -18,6 +20,7 @@ import java.util.function.Consumer;
  * @param unknownNames whether a name that no column and no item has is refused
  * @param hidesExpired whether reads pass over items that have expired and are not deleted yet
  * @param pushesDown whether Partita's engine computes conditions, partial aggregates and the like where the items are
+ * @param isInUtc whether the session computes times in UTC, as the expressions of indexes do
  */
 public record SessionOptions(
         Dialect dialect,
@@ -34,7 +37,8 @@ public record SessionOptions(
         boolean hidesExpired,
         ThrottleOptions throttling,
         WorkLimits work,
-        boolean pushesDown) {
+        boolean pushesDown,
+        boolean isInUtc) {
 
     public static final SessionOptions DEFAULT = new SessionOptions(
             Dialect.SQL,
@@ -51,6 +55,7 @@ public record SessionOptions(
             false,
             ThrottleOptions.DEFAULT,
             WorkLimits.DEFAULT,
+            true,
             true);
 
     /** The smaller of 256 MB and a quarter of the heap. */
@@ -128,8 +133,10 @@ public record SessionOptions(
         return with(copy -> copy.work = value);
     }
 
-    public SessionOptions withPushesDown(boolean value) {
-        return with(copy -> copy.pushesDown = value);
+    /** The options of a session in a time zone; the same object if that changes nothing. */
+    public SessionOptions in(ZoneId zone) {
+        boolean isUtc = zone.normalized().equals(ZoneOffset.UTC);
+        return isUtc == isInUtc ? this : with(copy -> copy.isInUtc = isUtc);
     }
 
     private SessionOptions with(Consumer<Builder> change) {
@@ -150,7 +157,8 @@ public record SessionOptions(
                 copy.hidesExpired,
                 throttling,
                 copy.work,
-                copy.pushesDown);
+                pushesDown,
+                copy.isInUtc);
     }
 
     /** A mutable copy of these options. */
@@ -167,6 +175,6 @@ public record SessionOptions(
         TransactionOptions transactions = transactions();
         boolean hidesExpired = hidesExpired();
         WorkLimits work = work();
-        boolean pushesDown = pushesDown();
+        boolean isInUtc = isInUtc();
     }
 }

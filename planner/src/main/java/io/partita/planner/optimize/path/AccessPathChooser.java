@@ -237,7 +237,9 @@ public final class AccessPathChooser {
             return "it is not strongly consistent, as no global index is";
         }
         Map<String, KeyParts> hidden = PackedTerms.of(request.table(), target.key());
-        if (hidden.values().stream().anyMatch(key -> SessionClock.isReadBy(key, request.table()::holdsInstants))) {
+        if (!request.rules().isInUtc()
+                && hidden.values().stream()
+                        .anyMatch(key -> SessionClock.isReadBy(key, request.table()::holdsInstants))) {
             return "its expression depends on the time zone of the session";
         }
         KeyParts packed = hidden.get(target.key().partition().name());

@@ -37,6 +37,28 @@ class EqualTimesTest {
     private final String url = "jdbc:partita:mem:" + UUID.randomUUID() + "?timeZone=Europe/Berlin";
 
     @Test
+    void anIndexOfTheHourServesOnlySessionsInUtc() throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement()) {
+            statement.execute(COLUMNS + "TZ, PRIMARY KEY (n), INDEX by_hour ((HOUR(at))))");
+            statement.execute("INSERT INTO marks (n, at) VALUES (1, '2024-06-01 23:00Z')");
+            try (PreparedStatement query = connection.prepareStatement("SELECT n FROM marks WHERE HOUR(at) = ?")) {
+                for (String zone : List.of("UTC", "Asia/Tokyo", "UTC")) {
+                    boolean isUtc = zone.equals("UTC");
+                    statement.execute("SET TIME ZONE '" + zone + "'");
+                    query.setInt(1, isUtc ? 23 : 8);
+                    assertThat(query.executeQuery().next()).as(zone).isTrue();
+                    ResultSet plan =
+                            statement.executeQuery("EXPLAIN (FORMAT JSON) SELECT n FROM marks WHERE HOUR(at) = 23");
+                    assertThat(plan.next() && !plan.getString(1).contains("SegmentedScan marks\""))
+                            .as("the index in %s", zone)
+                            .isEqualTo(isUtc);
+                }
+            }
+        }
+    }
+
+    @Test
     void theChecksOfOtherKindsTakeNoRoomFromRows() throws SQLException {
         try (Connection connection = DriverManager.getConnection(url);
                 Statement statement = connection.createStatement()) {
