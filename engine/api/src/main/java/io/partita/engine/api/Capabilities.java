@@ -20,6 +20,7 @@ import io.partita.engine.api.request.TransactionLimit;
  * @param snapshots whether several reads can see one state
  * @param reductions whether it is worth offering a {@link io.partita.engine.api.reduction.Reduction}
  * @param spacesExpiryChanges whether a change of a table's time to live is refused for some time after the last one
+ * @param orderedKeys whether new tables and global indexes may have ordered keys
  */
 public record Capabilities(
         String endpoint,
@@ -33,7 +34,8 @@ public record Capabilities(
         boolean consistentIndexes,
         Snapshot.Support snapshots,
         boolean reductions,
-        boolean spacesExpiryChanges) {
+        boolean spacesExpiryChanges,
+        boolean orderedKeys) {
     /** The capabilities of an endpoint that changes a time to live at any time. */
     public Capabilities(
             String endpoint,
@@ -59,6 +61,7 @@ public record Capabilities(
                 consistentIndexes,
                 snapshots,
                 reductions,
+                false,
                 false);
     }
 
@@ -100,7 +103,8 @@ public record Capabilities(
                 readsIndexesConsistently,
                 support,
                 reduces,
-                spacesExpiryChanges);
+                spacesExpiryChanges,
+                orderedKeys);
     }
 
     public Capabilities withSpacedExpiryChanges(boolean areSpaced) {
@@ -116,7 +120,25 @@ public record Capabilities(
                 consistentIndexes,
                 snapshots,
                 reductions,
-                areSpaced);
+                areSpaced,
+                orderedKeys);
+    }
+
+    public Capabilities withOrderedKeys(boolean areOffered) {
+        return new Capabilities(
+                endpoint,
+                indexProjection,
+                declaredColumns,
+                transactions,
+                tableChanges,
+                asynchronous,
+                maxBatchWrite,
+                transactionLimit,
+                consistentIndexes,
+                snapshots,
+                reductions,
+                spacesExpiryChanges,
+                areOffered);
     }
 
     /** Whether all items are in this process, so that no answer gets lost. */

@@ -4,10 +4,12 @@ import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -16,14 +18,28 @@ import org.jspecify.annotations.Nullable;
  *
  * @param partitions the one to four attributes that decide where an item lives
  * @param sorts the up to four attributes that order the items of one partition key, the most significant first
+ * @param ordered whether ranges of the partition key can be read in order. Only Partita's engine has such keys
+ * @param nullable of an ordered global index, the attributes that an item may lack, or have as NULL, and still have its
+ *     entry. Only the read of a range returns such entries
  */
-public record KeySchema(List<KeyAttribute> partitions, List<KeyAttribute> sorts) {
+public record KeySchema(
+        List<KeyAttribute> partitions, List<KeyAttribute> sorts, boolean ordered, Set<String> nullable) {
+
+    /** The entries of an ordered key lie in this many sorted buckets. It is part of the format on disk. */
+    public static final int BUCKETS = 8;
+
     public KeySchema {
         partitions = List.copyOf(partitions);
         sorts = List.copyOf(sorts);
+        nullable = Set.copyOf(nullable);
         if (partitions.isEmpty()) {
             throw new IllegalArgumentException("a key has a partition key");
         }
+    }
+
+    /** A key as DynamoDB has it. */
+    public KeySchema(List<KeyAttribute> partitions, List<KeyAttribute> sorts) {
+        this(partitions, sorts, false, Set.of());
     }
 
     /** A key of one or two attributes. */
@@ -39,6 +55,54 @@ public record KeySchema(List<KeyAttribute> partitions, List<KeyAttribute> sorts)
                         "key attribute \"" + name + "\" must be a string, number or binary, not a " + type.words());
             }
         }
+    }
+
+    /** The same attributes as an ordered key. */
+    public KeySchema inOrder() {
+        return inOrder(nullable);
+    }
+
+    /** The same attributes as the ordered key of an index, of which some may be NULL. */
+    public KeySchema inOrder(Set<String> nullableAttributes) {
+        return new KeySchema(partitions, sorts, true, nullableAttributes);
+    }
+
+    /** The same attributes as DynamoDB has them. */
+    public KeySchema hashed() {
+        return new KeySchema(partitions, sorts);
+    }
+
+    /** The attributes that order the entries: those of this key, then the other ones of the table's key. */
+    public List<KeyAttribute> orderOf(KeySchema tableKey) {
+        List<KeyAttribute> order = new ArrayList<>(attributes());
+        for (KeyAttribute attribute : tableKey.attributes()) {
+            if (!contains(attribute.name())) {
+                order.add(attribute);
+            }
+        }
+        return order;
+    }
+
+    /** An item's values of the attributes that {@link #orderOf order} the entries, or null if it has no entry. */
+    public @Nullable List<AttributeValue> valuesOf(KeySchema tableKey, Item item) {
+        List<AttributeValue> values = new ArrayList<>();
+        for (KeyAttribute attribute : orderOf(tableKey)) {
+            AttributeValue value = valueOf(attribute, item);
+            if (value == null) {
+                return null;
+            }
+            values.add(value);
+        }
+        return values;
+    }
+
+    /** The value by which an attribute places an item, which may be NULL; null if the item has no entry because of it. */
+    public @Nullable AttributeValue valueOf(KeyAttribute attribute, Item item) {
+        AttributeValue value = item.get(attribute.name());
+        if (value == null || value.type() == AttributeType.NULL) {
+            return nullable.contains(attribute.name()) ? AttributeValue.NullValue.NULL : null;
+        }
+        return value.type() == attribute.type() ? value : null;
     }
 
     /** The first attribute of the partition key. */
