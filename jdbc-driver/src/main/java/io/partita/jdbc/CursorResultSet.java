@@ -16,6 +16,7 @@ import io.partita.jdbc.result.StreamedRows;
 import io.partita.jdbc.statement.ResultKind;
 import io.partita.jdbc.value.FieldSize;
 import io.partita.jdbc.value.JdbcType;
+import io.partita.jdbc.value.TypeMapping;
 import io.partita.planner.execute.RowCursor;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
@@ -86,8 +87,8 @@ final class CursorResultSet extends ResultSetPosition implements EditedTable.Sto
                 rows,
                 columns,
                 column -> statement.session().isClosed()
-                        ? JdbcType.of(column.type(), columns.nativeDocuments())
-                        : statement.describe(columns.nativeDocuments(), types -> types.of(column)));
+                        ? JdbcType.of(column.type(), columns.mapping())
+                        : statement.describe(columns.mapping(), types -> types.of(column)));
     }
 
     /** Rows that come from no statement. */
@@ -95,8 +96,8 @@ final class CursorResultSet extends ResultSetPosition implements EditedTable.Sto
         return new CursorResultSet(
                 null,
                 new StreamedRows(listing, 0),
-                new ResultColumns(listing.columns(), false),
-                column -> JdbcType.of(column.type(), false));
+                new ResultColumns(listing.columns(), TypeMapping.DEFAULT),
+                column -> JdbcType.of(column.type(), TypeMapping.DEFAULT));
     }
 
     @Override

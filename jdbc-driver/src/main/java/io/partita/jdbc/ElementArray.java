@@ -7,6 +7,7 @@ import io.partita.jdbc.metadata.ListingColumns;
 import io.partita.jdbc.refusal.SelfWrapper;
 import io.partita.jdbc.value.JdbcType;
 import io.partita.jdbc.value.StoredValues;
+import io.partita.jdbc.value.TypeMapping;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
 import java.sql.Array;
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A list or set as JDBC's array. Elements keep their own types, so that the base type says only what all of them are. */
 final class ElementArray implements Array, SelfWrapper {
+    private static final TypeMapping ELEMENTS = new TypeMapping(true, false);
+
     private final SqlType declared;
     private @Nullable List<@Nullable Object> elements;
 
@@ -102,13 +105,13 @@ final class ElementArray implements Array, SelfWrapper {
     private JdbcType baseType() throws SQLException {
         if (elements().stream().anyMatch(Objects::nonNull) && declared == SqlType.ANY) {
             for (SqlType type : List.of(SqlType.STRING, SqlType.NUMBER, SqlType.BINARY, SqlType.BOOLEAN)) {
-                JdbcType candidate = JdbcType.of(type, true);
+                JdbcType candidate = JdbcType.of(type, ELEMENTS);
                 if (allAre(candidate.javaClass())) {
                     return candidate;
                 }
             }
         }
-        return JdbcType.of(declared, true);
+        return JdbcType.of(declared, ELEMENTS);
     }
 
     /** Callers cast the array to that of its base type, such as {@code String[]}. */

@@ -323,6 +323,14 @@ public class PartitaDataSource extends Unwrappable implements DataSource {
         return Boolean.parseBoolean(get(ConnectionProperty.READ_ONLY));
     }
 
+    public void setNumberType(@Nullable String value) {
+        put(properties, ConnectionProperty.NUMBER_TYPE, value);
+    }
+
+    public String getNumberType() {
+        return get(ConnectionProperty.NUMBER_TYPE);
+    }
+
     public void setComplexTypes(@Nullable String value) {
         put(properties, ConnectionProperty.COMPLEX_TYPES, value);
     }

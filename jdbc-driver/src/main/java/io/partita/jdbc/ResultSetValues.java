@@ -187,7 +187,7 @@ abstract class ResultSetValues implements PartitaResultSet, SelfWrapper {
             return null;
         }
         try {
-            return columns().nativeDocuments() && !isScalar(value)
+            return columns().mapping().nativeDocuments() && !isScalar(value)
                     ? nativeDocument(value)
                     : DeclaredReading.of(value, columns().get(column).type(), times());
         } catch (RuntimeException failure) {

@@ -16,6 +16,7 @@ import io.partita.jdbc.statement.ResultKind;
 import io.partita.jdbc.statement.StatementKind;
 import io.partita.jdbc.value.MemoryBlob;
 import io.partita.jdbc.value.MemoryClob;
+import io.partita.jdbc.value.TypeMapping;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.QueryEngine;
 import io.partita.planner.model.session.Execution;
@@ -95,8 +96,8 @@ final class SessionConnection extends TransactedConnection {
         return settings;
     }
 
-    boolean nativeDocuments() {
-        return settings.nativeDocuments();
+    TypeMapping typeMapping() {
+        return settings.typeMapping();
     }
 
     LongSupplier nanoClock() {

@@ -15,6 +15,7 @@ import io.partita.jdbc.value.StoredTimes;
 import io.partita.jdbc.value.StoredValues;
 import io.partita.jdbc.value.StreamedValues;
 import io.partita.jdbc.value.TargetType;
+import io.partita.jdbc.value.TypeMapping;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
@@ -153,7 +154,7 @@ final class SessionPreparedStatement extends SessionStatement implements Prepare
         Plan plan = currentPlan();
         return new QueryParameterMetaData(
                 query.query().parameters(),
-                parameter -> describe(session().nativeDocuments(), types -> types.of(plan, parameter)));
+                parameter -> describe(session().typeMapping(), types -> types.of(plan, parameter)));
     }
 
     private Plan currentPlan() throws SQLException {
@@ -168,12 +169,12 @@ final class SessionPreparedStatement extends SessionStatement implements Prepare
     @Override
     public @Nullable ResultSetMetaData getMetaData() throws SQLException {
         Plan plan = currentPlan();
-        boolean isNative = session().nativeDocuments();
-        List<ColumnDescription> columns = describe(isNative, types -> types.columns(plan));
+        TypeMapping mapping = session().typeMapping();
+        List<ColumnDescription> columns = describe(mapping, types -> types.columns(plan));
         return columns == null
                 ? null
                 : new ColumnMetaData(
-                        new ResultColumns(columns, isNative), column -> describe(isNative, types -> types.of(column)));
+                        new ResultColumns(columns, mapping), column -> describe(mapping, types -> types.of(column)));
     }
 
     /** Its text, for logs; never the values. */

@@ -17,6 +17,7 @@ import io.partita.jdbc.statement.ResultKind;
 import io.partita.jdbc.statement.StatementKind;
 import io.partita.jdbc.statement.StatementSettings;
 import io.partita.jdbc.statement.Warnings;
+import io.partita.jdbc.value.TypeMapping;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.execute.Outcome;
 import io.partita.planner.execute.RowCursor;
@@ -230,11 +231,11 @@ class SessionStatement extends StatementSettings implements PartitaStatement {
     }
 
     /** Asks for types, which may read a sample, under the time-out of this statement. */
-    final <T extends @Nullable Object> T describe(boolean nativeDocuments, Function<DescribedTypes, T> question)
+    final <T extends @Nullable Object> T describe(TypeMapping mapping, Function<DescribedTypes, T> question)
             throws SQLException {
         return connection.within(timeoutSeconds(), () -> {
             try {
-                return question.apply(new DescribedTypes(connection.engine().catalog(), nativeDocuments));
+                return question.apply(new DescribedTypes(connection.engine().catalog(), mapping));
             } catch (RuntimeException failure) {
                 throw SqlErrors.of(failure);
             }
@@ -245,8 +246,8 @@ class SessionStatement extends StatementSettings implements PartitaStatement {
         try {
             ResultColumns known = columns;
             // The same plan describes its columns with the same list, so they are looked at once.
-            if (known == null || !known.isOf(cursor.columns(), connection.nativeDocuments(), begun.timeZone())) {
-                known = new ResultColumns(cursor.columns(), connection.nativeDocuments(), begun.timeZone());
+            if (known == null || !known.isOf(cursor.columns(), connection.typeMapping(), begun.timeZone())) {
+                known = new ResultColumns(cursor.columns(), connection.typeMapping(), begun.timeZone());
                 columns = known;
             }
             return CursorResultSet.open(this, plan, cursor, known, begun);
@@ -320,7 +321,7 @@ class SessionStatement extends StatementSettings implements PartitaStatement {
                 keys.rows(),
                 new ResultColumns(
                         keys.columns(),
-                        connection.nativeDocuments(),
+                        connection.typeMapping(),
                         connection.settings().timeZone()));
     }
 

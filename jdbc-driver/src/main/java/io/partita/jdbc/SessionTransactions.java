@@ -170,7 +170,10 @@ final class SessionTransactions {
                 case SET_ISOLATION, SET_READ_ONLY, SET_READ_WRITE -> set(step);
                 case COMMIT, ROLLBACK -> {
                     if (!isInProgress) {
-                        execution.warn(new Warning(Warning.NOTHING_TO_END, "there is no transaction in progress"));
+                        execution.warn(new Warning(
+                                Warning.NOTHING_TO_END,
+                                "there is no transaction in progress, so the writes of earlier statements are already stored;"
+                                        + " START TRANSACTION begins one"));
                     } else if (step.step() == Plan.TransactionStep.COMMIT) {
                         commit();
                     } else {

@@ -37,18 +37,18 @@ final class StoreMetaData extends EmptyListings {
         Listing of(TableListings tables);
     }
 
-    /** Lists what the store has, unless a catalog or schema is asked for: there are none. */
+    /** Lists what the store has, unless the caller asks for a catalog, or for a schema other than {@code public}. */
     private ResultSet list(
             @Nullable String catalog, @Nullable String schema, ListingColumns columns, TableListing listing)
             throws SQLException {
         connection.requireOpen();
-        if (!SearchPattern.matchesNothing(catalog) || !SearchPattern.matchesNothing(schema)) {
+        if (!SearchPattern.matchesNothing(catalog) || !SearchPattern.matchesSchema(schema)) {
             return resultSet(Listing.empty(columns));
         }
         try {
             TableListings tables = new TableListings(
                     connection.engine().catalog(),
-                    connection.nativeDocuments(),
+                    connection.typeMapping(),
                     message -> connection.warn(Execution.Warning.HIDDEN_ATTRIBUTE, message));
             return resultSet(connection.limited(() -> listing.of(tables)));
         } catch (RuntimeException failure) {
@@ -140,7 +140,7 @@ final class StoreMetaData extends EmptyListings {
             @Nullable String foreignSchema,
             @Nullable String foreignTable)
             throws SQLException {
-        boolean isHere = SearchPattern.matchesNothing(parentCatalog) && SearchPattern.matchesNothing(parentSchema);
+        boolean isHere = SearchPattern.matchesNothing(parentCatalog) && SearchPattern.matchesSchema(parentSchema);
         return list(
                 foreignCatalog,
                 foreignSchema,
@@ -188,7 +188,7 @@ final class StoreMetaData extends EmptyListings {
                 catalog,
                 schemaPattern,
                 ListingColumns.FUNCTION_COLUMNS,
-                tables -> FunctionListing.columns(namePattern, columnPattern));
+                tables -> FunctionListing.columns(namePattern, columnPattern, connection.typeMapping()));
     }
 
     @Override
@@ -198,7 +198,7 @@ final class StoreMetaData extends EmptyListings {
 
     @Override
     public ResultSet getTypeInfo() throws SQLException {
-        return list(null, null, ListingColumns.TYPE_INFO, tables -> TypeListing.of(connection.nativeDocuments()));
+        return list(null, null, ListingColumns.TYPE_INFO, tables -> TypeListing.of(connection.typeMapping()));
     }
 
     @Override

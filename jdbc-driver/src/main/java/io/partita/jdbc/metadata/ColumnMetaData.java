@@ -43,7 +43,7 @@ public final class ColumnMetaData implements ResultSetMetaData, SelfWrapper {
     /** Without name and size. Frameworks ask this of every result, and a planned type needs no lookup. */
     private JdbcType plainType(int column) throws SQLException {
         SqlType planned = column(column).type();
-        return planned == SqlType.ANY ? type(column) : JdbcType.of(planned, columns.nativeDocuments());
+        return planned == SqlType.ANY ? type(column) : JdbcType.of(planned, columns.mapping());
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.partita.jdbc.metadata;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.jdbc.value.JdbcType;
+import io.partita.jdbc.value.TypeMapping;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
@@ -23,11 +24,11 @@ import org.jspecify.annotations.Nullable;
 /** Completes what a plan knows of its columns and parameters with declarations and samples. */
 public final class DescribedTypes {
     private final SqlCatalog catalog;
-    private final boolean nativeDocuments;
+    private final TypeMapping mapping;
 
-    public DescribedTypes(SqlCatalog catalog, boolean nativeDocuments) {
+    public DescribedTypes(SqlCatalog catalog, TypeMapping mapping) {
         this.catalog = catalog;
-        this.nativeDocuments = nativeDocuments;
+        this.mapping = mapping;
     }
 
     /** The columns that executing the plan returns; null if it has no rows, or only the execution knows them. */
@@ -77,7 +78,7 @@ public final class DescribedTypes {
                 : tables.flatMap(table -> find(planned, attribute, table).stream())
                         .distinct()
                         .toList();
-        return types.size() == 1 ? types.get(0) : JdbcType.of(planned, nativeDocuments);
+        return types.size() == 1 ? types.get(0) : JdbcType.of(planned, mapping);
     }
 
     private Optional<JdbcType> find(SqlType planned, String attribute, SqlTable table) {
@@ -88,11 +89,11 @@ public final class DescribedTypes {
         }
         return Optional.of(catalog.samples().typeOf(table, attribute))
                 .filter(type -> type != SqlType.ANY)
-                .map(type -> JdbcType.of(type, nativeDocuments));
+                .map(type -> JdbcType.of(type, mapping));
     }
 
     JdbcType of(Column column, List<ColumnDefinition> declarations) {
-        JdbcType type = JdbcType.of(column.type(), nativeDocuments);
+        JdbcType type = JdbcType.of(column.type(), mapping);
         for (ColumnDefinition declared : declarations) {
             if (declared.name().equals(column.name())) {
                 return type.declaredAs(

@@ -1,6 +1,7 @@
 package io.partita.jdbc.metadata;
 
 import io.partita.jdbc.value.JdbcType;
+import io.partita.jdbc.value.TypeMapping;
 import io.partita.planner.model.function.FunctionLibrary;
 import io.partita.planner.model.function.ListedFunction;
 import io.partita.planner.model.function.NamedFunction;
@@ -33,7 +34,7 @@ public final class FunctionListing {
     }
 
     /** The results and the parameters of the functions of one row. */
-    public static Listing columns(@Nullable String namePattern, @Nullable String columnPattern) {
+    public static Listing columns(@Nullable String namePattern, @Nullable String columnPattern, TypeMapping mapping) {
         SearchPattern columns = new SearchPattern(columnPattern);
         List<@Nullable Object[]> rows = new ArrayList<>();
         for (ListedFunction listed : matching(namePattern)) {
@@ -42,14 +43,18 @@ public final class FunctionListing {
                 continue;
             }
             if (columns.matches("")) {
-                rows.add(column(listed, "", DatabaseMetaData.functionReturn, listed.result(), 0));
+                rows.add(column(listed, "", DatabaseMetaData.functionReturn, type(listed.result(), mapping), 0));
             }
             List<Parameter> parameters = function.signature().parameters();
             for (int i = 0; i < parameters.size(); i++) {
                 Parameter parameter = parameters.get(i);
                 if (columns.matches(parameter.name())) {
                     rows.add(column(
-                            listed, parameter.name(), DatabaseMetaData.functionColumnIn, parameter.type(), i + 1));
+                            listed,
+                            parameter.name(),
+                            DatabaseMetaData.functionColumnIn,
+                            type(parameter.type(), mapping),
+                            i + 1));
                 }
             }
         }
@@ -64,12 +69,15 @@ public final class FunctionListing {
     }
 
     /** Several types, and words such as T, are told as any. */
-    private static @Nullable Object[] column(ListedFunction function, String name, int kind, String type, int place) {
+    private static JdbcType type(String type, TypeMapping mapping) {
         SqlType known = Arrays.stream(SqlType.values())
                 .filter(each -> each.name().equals(type))
                 .findFirst()
                 .orElse(SqlType.ANY);
-        JdbcType jdbc = JdbcType.of(known, false);
+        return JdbcType.of(known, new TypeMapping(false, mapping.numeric()));
+    }
+
+    private static @Nullable Object[] column(ListedFunction function, String name, int kind, JdbcType jdbc, int place) {
         return new @Nullable Object[] {
             null,
             null,

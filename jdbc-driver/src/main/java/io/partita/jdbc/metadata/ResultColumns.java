@@ -1,5 +1,6 @@
 package io.partita.jdbc.metadata;
 
+import io.partita.jdbc.value.TypeMapping;
 import io.partita.planner.model.type.ColumnDescription;
 import java.time.ZoneId;
 import java.util.HashMap;
@@ -11,33 +12,30 @@ import org.jspecify.annotations.Nullable;
 /** The columns of a result, described once for all results of a statement that have them. */
 public final class ResultColumns {
     private final List<ColumnDescription> descriptions;
-    private final boolean nativeDocuments;
+    private final TypeMapping mapping;
     private final ZoneId timeZone;
     private @Nullable Map<String, Integer> exact;
     private @Nullable Map<String, Integer> folded;
 
     /** Columns that are described only, or hold no dates. */
-    public ResultColumns(List<ColumnDescription> descriptions, boolean nativeDocuments) {
-        this(descriptions, nativeDocuments, ZoneId.systemDefault());
+    public ResultColumns(List<ColumnDescription> descriptions, TypeMapping mapping) {
+        this(descriptions, mapping, ZoneId.systemDefault());
     }
 
     /**
      * Columns as a cursor describes them.
      *
-     * @param nativeDocuments whether maps, lists and sets are told as themselves rather than as JSON text
      * @param timeZone in which dates and times are read
      */
-    public ResultColumns(List<ColumnDescription> descriptions, boolean nativeDocuments, ZoneId timeZone) {
+    public ResultColumns(List<ColumnDescription> descriptions, TypeMapping mapping, ZoneId timeZone) {
         this.descriptions = descriptions;
-        this.nativeDocuments = nativeDocuments;
+        this.mapping = mapping;
         this.timeZone = timeZone;
     }
 
     /** Whether these are the columns of the very list, told the same way. */
-    public boolean isOf(List<ColumnDescription> otherDescriptions, boolean otherNativeDocuments, ZoneId otherZone) {
-        return descriptions == otherDescriptions
-                && nativeDocuments == otherNativeDocuments
-                && timeZone.equals(otherZone);
+    public boolean isOf(List<ColumnDescription> otherDescriptions, TypeMapping otherMapping, ZoneId otherZone) {
+        return descriptions == otherDescriptions && mapping.equals(otherMapping) && timeZone.equals(otherZone);
     }
 
     public ZoneId timeZone() {
@@ -57,8 +55,8 @@ public final class ResultColumns {
         return descriptions.get(column - 1);
     }
 
-    public boolean nativeDocuments() {
-        return nativeDocuments;
+    public TypeMapping mapping() {
+        return mapping;
     }
 
     /** The first column with exactly this label, else the first that matches without case, from 1; 0 if there is none. */

@@ -1,6 +1,7 @@
 package io.partita.jdbc.metadata;
 
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,11 @@ public final class SearchPattern {
     /** Whether something that has no name matches: without a pattern, with the empty one, and with {@code %}. */
     public static boolean matchesNothing(@Nullable String pattern) {
         return pattern == null || pattern.isEmpty() || pattern.equals("%");
+    }
+
+    /** Whether a pattern of schemas selects the tables. They have no schema, but SQL also finds them in {@code public}. */
+    public static boolean matchesSchema(@Nullable String pattern) {
+        return matchesNothing(pattern) || Stream.of("public", "PUBLIC").anyMatch(new SearchPattern(pattern)::matches);
     }
 
     private static Pattern compile(String pattern) {

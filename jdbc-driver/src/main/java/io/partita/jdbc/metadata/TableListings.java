@@ -6,6 +6,7 @@ import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.jdbc.value.JdbcType;
+import io.partita.jdbc.value.TypeMapping;
 import io.partita.planner.bind.ViewDefinitionBinder;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlCatalog;
@@ -43,9 +44,9 @@ public final class TableListings {
      *
      * @param warnings takes a message for each table whose columns the caller may not read
      */
-    public TableListings(SqlCatalog catalog, boolean nativeDocuments, Consumer<String> warnings) {
+    public TableListings(SqlCatalog catalog, TypeMapping mapping, Consumer<String> warnings) {
         this.catalog = catalog;
-        this.columnTypes = new DescribedTypes(catalog, nativeDocuments);
+        this.columnTypes = new DescribedTypes(catalog, mapping);
         this.warnings = warnings;
     }
 
@@ -65,11 +66,11 @@ public final class TableListings {
         SearchPattern names = new SearchPattern(namePattern);
         List<@Nullable Object[]> rows = new ArrayList<>();
         List<String> tables = wanted.contains(SYSTEM_TABLE) || wanted.contains(TABLE) ? tables(names) : List.of();
-        // The comment of each table would cost requests, so only a table that is asked for by name has it.
-        String remarks = tables.size() == 1 && tables.get(0).equals(names.asName()) ? comment(tables.get(0)) : null;
-        add(rows, SYSTEM_TABLE, wanted, tables.stream().filter(SystemTable::contains), null);
-        add(rows, TABLE, wanted, tables.stream().filter(name -> !SystemTable.contains(name)), remarks);
-        add(rows, VIEW, wanted, wanted.contains(VIEW) ? views(names).map(View::name) : Stream.empty(), null);
+        // Other endpoints bill and throttle the requests for a comment, so there only a table that is named has one.
+        boolean hasRemarks = (tables.size() == 1 && tables.get(0).equals(names.asName())) || catalog.isOnPartita();
+        add(rows, SYSTEM_TABLE, wanted, tables.stream().filter(SystemTable::contains), false);
+        add(rows, TABLE, wanted, tables.stream().filter(name -> !SystemTable.contains(name)), hasRemarks);
+        add(rows, VIEW, wanted, wanted.contains(VIEW) ? views(names).map(View::name) : Stream.empty(), false);
         return Listing.of(ListingColumns.TABLES, rows);
     }
 
@@ -86,15 +87,16 @@ public final class TableListings {
         }
     }
 
-    private static void add(
+    private void add(
             List<@Nullable Object[]> rows,
             String type,
             List<@Nullable String> wanted,
             Stream<String> names,
-            @Nullable String remarks) {
+            boolean hasRemarks) {
         if (wanted.contains(type)) {
-            names.forEach(name ->
-                    rows.add(new @Nullable Object[] {null, null, name, type, remarks, null, null, null, null, null}));
+            names.forEach(name -> rows.add(new @Nullable Object[] {
+                null, null, name, type, hasRemarks ? comment(name) : null, null, null, null, null, null
+            }));
         }
     }
 

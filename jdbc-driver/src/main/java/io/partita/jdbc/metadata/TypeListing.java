@@ -1,6 +1,7 @@
 package io.partita.jdbc.metadata;
 
 import io.partita.jdbc.value.JdbcType;
+import io.partita.jdbc.value.TypeMapping;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
@@ -16,19 +17,14 @@ import org.jspecify.annotations.Nullable;
 public final class TypeListing {
     private TypeListing() {}
 
-    /**
-     * The types.
-     *
-     * @param nativeDocuments whether maps, lists and sets are told as themselves rather than as JSON text
-     */
-    public static Listing of(boolean nativeDocuments) {
+    public static Listing of(TypeMapping mapping) {
         List<@Nullable Object[]> rows = new ArrayList<>();
         Arrays.stream(SqlType.values())
                 .filter(type -> type != SqlType.ANY && type != SqlType.INTERVAL && type == type.general())
-                .forEach(type -> rows.add(row(type, JdbcType.of(type, nativeDocuments))));
+                .forEach(type -> rows.add(row(type, JdbcType.of(type, mapping))));
         for (String name : JdbcType.OTHER_NAMES) {
             SqlType type = Objects.requireNonNull(TypeNames.find(name));
-            rows.add(row(type, JdbcType.of(type, nativeDocuments).declaredAs(DeclaredType.of(name), false)));
+            rows.add(row(type, JdbcType.of(type, mapping).declaredAs(DeclaredType.of(name), false)));
         }
         // The sort is stable, so the closest type of each code stays first.
         rows.sort(Comparator.comparing(row -> (Integer) row[1]));

@@ -148,6 +148,11 @@ public enum ConnectionProperty {
             "json|native",
             "How getObject and metadata tell maps, lists and sets: as VARCHAR with JSON text, or as java.util.Map"
                     + " (OTHER) and java.sql.Array (ARRAY)."),
+    NUMBER_TYPE(
+            "numberType",
+            "decimal",
+            "decimal|numeric",
+            "The JDBC type of exact numbers in metadata. DBeaver needs numeric, because it rounds text for a DECIMAL column."),
     TABLE_PREFIX(
             "tablePrefix",
             "",

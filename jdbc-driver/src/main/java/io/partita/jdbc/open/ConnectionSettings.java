@@ -1,6 +1,7 @@
 package io.partita.jdbc.open;
 
 import io.partita.engine.cache.CacheOptions;
+import io.partita.jdbc.value.TypeMapping;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.SessionOptions.Dialect;
 import io.partita.planner.model.session.SessionOptions.ScanPolicy;
@@ -20,12 +21,14 @@ public final class ConnectionSettings {
     public static final ConnectionSettings DEFAULT = new ConnectionSettings(defaults());
 
     private final Map<ConnectionProperty, String> values;
-    private final boolean nativeDocuments;
+    private final TypeMapping typeMapping;
     private final @Nullable ZoneId timeZone;
 
     private ConnectionSettings(Map<ConnectionProperty, String> values) {
         this.values = values;
-        this.nativeDocuments = text(ConnectionProperty.COMPLEX_TYPES).equals("native");
+        this.typeMapping = new TypeMapping(
+                text(ConnectionProperty.COMPLEX_TYPES).equals("native"),
+                text(ConnectionProperty.NUMBER_TYPE).equals("numeric"));
         String zone = text(ConnectionProperty.TIME_ZONE);
         this.timeZone = zone.isEmpty() ? null : ZoneId.of(zone);
     }
@@ -63,9 +66,8 @@ public final class ConnectionSettings {
         return Boolean.parseBoolean(text(property));
     }
 
-    /** Whether maps, lists and sets are told as themselves rather than as JSON text. */
-    public boolean nativeDocuments() {
-        return nativeDocuments;
+    public TypeMapping typeMapping() {
+        return typeMapping;
     }
 
     /** The zone of the session: the one that was set, or else the one that this JVM has now. */

@@ -30,6 +30,8 @@ public record JdbcType(String name, int code, Class<?> javaClass, int precision,
     /** A number floats: it has 38 digits, of which any number may be behind the point. Tools that must fix it get 18. */
     private static final int NUMBER_SCALE = 18;
 
+    private static final int UUID_CHARACTERS = 36;
+
     /** Declared names that metadata keeps, because tools know them and compare them with what they have declared. */
     public static final List<String> OTHER_NAMES = List.of(
             "CHAR",
@@ -50,12 +52,8 @@ public record JdbcType(String name, int code, Class<?> javaClass, int precision,
         this(name, code, javaClass, precision, scale, false);
     }
 
-    /**
-     * The type as metadata tells it.
-     *
-     * @param nativeDocuments whether maps, lists and sets are told as OTHER and ARRAY rather than as JSON text
-     */
-    public static JdbcType of(SqlType type, boolean nativeDocuments) {
+    /** The type as metadata reports it. */
+    public static JdbcType of(SqlType type, TypeMapping mapping) {
         String name = switch (type) {
             case STRING, INTERVAL -> "VARCHAR";
             case NUMBER -> "DECIMAL";
@@ -65,7 +63,9 @@ public record JdbcType(String name, int code, Class<?> javaClass, int precision,
         return switch (type) {
             // JDBC has no type for intervals, and a tool that copies a result needs one that a column can have.
             case STRING, INTERVAL -> new JdbcType(name, Types.VARCHAR, String.class, ITEM_BYTES, 0);
-            case NUMBER -> new JdbcType(name, Types.DECIMAL, BigDecimal.class, 38, NUMBER_SCALE);
+            case NUMBER ->
+                new JdbcType(
+                        name, mapping.numeric() ? Types.NUMERIC : Types.DECIMAL, BigDecimal.class, 38, NUMBER_SCALE);
             case INTEGER -> new JdbcType(name, Types.INTEGER, Integer.class, 10, 0);
             case BIGINT -> new JdbcType(name, Types.BIGINT, Long.class, 19, 0);
             case DOUBLE -> new JdbcType(name, Types.DOUBLE, Double.class, 17, 0);
@@ -76,9 +76,13 @@ public record JdbcType(String name, int code, Class<?> javaClass, int precision,
             case TIMESTAMP, LOCAL_TIMESTAMP, TIMESTAMPTZ -> new JdbcType(name, Types.TIMESTAMP, Timestamp.class, 35, 9);
 
             case MAP ->
-                nativeDocuments ? new JdbcType(name, Types.OTHER, Map.class, JSON_CHARACTERS, 0) : document(name);
+                mapping.nativeDocuments()
+                        ? new JdbcType(name, Types.OTHER, Map.class, JSON_CHARACTERS, 0)
+                        : document(name);
             case LIST, STRING_SET, NUMBER_SET, BINARY_SET ->
-                nativeDocuments ? new JdbcType(name, Types.ARRAY, Array.class, JSON_CHARACTERS, 0) : document(name);
+                mapping.nativeDocuments()
+                        ? new JdbcType(name, Types.ARRAY, Array.class, JSON_CHARACTERS, 0)
+                        : document(name);
             // Text, because some tools refuse a column of type OTHER and every value can be read as text.
             case ANY -> new JdbcType(name, Types.VARCHAR, Object.class, JSON_CHARACTERS, 0);
         };
@@ -90,19 +94,24 @@ public record JdbcType(String name, int code, Class<?> javaClass, int precision,
 
     /** With the name of a declaration if that is standard, and with its length or digits if writes keep them. */
     public JdbcType declaredAs(DeclaredType declared, boolean generated) {
-        boolean isSized =
-                declared.isKept() && (code == Types.DECIMAL || code == Types.VARBINARY || name.equals("VARCHAR"));
+        boolean isSized = declared.isKept() && (isDecimal() || code == Types.VARBINARY || name.equals("VARCHAR"));
         List<Integer> size = isSized ? declared.arguments() : List.of();
         String shown = OTHER_NAMES.contains(declared.name()) ? declared.name() : name;
 
         return size.isEmpty()
-                ? new JdbcType(shown, code, javaClass, precision, scale, generated)
+                ? new JdbcType(
+                        shown, code, javaClass, shown.equals("UUID") ? UUID_CHARACTERS : precision, scale, generated)
                 : new JdbcType(shown, code, javaClass, size.get(0), size.size() > 1 ? size.get(1) : 0, generated);
+    }
+
+    /** Whether it is an exact number that may have a fraction. */
+    public boolean isDecimal() {
+        return code == Types.DECIMAL || code == Types.NUMERIC;
     }
 
     public boolean isNumeric() {
         return switch (code) {
-            case Types.DECIMAL, Types.INTEGER, Types.BIGINT, Types.DOUBLE -> true;
+            case Types.DECIMAL, Types.NUMERIC, Types.INTEGER, Types.BIGINT, Types.DOUBLE -> true;
             default -> false;
         };
     }
@@ -111,7 +120,7 @@ public record JdbcType(String name, int code, Class<?> javaClass, int precision,
     public int displaySize() {
         return switch (code) {
             // A sign, a point and the 126 digits that a number can have before it.
-            case Types.DECIMAL -> 166;
+            case Types.DECIMAL, Types.NUMERIC -> 166;
             case Types.INTEGER, Types.BIGINT -> precision + 1;
             case Types.DOUBLE -> 25;
             case Types.BOOLEAN -> 5;

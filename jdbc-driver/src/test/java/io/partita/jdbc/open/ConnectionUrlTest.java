@@ -130,7 +130,7 @@ class ConnectionUrlTest {
         assertThat(settings.number(ConnectionProperty.FETCH_SIZE)).isEqualTo(7);
         assertThat(settings.number(ConnectionProperty.QUERY_TIMEOUT)).isEqualTo(3);
         assertThat(settings.is(ConnectionProperty.READ_ONLY)).isTrue();
-        assertThat(settings.nativeDocuments()).isTrue();
+        assertThat(settings.typeMapping().nativeDocuments()).isTrue();
         assertThat(settings.text(ConnectionProperty.USER)).isEqualTo("a&b+c");
     }
 
