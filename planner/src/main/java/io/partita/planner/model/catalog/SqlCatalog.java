@@ -18,21 +18,18 @@ import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.table.TimeToLive;
 import io.partita.parser.syntax.Identifier;
-import io.partita.parser.syntax.Position;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.SessionOptions;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,29 +39,9 @@ import org.jspecify.annotations.Nullable;
  * name that matches without case, and is ambiguous if two do.
  */
 public final class SqlCatalog {
-    /** How long descriptions are believed at most. Tests that record plans set it. */
-    static final long REFRESH_MILLIS = Long.getLong("partita.refreshMillis", 30_000);
-
-    /** This long before descriptions expire, a catalog that is in use asks for them in the background. */
-    private static final long LEAD_MILLIS = REFRESH_MILLIS / 3;
-
     private final ItemStore store;
-    private final InstantSource clock;
-    private final Executor refresher;
-    private final SampleCache<CollectionSizes> sampledCollections;
-    private final TableSamples samples;
-    private final CollectionSamples collections;
-    private final Views views;
     private final TableUpkeep upkeep;
-    private final Map<String, SqlTable> tables = new ConcurrentHashMap<>();
-    private final Map<String, TimeToLive> timesToLive = new ConcurrentHashMap<>();
-    private final AtomicLong version = new AtomicLong();
-    private volatile long refreshAt;
-
-    /** The descriptions that have expired. They show whether samples still hold, and serve while the store gives no new ones. */
-    private final Map<String, SqlTable> expired = new ConcurrentHashMap<>();
-
-    private final Map<String, AtomicLong> written = new ConcurrentHashMap<>();
+    private final CatalogCache cache;
 
     /** The schema versions of the restored tables that this user may not adopt. They draw from the sequences of their sources meanwhile. */
     private final Map<String, Long> unadopted = new ConcurrentHashMap<>();
@@ -83,13 +60,7 @@ public final class SqlCatalog {
     public SqlCatalog(ItemStore store, InstantSource clock, Executor refresher, TableUpkeep upkeep) {
         this.upkeep = upkeep;
         this.store = store;
-        this.clock = clock;
-        this.refresher = refresher;
-        this.sampledCollections = new SampleCache<>(clock);
-        this.samples = new TableSamples(store, clock, this::inBackground, version::incrementAndGet);
-        this.collections = new CollectionSamples(store, sampledCollections);
-        this.views = new Views(store, version::incrementAndGet);
-        this.refreshAt = clock.millis() + REFRESH_MILLIS - LEAD_MILLIS;
+        this.cache = new CatalogCache(store, clock, refresher, upkeep);
     }
 
     /**
@@ -98,43 +69,25 @@ public final class SqlCatalog {
      * @throws io.partita.planner.model.error.QueryException UNKNOWN_TABLE, naming those that come close, or AMBIGUOUS_NAME
      */
     public Named named(Identifier name) {
-        SqlTable table = tables.get(name.text());
+        SqlTable table = cache.known(name.text());
         if (table != null) {
             return table;
         }
-        View view = views.known(name.text());
+        View view = cache.views().known(name.text());
         if (view != null) {
             return view;
         }
         try {
             return lookUp(name);
         } catch (QueryException failure) {
-            return lastKnown(name, failure);
+            return cache.lastKnown(name, failure);
         }
-    }
-
-    /** Items may be readable while the store describes nothing, so an expired definition then holds until the next refresh. */
-    private Named lastKnown(Identifier name, QueryException failure) {
-        if (!(failure.getCause() instanceof StoreException)) {
-            throw failure;
-        }
-        Map<String, Named> former = new HashMap<>(views.expired());
-        former.putAll(expired);
-        Named found = former.get(NameMatch.of(name, former.keySet()).found());
-        if (found == null) {
-            throw failure;
-        } else if (found instanceof View) {
-            views.revive();
-        }
-        // This is atomic with the removal by which a change invalidates the table.
-        expired.computeIfPresent(found.name(), (key, table) -> tables.computeIfAbsent(key, absent -> table));
-        return found;
     }
 
     private Named lookUp(Identifier name) {
         SqlTable table;
         try {
-            table = describe(name.text());
+            table = cache.describe(name.text());
         } catch (QueryException failure) {
             return inOtherCase(name, failure);
         }
@@ -187,8 +140,8 @@ public final class SqlCatalog {
 
     /** The table of exactly this name as the store describes it now, or else the view; null if there is neither. */
     public @Nullable Named exactly(String name) {
-        SqlTable table = describeOrRecover(name);
-        if (table == null && tables.containsKey(name)) {
+        SqlTable table = cache.describeOrRecover(name);
+        if (table == null && cache.known(name) != null) {
             invalidate(name);
         }
         return table == null ? views().get(name) : table;
@@ -196,14 +149,7 @@ public final class SqlCatalog {
 
     /** A table as statements see it, which need not exist. */
     public SqlTable of(TableDescription description) {
-        List<Column> columns = TableColumns.of(description.definition());
-        return new SqlTable(
-                description,
-                columns,
-                CollectionSizes.UNKNOWN,
-                KeptRules.of(
-                        description.definition(),
-                        stored -> upkeep.bind(new SqlTable(description, columns, CollectionSizes.UNKNOWN, stored))));
+        return cache.of(description);
     }
 
     /**
@@ -278,7 +224,7 @@ public final class SqlCatalog {
 
     /** Whether there is a table of exactly this name. */
     public boolean hasTable(String name) {
-        return find(name) != null;
+        return cache.find(name) != null;
     }
 
     /** The sequences; not cached. */
@@ -288,7 +234,7 @@ public final class SqlCatalog {
 
     /** The table as the store describes it now, for a statement that changes its schema. */
     public SqlTable fresh(SqlTable table) {
-        SqlTable now = describe(table.name());
+        SqlTable now = cache.describe(table.name());
         if (now == null) {
             invalidate(table.name());
         }
@@ -297,14 +243,7 @@ public final class SqlCatalog {
 
     /** When the items of a table expire. It is believed for as long as a description. */
     public TimeToLive timeToLive(String table) {
-        try {
-            return timesToLive.computeIfAbsent(table, store::timeToLive);
-        } catch (StoreException failure) {
-            if (failure.code() == ErrorCode.NOT_SUPPORTED) {
-                return TimeToLive.NONE;
-            }
-            throw QueryException.of(failure);
-        }
+        return cache.timeToLive(table);
     }
 
     /** What the store can do. */
@@ -315,7 +254,7 @@ public final class SqlCatalog {
     /** All views, by name; not cached. A user who may not read them has none. */
     public Map<String, View> views() {
         try {
-            return views.read();
+            return cache.views().read();
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.ACCESS_DENIED) {
                 return Map.of();
@@ -330,7 +269,7 @@ public final class SqlCatalog {
      * @throws io.partita.planner.model.error.QueryException UNKNOWN_TABLE
      */
     public SqlTable table(String name) {
-        SqlTable table = find(name);
+        SqlTable table = cache.find(name);
         if (table == null) {
             throw QueryException.unknownTable(name);
         }
@@ -342,12 +281,12 @@ public final class SqlCatalog {
      * up to 100 items unless it did so lately.
      */
     public SqlTable withSample(SqlTable table) {
-        return TableColumns.withSampled(table, samples.of(table));
+        return TableColumns.withSampled(table, samples().of(table));
     }
 
     /** The undeclared attributes of the tables. */
     public TableSamples samples() {
-        return samples;
+        return cache.samples();
     }
 
     /**
@@ -355,7 +294,8 @@ public final class SqlCatalog {
      * Reads up to 100 items of the table and of each of its indexes unless it did so lately.
      */
     public SqlTable withCollectionSizes(SqlTable table) {
-        return new SqlTable(table.description(), table.columns(), collections.of(table.description()), table.kept());
+        return new SqlTable(
+                table.description(), table.columns(), cache.collections().of(table.description()), table.kept());
     }
 
     /**
@@ -364,7 +304,7 @@ public final class SqlCatalog {
      * @return empty if there is no such table
      */
     public Optional<TableDescription> keysOf(String name) {
-        SqlTable known = tables.get(name);
+        SqlTable known = cache.known(name);
         return known == null ? freshKeysOf(name) : Optional.of(known.description());
     }
 
@@ -382,7 +322,7 @@ public final class SqlCatalog {
 
     /** A table of a plan as it was described last. Asks nobody. */
     public SqlTable latest(SqlTable planned) {
-        return tables.getOrDefault(planned.name(), planned);
+        return Objects.requireNonNullElse(cache.known(planned.name()), planned);
     }
 
     /** The names of all tables without their companions, in order; not cached. */
@@ -404,32 +344,7 @@ public final class SqlCatalog {
      * old descriptions now and then.
      */
     public long version() {
-        long now = clock.millis();
-        if (now >= refreshAt && beginPeriod(now)) {
-            inBackground(this::refresh);
-        }
-        return version.get();
-    }
-
-    /**
-     * Returns whether the caller is to start a refresh. After an idle time it is too late for one, so the descriptions are forgotten
-     * before any thread goes on, and each statement asks for those that it needs.
-     */
-    private synchronized boolean beginPeriod(long now) {
-        if (now < refreshAt) {
-            return false;
-        }
-        boolean isInTime = now <= refreshAt + LEAD_MILLIS;
-        if (!isInTime) {
-            forget(() -> {
-                expired.putAll(tables);
-                tables.clear();
-                timesToLive.clear();
-                views.expire();
-            });
-        }
-        refreshAt = now + REFRESH_MILLIS - LEAD_MILLIS;
-        return isInTime;
+        return cache.version();
     }
 
     /**
@@ -437,145 +352,17 @@ public final class SqlCatalog {
      * which plans were made, it is looked after again.
      */
     public void wrote(String table, long items) {
-        samples.wrote(table);
-        long since = written.computeIfAbsent(table, name -> new AtomicLong()).addAndGet(items);
-        SqlTable known = tables.get(table);
-        if (known != null && Staleness.isMuch(since, known.description())) {
-            written.remove(table);
-            inBackground(() -> describeAgain(table));
-        }
-    }
-
-    private void describeAgain(String table) {
-        try {
-            if (describe(table) == null) {
-                invalidate(table);
-            }
-        } catch (QueryException unreachable) {
-            // What is known stays as it is; the next statement will meet the same failure and report it.
-        }
-    }
-
-    private void inBackground(Runnable task) {
-        try {
-            refresher.execute(task);
-        } catch (RejectedExecutionException closed) {
-            // Whoever still executes statements will learn of changes from the store's answers.
-        }
+        cache.wrote(table, items);
     }
 
     /** Forgets what is known of a table, because it was changed. */
     public void invalidate(String table) {
-        forget(() -> {
-            expired.remove(table);
-            tables.remove(table);
-            timesToLive.remove(table);
-            forgetSamples(table);
-            views.forget();
-        });
+        cache.invalidate(table);
     }
 
     /** Forgets everything. */
     public void invalidateAll() {
-        forget(() -> {
-            expired.clear();
-            tables.clear();
-            timesToLive.clear();
-            views.forget();
-            samples.forgetAll();
-            sampledCollections.forgetAll();
-        });
-    }
-
-    private void forgetSamples(String table) {
-        samples.forget(table);
-        sampledCollections.forget(table);
-    }
-
-    /** A new version before, so that no description is kept that was on its way, and one after, for plans made meanwhile. */
-    private void forget(Runnable what) {
-        version.incrementAndGet();
-        what.run();
-        version.incrementAndGet();
-    }
-
-    private @Nullable SqlTable find(String name) {
-        SqlTable known = tables.get(name);
-        try {
-            return known == null ? describeOrRecover(name) : known;
-        } catch (QueryException failure) {
-            return lastKnown(new Identifier(name, true, Position.NONE), failure) instanceof SqlTable table
-                    ? table
-                    : null;
-        }
-    }
-
-    /** A table is missing for a moment while its key changes, and stays so if that was interrupted. */
-    private @Nullable SqlTable describeOrRecover(String name) {
-        SqlTable table = describe(name);
-        if (table != null || SystemTable.isCompanion(name) || SystemTable.contains(name) || !hasSuccessor(name)) {
-            return table;
-        }
-        upkeep.settle(name, false, SessionOptions.DEFAULT);
-        return describe(name);
-    }
-
-    private boolean hasSuccessor(String name) {
-        try {
-            return store.describeKeys(SystemTable.NEXT + name) != null;
-        } catch (StoreException absentOrDenied) {
-            CallLimit.current().check();
-            return false;
-        }
-    }
-
-    private @Nullable SqlTable describe(String name) {
-        try {
-            long asked = version.get();
-            TableDescription description = store.describeTable(name);
-            SqlTable table = of(description);
-            if (views.haveFollowed(table)) {
-                forget(views::forget);
-            }
-            if (table.mayLackRecord() && hasSuccessor(name)) {
-                upkeep.settle(name, false, SessionOptions.DEFAULT);
-                return of(store.describeTable(name));
-            }
-            SqlTable replaced = tables.put(name, table);
-            SqlTable former = expired.remove(name);
-            SqlTable before = replaced == null ? former : replaced;
-            if (version.get() != asked || description.status() == TableDescription.Status.CREATING) {
-                // The table may have changed meanwhile, or is not complete yet. The next caller asks again.
-                tables.remove(name, table);
-                if (replaced != null) {
-                    // No refresh looks at the table now, so no plan may rest on its former description.
-                    version.incrementAndGet();
-                }
-            }
-            if (before != null && Staleness.isStale(before.description(), description)) {
-                forgetSamples(name);
-                version.incrementAndGet();
-            }
-            return table;
-        } catch (StoreException failure) {
-            if (failure.code() == ErrorCode.RESOURCE_NOT_FOUND) {
-                if (expired.containsKey(name)) {
-                    invalidate(name);
-                }
-                return null;
-            }
-            throw QueryException.of(failure);
-        }
-    }
-
-    private void refresh() {
-        timesToLive.clear();
-        tables.keySet().forEach(this::describeAgain);
-        try {
-            views.refresh();
-        } catch (StoreException unreachable) {
-            // What is known stays as it is; the next statement will meet the same failure and report it.
-        }
+        cache.invalidateAll();
     }
 
     /** Whether the store is Partita's engine, in this process or behind an endpoint. */

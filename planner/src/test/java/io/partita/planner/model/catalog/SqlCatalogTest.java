@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class SqlCatalogTest {
-    private static final Duration REFRESH = Duration.ofMillis(SqlCatalog.REFRESH_MILLIS);
+    private static final Duration REFRESH = Duration.ofMillis(CatalogCache.REFRESH_MILLIS);
 
     private final Bench bench = Bench.withTable();
 

@@ -90,7 +90,7 @@ class ViewsTest {
         PreparedQuery prepared = other.prepare("SELECT x FROM v WHERE p = 'a'", SessionOptions.DEFAULT);
         assertThat(run(prepared)).containsExactly("one");
         run(one, "CREATE OR REPLACE VIEW v AS SELECT p, x FROM items WHERE s = 2");
-        bench.advance(Duration.ofMillis(SqlCatalog.REFRESH_MILLIS));
+        bench.advance(Duration.ofMillis(CatalogCache.REFRESH_MILLIS));
         assertThat(run(other, "SELECT COUNT(*) FROM items WHERE p = 'a'")).hasSize(1);
         assertThat(run(prepared)).containsExactly("two");
     }
@@ -163,7 +163,7 @@ class ViewsTest {
 
     @Test
     void anIdleClientUsesOldDefinitionsOnlyWhileItGetsNoNewOnes() {
-        Duration idle = Duration.ofMillis(2 * SqlCatalog.REFRESH_MILLIS);
+        Duration idle = Duration.ofMillis(2 * CatalogCache.REFRESH_MILLIS);
         run(one, "CREATE VIEW v AS SELECT p, x FROM ITEMS WHERE s = 1");
         PreparedQuery prepared = other.prepare("SELECT x FROM v WHERE p = 'a'", SessionOptions.DEFAULT);
         run(one, "CREATE OR REPLACE VIEW v AS SELECT p, x FROM items WHERE s = 2");
