@@ -191,23 +191,40 @@ public abstract class OrderedStoreContract {
         }
     }
 
+    /** A new store that has taken a batch, in a state in which its sizes do not depend on chance. */
+    protected OrderedStore storeWith(WriteBatch batch) {
+        // RocksDB estimates its write buffer from the random heights of a skip list. Reopening moves the rows into
+        // files.
+        try (OrderedStore store = newStore()) {
+            store.commit(batch);
+        }
+        return newStore();
+    }
+
     @Test
     void sizesFollowWhatIsThere() {
-        try (OrderedStore store = newStore()) {
-            Random random = new Random(1);
-            WriteBatch batch = new WriteBatch();
-            for (int i = 0; i < 5_000; i++) {
-                byte[] value = new byte[200];
-                random.nextBytes(value);
-                batch.put(bytes(String.format("%05d", i)), value);
-            }
-            store.commit(batch);
+        Random random = new Random(1);
+        WriteBatch batch = new WriteBatch();
+        for (int i = 0; i < 5_000; i++) {
+            byte[] value = new byte[200];
+            random.nextBytes(value);
+            batch.put(bytes(String.format("%05d", i)), value);
+        }
+        try (OrderedStore store = storeWith(batch)) {
             long all = store.approximateBytes(NOTHING, NOTHING);
             assertThat(all).isBetween(500_000L, 2_000_000L);
             long half = store.approximateBytes(bytes("00000"), bytes("02500"));
             assertThat(half).isBetween(all / 4, all * 3 / 4);
             assertThat(store.approximateBytes(bytes("x"), bytes("y"))).isLessThan(all / 100);
             assertThat(store.approximateBytes(bytes("02500"), bytes("00000"))).isZero();
+        }
+    }
+
+    @Test
+    void sizesCountRowsThatWereJustWritten() {
+        try (OrderedStore store = newStore()) {
+            put(store, "a", "1");
+            assertThat(store.approximateBytes(NOTHING, NOTHING)).isPositive();
         }
     }
 

@@ -21,6 +21,13 @@ class HeapStoreTest extends OrderedStoreContract {
     }
 
     /** Enough rows for four levels, put in order and in disorder, and taken away again one by one. */
+    @Override
+    protected OrderedStore storeWith(WriteBatch batch) {
+        OrderedStore store = newStore();
+        store.commit(batch);
+        return store;
+    }
+
     @Test
     void growsAndShrinksByManyLevels() {
         int rows = 40_000;
