@@ -15,6 +15,7 @@ import io.partita.planner.execute.write.RowSource;
 import io.partita.planner.execute.write.WriteKeys;
 import io.partita.planner.model.catalog.AlteredColumns;
 import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.FilledColumns;
 import io.partita.planner.model.catalog.MixedTimes;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
@@ -150,7 +151,12 @@ public final class TableChanges {
     public void change(Plan.ChangingTable plan, TableDefinition planned, Runnable whenHeld) {
         SqlTable before = plan.before();
         RowRewrite rows = plan.rows();
-        TableDefinition after = AlteredColumns.record(before, planned, rows.altered());
+        TableDefinition after = AlteredColumns.record(
+                before,
+                context.catalog().isOnCurrentEngine()
+                        ? FilledColumns.record(before.definition(), planned, plan.keptColumns(), rows::fills)
+                        : planned,
+                rows.altered());
         if (RowRewrite.movesRows(
                 before,
                 after.key(),

@@ -6,6 +6,7 @@ import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.RowLayout;
 import io.partita.engine.api.table.TableDescription.SchemaStatus;
+import io.partita.planner.model.catalog.FilledColumns;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryException;
@@ -55,7 +56,7 @@ final class SeenLayouts {
     private static boolean fits(SqlTable table, Predicate<List<ColumnDefinition>> areOfRows) {
         List<ColumnDefinition> columns = table.definition().columns();
         for (int count = columns.size(); !areOfRows.test(columns.subList(0, count)); count--) {
-            if (count == 0 || !isNullByDefault(columns.get(count - 1))) {
+            if (count <= FilledColumns.count(table.definition()) || !isNullByDefault(columns.get(count - 1))) {
                 return false;
             }
         }

@@ -58,6 +58,11 @@ public record RowRewrite(
                 .collect(Collectors.toSet());
     }
 
+    /** Whether rows get new values in a column. */
+    public boolean fills(String column) {
+        return filled.containsKey(column) || computed.containsKey(column) || column.equals(numbered);
+    }
+
     /** Whether a row may be refused, or gets a value of its own. */
     public boolean dependsOnRows() {
         return !renamed.isEmpty()

@@ -37,6 +37,30 @@ final class SnapshotColumnsTest extends DoctoredDatabase {
         assertThat(state(() -> run(reader, query))).isEqualTo("72000");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ADD COLUMN n INT DEFAULT 7;ALTER COLUMN n DROP DEFAULT",
+                "ADD COLUMN m INT DEFAULT 7;ALTER COLUMN m DROP DEFAULT;RENAME COLUMN m TO n;ADD COLUMN m INT",
+                "ADD COLUMN n INT;ALTER COLUMN n TYPE BIGINT USING 7"
+            })
+    void aColumnThatAChangeHasFilledIsNotReadAsNull(String changes) throws SQLException {
+        run(reader, "SELECT SUM(price) FROM items");
+        for (String change : changes.split(";", -1)) {
+            run(other, "ALTER TABLE items " + change);
+        }
+        assertThat(state(() -> run(reader, "SELECT SUM(n) FROM items"))).isEqualTo("72000");
+    }
+
+    @Test
+    void anEmptyColumnInThePlaceOfAFilledOneIsReadAsNull() throws SQLException {
+        run(reader, "SELECT SUM(price) FROM items");
+        run(other, "ALTER TABLE items ADD COLUMN m INT DEFAULT 7");
+        run(other, "ALTER TABLE items DROP COLUMN m");
+        run(other, "ALTER TABLE items ADD COLUMN n INT");
+        assertThat(run(reader, "SELECT COUNT(n) FROM items")).containsExactly("0");
+    }
+
     @Test
     void aServerThatNamesNoLayoutsIsJudgedByTheFirstRead() throws SQLException {
         endpoint.doctor(request -> {
