@@ -103,7 +103,10 @@ final class ChangeInPlace {
     List<IndexDefinition> run(
             List<PendingChange.Follower> followers, Runnable whenHeld, BiConsumer<String, QueryException> violations) {
         Steps steps = committed(followers);
+        // A view that is created meanwhile would miss the new name unless the table is held.
+        boolean isRenamed = !target.name().equals(before.name());
         boolean isRecordAlone = !readsRows()
+                && !isRenamed
                 && !steps.changeRows()
                 && steps.addedIndexes().isEmpty()
                 && !steps.announces()
@@ -117,6 +120,7 @@ final class ChangeInPlace {
         } else {
             // Other clients of a document table go on writing while it only gets defaults.
             boolean isExclusive = (before.isSqlTable()
+                            || isRenamed
                             || readsRows()
                             || !before.definition().rules().isEmpty())
                     && (!target.definition().rules().isEmpty()
@@ -136,8 +140,7 @@ final class ChangeInPlace {
         for (String index : steps.droppedIndexes()) {
             new IndexWork(context, before.fence()).drop(before.name(), index);
         }
-        if (!target.name().equals(before.name())
-                || !steps.schema().equals(before.definition().schema())) {
+        if (!steps.schema().equals(before.definition().schema())) {
             context.alter(before, target.name(), steps.schema());
         }
     }

@@ -4,8 +4,8 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
-import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.planner.model.catalog.BoundNames;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.View;
@@ -18,7 +18,6 @@ import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiConsumer;
@@ -36,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  *
  * <p>A change reads the views again when it holds its table, and CREATE VIEW looks at the tables again when it has stored its view. So if
- * they run at the same time, at least one of them sees the other.
+ * they run at the same time, at least one of them sees the other. Until that second look, the view carries its {@link BoundNames}, and
+ * whoever reads or changes it compares them.
  */
 public final class ViewSuccession {
     private final ItemStore store;
@@ -103,47 +103,35 @@ public final class ViewSuccession {
      * @return false if there is a view of its name, which stays
      */
     public boolean create(Plan.CreatingView plan, Instant now, Consumer<Execution.Warning> warnings) {
-        View view = plan.view().madeAt(now);
-        if (!plan.tables().stream().allMatch(this::keepsNames)) {
+        View view = plan.view().created(now, BoundNames.of(plan.tables()));
+        if (!view.unconfirmed().areKept(this::idle)) {
             throw StoreException.schemaChanged(view.name());
         } else if (!ViewTable.put(store, view, plan.replaces())) {
             return false;
         }
-        String fault = "another client altered one of its tables while it was created";
         try {
-            if (plan.tables().stream().allMatch(this::keepsNames)) {
-                return true;
+            String fault = confirm(view).fault();
+            if (fault != null) {
+                warnings.accept(new Execution.Warning(
+                        Execution.Warning.VIEW_AFFECTED,
+                        "the view \"" + view.name() + "\" cannot be read: " + fault
+                                + "; replace it with CREATE OR REPLACE VIEW"));
             }
-        } catch (QueryException unchecked) {
-            fault = "its tables could not be checked when it was created (" + unchecked.getMessage() + ")";
-        }
-        // A view that has followed the change has another text, and stays as it is.
-        if (ViewTable.replace(store, view, view.rewritten(view.query(), view.tables(), fault))) {
-            warnings.accept(new Execution.Warning(
-                    Execution.Warning.VIEW_AFFECTED,
-                    "the view \"" + view.name() + "\" cannot be read: " + fault
-                            + "; replace it with CREATE OR REPLACE VIEW"));
+        } catch (QueryException | StoreException failure) {
+            // The view is stored, so the statement must not fail. Another client has confirmed it, or will.
         }
         return true;
     }
 
-    /** Waits for a change that holds a table, and returns whether the table still has its name, and its columns in their places. */
-    private boolean keepsNames(SqlTable bound) {
-        SqlTable now;
-        try {
-            now = catalog.of(store.describeTable(bound.name()));
-        } catch (StoreException failure) {
-            if (failure.code() == ErrorCode.RESOURCE_NOT_FOUND) {
-                return false;
-            }
-            throw QueryException.of(failure);
-        }
-        List<String> names = columnNames(catalog.settled(now, now.rules().change() != null, options));
-        return Collections.indexOfSubList(names, columnNames(bound)) == 0;
+    private View confirm(View view) {
+        View confirmed = view.confirmed(this::idle);
+        return confirmed.equals(view) ? view : replace(view, confirmed);
     }
 
-    private static List<String> columnNames(SqlTable table) {
-        return table.definition().columns().stream().map(ColumnDefinition::name).toList();
+    /** The definition of a table when no change holds it. */
+    private TableDefinition idle(String name) {
+        SqlTable now = catalog.of(store.describeTable(name));
+        return catalog.settled(now, now.rules().change() != null, options).definition();
     }
 
     /** Removes the successors after a refused change. Any that stay are harmless, but keep their views out of the cache. */
@@ -174,7 +162,7 @@ public final class ViewSuccession {
             catalog.invalidate(view.name());
             readers.add(
                     successor == null
-                            ? view
+                            ? confirm(view)
                             : replace(view, decide(successor) ? successor.view() : view.withSuccessor(null)));
         }
         return readers;

@@ -1,10 +1,12 @@
 package io.partita.planner.model.catalog;
 
+import io.partita.engine.api.table.TableDefinition;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param tables that the query read when the view was made, through other views too
  * @param fault why it cannot be read since a table has changed, or null
  * @param successor null unless a change of a table is under way, has failed or was interrupted
+ * @param unconfirmed none as soon as a client has compared them with the tables after the view was stored
  */
 public record View(
         String name,
@@ -25,7 +28,8 @@ public record View(
         List<String> tables,
         Instant madeAt,
         @Nullable String fault,
-        @Nullable ViewSuccessor successor)
+        @Nullable ViewSuccessor successor,
+        BoundNames unconfirmed)
         implements Named {
 
     public View {
@@ -36,7 +40,7 @@ public record View(
     /** A view as CREATE VIEW makes it. */
     public View(
             String name, NameCase nameCase, List<String> columns, String query, List<String> tables, Instant madeAt) {
-        this(name, nameCase, columns, query, tables, madeAt, null, null);
+        this(name, nameCase, columns, query, tables, madeAt, null, null, BoundNames.NONE);
     }
 
     /** The CREATE VIEW statement, without a semicolon. */
@@ -47,18 +51,30 @@ public record View(
         return "CREATE VIEW " + DefinitionText.name(name, nameCase) + names + " AS " + query;
     }
 
-    /** The same, made at another time. */
-    public View madeAt(Instant time) {
-        return new View(name, nameCase, columns, query, tables, time, fault, successor);
+    /** The view as it is first stored. */
+    public View created(Instant time, BoundNames names) {
+        return new View(name, nameCase, columns, query, tables, time, fault, successor, names);
+    }
+
+    /** The view after its unconfirmed names have been compared with the tables. It has a fault if they differ. */
+    public View confirmed(Function<String, TableDefinition> describe) {
+        return unconfirmed.equals(BoundNames.NONE)
+                ? this
+                : rewritten(
+                        query,
+                        tables,
+                        unconfirmed.areKept(describe)
+                                ? null
+                                : "another client altered one of its tables while it was created");
     }
 
     /** The view after it has followed a change of a table. */
     public View rewritten(String newQuery, List<String> newTables, @Nullable String newFault) {
-        return new View(name, nameCase, columns, newQuery, newTables, madeAt, newFault, null);
+        return new View(name, nameCase, columns, newQuery, newTables, madeAt, newFault, null, BoundNames.NONE);
     }
 
     public View withSuccessor(@Nullable ViewSuccessor other) {
-        return new View(name, nameCase, columns, query, tables, madeAt, fault, other);
+        return new View(name, nameCase, columns, query, tables, madeAt, fault, other, unconfirmed);
     }
 
     /** Why it cannot stand where only a table can. */

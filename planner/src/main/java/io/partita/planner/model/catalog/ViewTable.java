@@ -31,6 +31,7 @@ public final class ViewTable {
     private static final String TABLES = "tables";
     private static final String MADE_AT = "made_at";
     private static final String FAULT = "fault";
+    private static final String UNCONFIRMED = "unconfirmed";
     private static final String SUCCESSOR = "successor";
     private static final String TABLE_BEFORE = "table_before";
     private static final String MARK_BEFORE = "mark_before";
@@ -68,12 +69,16 @@ public final class ViewTable {
     /** Replaces a view as {@link #read} gave it; false if another client has changed or dropped it since. */
     public static boolean replace(ItemStore store, View view, View replacement) {
         Item former = item(view);
-        List<Condition> unchanged = Stream.of(QUERY, FAULT, MARK_AFTER, MADE_AT)
+        List<Condition> unchanged = Stream.of(QUERY, FAULT, MARK_AFTER, UNCONFIRMED, MADE_AT)
                 .filter(name -> !name.equals(MADE_AT) || !view.madeAt().equals(Instant.EPOCH))
                 .<Condition>map(name -> former.get(name) == null
                         ? new Condition.NotExists(Path.of(name))
-                        : new Condition.Comparison(
-                                Condition.Comparator.EQUAL, Path.of(name), new Operand.Constant(former.get(name))))
+                        : name.equals(UNCONFIRMED)
+                                ? new Condition.Exists(Path.of(name))
+                                : new Condition.Comparison(
+                                        Condition.Comparator.EQUAL,
+                                        Path.of(name),
+                                        new Operand.Constant(former.get(name))))
                 .toList();
         try {
             store.write(new WriteRequest.Put(
@@ -109,6 +114,11 @@ public final class ViewTable {
                 MADE_AT,
                 AttributeValue.of(view.madeAt().toString())));
         putText(attributes, FAULT, view.fault());
+        Map<String, AttributeValue> unconfirmed = new HashMap<>();
+        view.unconfirmed().tables().forEach((table, columns) -> unconfirmed.put(table, list(columns)));
+        if (!unconfirmed.isEmpty()) {
+            attributes.put(UNCONFIRMED, AttributeValue.of(unconfirmed));
+        }
         ViewSuccessor successor = view.successor();
         if (successor != null) {
             attributes.put(SUCCESSOR, AttributeValue.of(item(successor.view()).attributes()));
@@ -142,7 +152,8 @@ public final class ViewTable {
                         names(item.get(TABLES)),
                         madeAt(item),
                         item.get(FAULT) == null ? null : text(item, FAULT),
-                        successor(item))
+                        successor(item),
+                        unconfirmed(item))
                 : null;
     }
 
@@ -154,6 +165,14 @@ public final class ViewTable {
                         view,
                         new ViewSuccessor.Mark(text(item, TABLE_BEFORE), text(item, MARK_BEFORE)),
                         new ViewSuccessor.Mark(text(item, TABLE_AFTER), text(item, MARK_AFTER)));
+    }
+
+    private static BoundNames unconfirmed(Item item) {
+        Map<String, List<String>> tables = new HashMap<>();
+        if (item.get(UNCONFIRMED) instanceof AttributeValue.MapValue map) {
+            map.entries().forEach((table, columns) -> tables.put(table, names(columns)));
+        }
+        return new BoundNames(tables);
     }
 
     private static String text(Item item, String attribute) {

@@ -3,10 +3,12 @@ package io.partita.planner.model.catalog;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.table.TableDefinition;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The views of a store, read together and kept until they are forgotten. Safe to share between threads. */
@@ -37,8 +39,7 @@ final class Views {
     Map<String, View> read() {
         long begun = generation.get();
         Map<String, View> read = ViewTable.read(store);
-        read.replaceAll(
-                (name, view) -> isSucceeded(view) ? view.successor().view().withSuccessor(view.successor()) : view);
+        read.replaceAll((name, view) -> inForce(view));
         Map<String, View> before = known;
         known = read;
         expired = Map.of();
@@ -52,17 +53,24 @@ final class Views {
         return read;
     }
 
-    /** A user who may not describe the table cannot read the view with either definition. */
-    private boolean isSucceeded(View view) {
+    /** The definition that holds now. A user who may not describe the tables cannot read the view with any. */
+    private View inForce(View view) {
+        Function<String, TableDefinition> describe =
+                name -> store.describeTable(name).definition();
+        ViewSuccessor successor = view.successor();
         try {
-            ViewSuccessor.Mark mark =
-                    view.successor() == null ? null : view.successor().after();
-            return mark != null
-                    && mark.equals(ViewSuccessor.Mark.of(
-                            store.describeTable(mark.table()).definition()));
+            if (successor == null) {
+                return view.confirmed(describe);
+            }
+            return successor
+                            .after()
+                            .equals(ViewSuccessor.Mark.of(
+                                    describe.apply(successor.after().table())))
+                    ? successor.view().withSuccessor(successor)
+                    : view;
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.RESOURCE_NOT_FOUND || failure.code() == ErrorCode.ACCESS_DENIED) {
-                return false;
+                return view;
             }
             throw failure;
         }

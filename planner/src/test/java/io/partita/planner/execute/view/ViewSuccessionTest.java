@@ -178,7 +178,13 @@ class ViewSuccessionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {SWAP, SWAP + ", RENAME TO wares", SWAP + ", RENAME COLUMN id TO code"})
+    @ValueSource(
+            strings = {
+                SWAP,
+                SWAP + ", RENAME TO wares",
+                SWAP + ", RENAME COLUMN id TO code",
+                "ALTER TABLE goods RENAME TO wares"
+            })
     void aViewThatIsCreatedBeforeTheTableIsHeldFollows(String change) {
         createShop();
 
@@ -208,6 +214,30 @@ class ViewSuccessionTest {
 
         assertThatThrownBy(() -> run(client(), "SELECT price FROM late")).hasMessageContaining("while it was created");
         assertThat(run(client(), LATE, "SELECT price FROM late")).containsExactly(AttributeValue.of(300));
+    }
+
+    @Test
+    void anOvertakenViewAlsoFailsIfItsCreatorDies() {
+        createShop();
+        QueryEngine creator = client(write -> {
+            if (write > 1) {
+                throw new Death();
+            }
+            run(client(), SWAP);
+        });
+
+        assertThatThrownBy(() -> run(creator, LATE)).isInstanceOf(Death.class);
+
+        assertThatThrownBy(() -> run(client(), "SELECT price FROM late")).hasMessageContaining("while it was created");
+    }
+
+    @Test
+    void aViewWhoseCreatorHasDiedFollows() {
+        createShop();
+        assertThat(diesAt(2, LATE)).isTrue();
+
+        assertThat(run(client(), "SELECT price FROM late", SWAP, "SELECT price FROM late"))
+                .containsExactly(AttributeValue.of(3), AttributeValue.of(3));
     }
 
     @Test
