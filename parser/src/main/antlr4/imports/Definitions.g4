@@ -23,7 +23,7 @@ dependents
 alter
     : ALTER TABLE ifExists? ONLY? identifier alteration (COMMA alteration)*
     | ALTER SEQUENCE ifExists? identifier numbering
-    | ALTER INDEX ifExists? identifier RENAME TO identifier
+    | ALTER INDEX ifExists? identifier (RENAME TO identifier | SET LPAREN option (COMMA option)* RPAREN)
     | RENAME TABLE identifier TO identifier
     ;
 

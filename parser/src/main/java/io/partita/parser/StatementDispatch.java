@@ -106,6 +106,13 @@ final class StatementDispatch {
                                 .name(rename.index())
                                 .add(" RENAME TO ")
                                 .name(rename.name()))
+                .on(Statement.AlterIndex.class, (f, alter) -> {
+                    f.sql.add("ALTER INDEX ")
+                            .addIf(alter.ifExists(), "IF EXISTS ")
+                            .name(alter.index())
+                            .add(" SET ");
+                    f.formatters.definitions().options(alter.options());
+                })
                 .on(
                         Statement.CheckTable.class,
                         (f, check) -> f.sql.add("CHECK TABLE ").name(check.table()))

@@ -294,7 +294,10 @@ final class RandomStatements {
             case 11 ->
                 dice.chance(50)
                         ? new Statement.CheckTable(dice.name(), NONE)
-                        : new Statement.RenameIndex(dice.chance(30), dice.name(), dice.name(), NONE);
+                        : dice.chance(50)
+                                ? new Statement.AlterIndex(
+                                        dice.chance(30), dice.name(), dice.list(1, 3, this::option), NONE)
+                                : new Statement.RenameIndex(dice.chance(30), dice.name(), dice.name(), NONE);
             case 12 -> new Statement.WithoutEffect("SET client_encoding = 'UTF8'", NONE);
             case 0, 1 ->
                 new CreateTable(

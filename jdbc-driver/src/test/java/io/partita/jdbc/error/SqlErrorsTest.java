@@ -105,6 +105,7 @@ class SqlErrorsTest {
                     SPILL_EXCEEDED,
                     SPILL_FAILED,
                     RECURSION_TOO_DEEP,
+                    LIMIT_EXCEEDED,
                     TRANSACTION_TOO_LARGE,
                     TRANSACTION_REFUSED,
                     LOCK_NOT_AVAILABLE,

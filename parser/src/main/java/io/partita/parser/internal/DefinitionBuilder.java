@@ -173,7 +173,9 @@ final class DefinitionBuilder {
             return new Statement.AlterSequence(
                     ifExists, name, builders.numberings().numbering(context.numbering(), position), position);
         } else if (context.INDEX() != null) {
-            return new Statement.RenameIndex(ifExists, name, name(context.identifier(1)), position);
+            return context.SET() != null
+                    ? new Statement.AlterIndex(ifExists, name, options(context.option()), position)
+                    : new Statement.RenameIndex(ifExists, name, name(context.identifier(1)), position);
         }
         List<Alteration> alterations = new ArrayList<>();
         if (context.RENAME() != null) {

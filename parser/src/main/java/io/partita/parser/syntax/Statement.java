@@ -438,6 +438,14 @@ public sealed interface Statement extends Node {
     /** {@code ALTER INDEX index RENAME TO name}. */
     record RenameIndex(boolean ifExists, Identifier index, Identifier name, Position position) implements Statement {}
 
+    /** {@code ALTER INDEX index SET (…)}. */
+    record AlterIndex(boolean ifExists, Identifier index, List<Option> options, Position position)
+            implements Statement {
+        public AlterIndex {
+            options = List.copyOf(options);
+        }
+    }
+
     /** {@code CHECK TABLE table}. */
     record CheckTable(Identifier table, Position position) implements Statement {}
 

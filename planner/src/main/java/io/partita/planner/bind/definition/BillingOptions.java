@@ -14,6 +14,7 @@ import io.partita.engine.api.table.TableSettings;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Statement.Option;
+import io.partita.planner.model.catalog.Ordering;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.plan.CapacityPlan;
 import java.time.Instant;
@@ -57,9 +58,11 @@ final class BillingOptions {
         this.now = now;
         for (Option option : options) {
             String name = option.name().text().toLowerCase(Locale.ROOT);
-            if (!index.equals(Dimension.TABLE) && (name.equals(BILLING) || !NAMES.contains(name))) {
+            if (!index.equals(Dimension.TABLE)
+                    && !name.equals(Ordering.OPTION)
+                    && (name.equals(BILLING) || !NAMES.contains(name))) {
                 throw Refusal.invalid(
-                        "there is no index option " + name + "; there is "
+                        "there is no index option " + name + "; there is ordered, "
                                 + String.join(", ", NAMES.subList(1, NAMES.size())),
                         option.position());
             } else if (NAMES.contains(name) && given.put(name, option) != null) {

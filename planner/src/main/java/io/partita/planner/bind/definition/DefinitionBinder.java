@@ -96,6 +96,10 @@ public final class DefinitionBinder {
             return changeIndex(
                     ownerOf(rename.index(), rename.ifExists()),
                     new Alteration.RenameConstraint(rename.index(), rename.name(), rename.position()));
+        } else if (statement instanceof Statement.AlterIndex alter) {
+            return changeIndex(
+                    ownerOf(alter.index(), alter.ifExists()),
+                    new Alteration.SetIndexOptions(alter.index(), alter.options(), alter.position()));
         } else if (statement instanceof Statement.Comment comment) {
             return new TableAlteration(catalog.table(comment.table()), binding).bind(comment);
         }
@@ -298,7 +302,7 @@ public final class DefinitionBinder {
             throw new QueryException(
                     QueryErrorCode.AMBIGUOUS_NAME,
                     "the tables " + owners.get(0) + " and " + owners.get(1) + " both have an index " + index.text()
-                            + "; add ON and the table",
+                            + "; add ON and the table, or use ALTER TABLE",
                     index.position());
         } else if (owners.isEmpty() && !ifExists) {
             throw new QueryException(

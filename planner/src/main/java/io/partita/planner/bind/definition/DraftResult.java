@@ -45,9 +45,11 @@ final class DraftResult {
         this.position = position;
         this.key = KeyLayout.schema(draft);
         this.referrers = Referrers.of(draft);
+        indexes.serveKey(position);
         draft.constraints.stream()
                 .filter(TableConstraint.Unique.class::isInstance)
                 .forEach(unique -> indexes.serve((TableConstraint.Unique) unique, position));
+        indexes.checkCount(position);
         draft.packed
                 .keySet()
                 .removeIf(attribute -> !key.contains(attribute)

@@ -1,11 +1,9 @@
 package io.partita.planner.bind.definition;
 
-import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
-import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.validation.TableValidation;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
@@ -14,39 +12,33 @@ import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.Statement.IndexDeclaration;
 import io.partita.planner.bind.definition.TableDraft.Slot;
 import io.partita.planner.model.catalog.NameMatch;
+import io.partita.planner.model.catalog.Ordering;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.constraint.PackedKey;
 import io.partita.planner.model.constraint.RuleText;
-import io.partita.planner.model.constraint.SessionClock;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
-import io.partita.planner.model.expression.Hidden;
-import io.partita.planner.model.session.Execution;
-import io.partita.planner.model.type.SqlType;
-import io.partita.planner.model.type.TypeNames;
+import io.partita.planner.model.expression.IndexBuckets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Adds and drops the indexes of a draft. An index of a SQL table has the columns themselves as its key wherever the store then
- * takes every row, so that other clients can read and write it. Otherwise it has packed attributes.
- */
+/** Adds, drops and converts the indexes of a draft. */
 final class IndexAlterations {
     private static final int MOST_PARTS = 32;
     private static final int SHORTEST_NAME = 3;
 
     private final TableDraft draft;
+    private final IndexLayout layout;
 
     IndexAlterations(TableDraft draft) {
         this.draft = draft;
+        this.layout = new IndexLayout(draft);
     }
 
     /** The columns and expressions of a declaration, as text. */
@@ -89,20 +81,32 @@ final class IndexAlterations {
                 .toList();
         String name = index.name().map(Identifier::text).orElseGet(() -> draft.freeName(mentioned, suffix));
         String stored = TableKeys.indexName(name);
+        refuseKeyIndex(stored, index.position());
         IndexBinder binder =
                 new IndexBinder(() -> KeyLayout.schema(draft), new KnownAttributeTypes(draft.scope()::columns));
+        Optional<OrderedOption> option = OrderedOption.among(index.options());
+        boolean isOrdered = option.map(OrderedOption::value).orElse(draft.hasOrderedKey());
         if (index.kind() == Statement.IndexKind.LOCAL && draft.before != null) {
             throw Refusal.invalid(
                     "a local index can only be declared with its table, in CREATE TABLE; make it GLOBAL",
                     index.position());
         } else if (isSpeltForStore(index)) {
-            draft.indexes.add(binder.bind(index, stored));
+            IndexDefinition bound = binder.bind(index, stored);
+            if (isOrdered && !draft.storeOrdersKeys()) {
+                throw IndexLayout.withoutBuckets(option.orElseThrow().position());
+            }
+            draft.indexes.add(
+                    isOrdered && bound.isGlobal() ? withKey(bound, bound.key().inOrder()) : bound);
         } else {
-            layOut(
-                    stored,
-                    parts(index),
-                    index.where().map(where -> draft.text(where, true, true)).orElse(null),
-                    binder.projection(index.projection()),
+            layout.add(
+                    new IndexLayout.Declared(
+                            stored,
+                            parts(index),
+                            index.where()
+                                    .map(where -> draft.text(where, true, true))
+                                    .orElse(null),
+                            binder.projection(index.projection())),
+                    isOrdered,
                     index.position());
         }
         return name;
@@ -139,112 +143,112 @@ final class IndexAlterations {
         boolean isPossible = draft.isSqlTable()
                 || (unique.parts().size() <= 2
                         && unique.parts().stream()
-                                .allMatch(
-                                        part -> slot(part).filter(Slot::isPlain).isPresent()));
+                                .allMatch(part ->
+                                        layout.slot(part).filter(Slot::isPlain).isPresent()));
         if (!isKey
                 && isPossible
                 && unique.isEnforced()
-                && draft.indexes.size() < TableValidation.MAX_GLOBAL_INDEXES
+                && draft.globalIndexes() < TableValidation.MAX_GLOBAL_INDEXES
                 && draft.indexes.stream().noneMatch(index -> index.name().equals(name))
                 && (name.length() >= SHORTEST_NAME || draft.binding.catalog().isOnCurrentEngine())) {
-            layOut(name, unique.parts(), unique.condition(), IndexProjection.ALL, position);
+            layout.add(
+                    new IndexLayout.Declared(name, unique.parts(), unique.condition(), IndexProjection.ALL),
+                    draft.hasOrderedKey(),
+                    position);
         }
     }
 
-    private Optional<Slot> slot(String part) {
-        return draft.slot(RuleText.column(part));
-    }
-
-    private void layOut(
-            String name,
-            List<String> parts,
-            @Nullable String condition,
-            IndexProjection projection,
-            Position position) {
-        for (String part : parts) {
-            slot(part)
-                    .filter(column -> !column.isPackable())
-                    .ifPresent(column -> KeyAttributes.of(column.name(), column.definition.type(), position));
-        }
-        Stream.concat(parts.stream().filter(part -> slot(part).isEmpty()), Stream.ofNullable(condition))
-                .forEach(text -> warnOfClock(name, text));
-        List<String> later = parts.subList(1, parts.size());
-        boolean isPartitionPlain = condition == null && isPlain(parts.get(0));
-        boolean areLaterPlain = later.stream().allMatch(this::isPlain)
-                && (later.stream().allMatch(this::isInEveryRow)
-                        ? later.size()
-                                <= (draft.binding.catalog().isOnCurrentEngine() ? TableValidation.MAX_KEY_PARTS : 1)
-                        : later.size() == 1 && isPartitionPlain);
-        KeyAttribute partition =
-                isPartitionPlain ? slot(parts.get(0)).orElseThrow().attribute() : pack(parts.subList(0, 1), condition);
-        List<KeyAttribute> sorts = areLaterPlain
-                ? later.stream()
-                        .map(part -> slot(part).orElseThrow().attribute())
-                        .toList()
-                : List.of(pack(later, null));
-        draft.indexes.add(new IndexDefinition(
-                name, IndexDefinition.Scope.GLOBAL, new KeySchema(List.of(partition), sorts), projection));
-        boolean isByTableKey = !draft.key.isEmpty() && draft.key.get(0).equals(partition.name());
-        if (draft.isSqlTable()
-                && areLaterPlain
-                && !later.stream().allMatch(this::isInEveryRow)
-                && !isByTableKey
-                && draft.indexes.size() < TableValidation.MAX_GLOBAL_INDEXES) {
-            draft.indexes.add(new IndexDefinition(
-                    name + TableKeys.SIBLING,
-                    IndexDefinition.Scope.GLOBAL,
-                    new KeySchema(partition, null),
-                    projection));
+    /** Takes the option of the table. Where the store has ordered keys, it also converts the global indexes. */
+    void orderTable(OrderedOption option) {
+        draft.keyOrder = !option.value()
+                ? TableDraft.KeyOrder.NONE
+                : draft.storeOrdersKeys() ? TableDraft.KeyOrder.STORE : TableDraft.KeyOrder.BUCKETS;
+        draft.options.compute(Ordering.DECLINED_TAG, (tag, old) -> option.value() ? null : "true");
+        if (draft.storeOrdersKeys()) {
+            draft.indexes.removeIf(Ordering::isKeyIndex);
+            for (IndexDefinition index : List.copyOf(draft.indexes)) {
+                if (index.isGlobal() && !index.name().endsWith(TableKeys.SIBLING)) {
+                    order(index, option);
+                }
+            }
+        } else if (option.value() && !draft.isSqlTable()) {
+            throw IndexLayout.withoutBuckets(option.position());
+        } else if (option.value() && draft.key.isEmpty()) {
+            throw Refusal.invalid(
+                    "the table " + draft.name
+                            + " has no primary key to order; declare one, or use CREATE INDEX … WITH (ordered = true)",
+                    option.position());
         }
     }
 
-    private void warnOfClock(String index, String expression) {
-        Predicate<String> isZoned = column -> draft.slot(column)
-                .filter(slot -> TypeNames.ofColumn(slot.definition, draft.isSqlTable()) == SqlType.TIMESTAMPTZ)
-                .isPresent();
-        if (RuleText.columns(expression).stream().anyMatch(isZoned)
-                && SessionClock.isReadBy(
-                        RulesBinder.expression(expression, draft.scope(), draft.binding.catalog()), isZoned)) {
-            draft.binding
-                    .warnings()
-                    .add(
-                            new Execution.Warning(
-                                    Execution.Warning.WITHOUT_EFFECT,
-                                    "the index \"" + index + "\" computes " + expression
-                                            + " in UTC, and a query in the time zone of its session, so the index serves only sessions in UTC; name a zone with AT TIME ZONE"));
+    /** Takes the option of a global index. Where it can, the index keeps its attributes, so that no row is rewritten. */
+    void order(IndexDefinition index, OrderedOption option) {
+        KeySchema key = index.key();
+        boolean wantsBuckets = option.value() && !draft.storeOrdersKeys();
+        if (Ordering.isOrdered(key) == option.value() && IndexBuckets.areIn(key) == wantsBuckets) {
+            return;
+        } else if (wantsBuckets && !layout.isDeclarable(index)) {
+            throw IndexLayout.withoutBuckets(option.position());
+        }
+        refuseKeyIndex(index.name(), option.position());
+        remove(index.name());
+        if (wantsBuckets || IndexBuckets.areIn(key) || (!key.nullable().isEmpty() && layout.losesRows(key.hashed()))) {
+            layout.add(layout.declarationOf(index), option.value(), option.position());
+        } else if (option.value()) {
+            draft.indexes.add(withKey(index, layout.isDeclarable(index) ? layout.ordered(key) : key.inOrder()));
+        } else {
+            draft.indexes.add(withKey(index, key.hashed()));
         }
     }
 
-    /** Amazon refuses a row whose text in an index is empty or long. */
-    private boolean isPlain(String part) {
-        return slot(part)
-                .filter(Slot::isPlain)
-                .filter(column -> {
-                    SqlType type = TypeNames.find(column.definition.typeName());
-                    boolean mayBeUnfit = (type == SqlType.STRING || type == SqlType.BINARY)
-                            && !column.definition.typeName().equals("UUID")
-                            && !draft.key.stream()
-                                    .limit(draft.key.size() > 2 ? 1 : 2)
-                                    .toList()
-                                    .contains(column.name());
-                    return !mayBeUnfit
-                            || !draft.isSqlTable()
-                            || draft.options.containsKey(TableSchema.ANY_INDEX_KEYS)
-                            || !draft.keepsRules();
-                })
-                .isPresent();
+    private static IndexDefinition withKey(IndexDefinition index, KeySchema key) {
+        return new IndexDefinition(index.name(), index.scope(), key, index.projection());
     }
 
-    private boolean isInEveryRow(String part) {
-        return slot(part)
-                .filter(column -> column.isRequired() || draft.key.contains(column.name()))
-                .isPresent();
+    /** Adds, replaces or drops the index of buckets that orders the primary key, so that it fits the finished draft. */
+    void serveKey(Position position) {
+        List<String> parts = draft.key.stream().map(RuleText::ofName).toList();
+        boolean isWanted = draft.keyOrder == TableDraft.KeyOrder.BUCKETS && !parts.isEmpty();
+        draft.indexes.removeIf(index -> Ordering.isKeyIndex(index)
+                && !(isWanted && layout.declarationOf(index).parts().equals(parts)));
+        if (isWanted && draft.indexes.stream().noneMatch(index -> index.name().equals(Ordering.KEY_INDEX))) {
+            layout.add(new IndexLayout.Declared(Ordering.KEY_INDEX, parts, null, IndexProjection.ALL), true, position);
+        }
     }
 
-    private KeyAttribute pack(List<String> parts, @Nullable String condition) {
-        String attribute = Hidden.PREFIX + draft.nextId();
-        draft.packed.put(attribute, new PackedKey(parts, condition));
-        return new KeyAttribute(attribute, AttributeType.B);
+    /** Refuses a statement that would add, drop or rename the index of the primary key by its name. */
+    void refuseKeyIndex(String name, Position position) {
+        if (name.equals(Ordering.KEY_INDEX)) {
+            throw Refusal.invalid(
+                    "the index " + name + " belongs to the option ordered of its table; use ALTER TABLE "
+                            + RuleText.ofName(draft.name) + " SET (ordered = true) or SET (ordered = false)",
+                    position);
+        }
+    }
+
+    /** Refuses a draft with more global indexes than a table takes, before the statement has changed anything. */
+    void checkCount(Position position) {
+        int most = TableValidation.MAX_GLOBAL_INDEXES;
+        // Amazon raises the limit on request, so a table may be beyond it already.
+        boolean grows = draft.before == null
+                || draft.indexes.size() > draft.before.definition().indexes().size();
+        if (draft.globalIndexes() <= most || !grows) {
+            return;
+        }
+        String doubled = draft.indexes.stream()
+                .map(IndexDefinition::name)
+                .filter(name -> name.endsWith(TableKeys.SIBLING))
+                .map(name -> name.substring(0, name.length() - TableKeys.SIBLING.length()))
+                .collect(Collectors.joining(", "));
+        throw new QueryException(
+                QueryErrorCode.LIMIT_EXCEEDED,
+                "table \"" + draft.name + "\" can have at most " + most
+                        + " global indexes, with those of its unique constraints; drop one"
+                        + (doubled.isEmpty()
+                                ? ""
+                                : ", or use ALTER INDEX … SET (ordered = true) on one that counts twice because its second column may be NULL: "
+                                        + doubled),
+                position);
     }
 
     /** Removes an index and its sibling. */
@@ -254,6 +258,7 @@ final class IndexAlterations {
     }
 
     void rename(String name, String newName) {
+        Stream.of(name, newName).forEach(each -> refuseKeyIndex(each, Position.NONE));
         draft.indexes.replaceAll(index -> index.name().equals(name)
                         || index.name().equals(name + TableKeys.SIBLING)
                 ? new IndexDefinition(
@@ -283,20 +288,11 @@ final class IndexAlterations {
                     || (slot.isPlain() && index.key().attributes().contains(slot.attribute()));
             boolean losesRows = draft.isSqlTable()
                     && !slot.isRequired()
+                    && !index.key().nullable().contains(column)
                     && index.key().sorts().stream().anyMatch(sort -> sort.name().equals(column));
-            if (index.isGlobal()
-                    && index.key().partitions().size() == 1
-                    && (!isSameType || losesRows)
-                    && TableKeys.parts(index.key().attributes(), draft.packed).stream()
-                            .allMatch(part ->
-                                    RuleText.column(part) == null || slot(part).isPresent())) {
+            if ((!isSameType || losesRows) && layout.isDeclarable(index)) {
                 remove(index.name());
-                layOut(
-                        index.name(),
-                        TableKeys.parts(index.key().attributes(), draft.packed),
-                        TableKeys.condition(index.key(), draft.packed),
-                        index.projection(),
-                        Position.NONE);
+                layout.add(layout.declarationOf(index), index.key().ordered(), Position.NONE);
             }
         }
     }
@@ -311,7 +307,9 @@ final class IndexAlterations {
                 index.scope(),
                 new KeySchema(
                         attributes.apply(index.key().partitions()),
-                        attributes.apply(index.key().sorts())),
+                        attributes.apply(index.key().sorts()),
+                        index.key().ordered(),
+                        index.key().nullable().stream().map(names).collect(Collectors.toSet())),
                 new IndexProjection(
                         index.projection().kind(),
                         index.projection().included().stream().map(names).collect(Collectors.toSet()))));

@@ -20,6 +20,11 @@ final class KeyLayout {
 
     /** Those of a draft. It also sets the packed attributes that they need. */
     static KeySchema schema(TableDraft draft) {
+        KeySchema key = attributes(draft);
+        return draft.hasOrderedKey() ? key.inOrder() : key.hashed();
+    }
+
+    private static KeySchema attributes(TableDraft draft) {
         if (draft.before != null && !draft.isSqlTable()) {
             return draft.before.definition().key();
         }

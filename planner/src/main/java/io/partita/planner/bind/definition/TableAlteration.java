@@ -151,6 +151,7 @@ final class TableAlteration {
     private void changeTable(Alteration alteration) {
         if (alteration instanceof Alteration.SetOptions set) {
             draft.options.putAll(TableOptions.tags(set.options()));
+            OrderedOption.among(set.options()).ifPresent(indexes::orderTable);
             TableSchema sofar = new TableSchema(
                     draft.columns.stream().map(slot -> slot.definition).toList(), draft.options, null);
             switches =
@@ -159,11 +160,10 @@ final class TableAlteration {
                 setCapacity(set.options(), Dimension.TABLE);
             }
         } else if (alteration instanceof Alteration.SetIndexOptions set) {
-            setCapacity(
-                    set.options(),
-                    IndexBinder.requireGlobal(
-                                    existingIndex(set.index()), set.index().position())
-                            .name());
+            IndexDefinition index = IndexBinder.requireGlobal(
+                    existingIndex(set.index()), set.index().position());
+            OrderedOption.among(set.options()).ifPresent(option -> indexes.order(index, option));
+            setCapacity(set.options(), index.name());
         } else if (alteration instanceof Alteration.RenameTo rename) {
             rename(rename.name());
         } else {
@@ -214,6 +214,7 @@ final class TableAlteration {
                         "the local index " + index.name() + " lives as long as its table",
                         drop.index().position());
             }
+            indexes.refuseKeyIndex(index.name(), drop.index().position());
             indexes.remove(index.name());
         }
     }

@@ -63,6 +63,7 @@ final class TableDeclaration {
         statement.columns().forEach(columns::declare);
         statement.following().forEach(option -> take(option, draft, columns));
         key(impliesKey);
+        OrderedOption.among(statement.options()).ifPresent(indexes::orderTable);
         // A foreign key may refer to a unique constraint that is written after it.
         clauses.stream()
                 .filter(clause -> !(clause.rule() instanceof ConstraintClause.Primary))
@@ -101,6 +102,9 @@ final class TableDeclaration {
             if (draft.binding.catalog().isOnCurrentEngine()
                     && !draft.binding.options().transactions().hasAmazonLimits()) {
                 draft.options.put(TableSchema.ANY_INDEX_KEYS, "true");
+                if (draft.storeOrdersKeys()) {
+                    draft.keyOrder = TableDraft.KeyOrder.STORE;
+                }
             }
         }
     }

@@ -12,6 +12,7 @@ import io.partita.parser.syntax.Identifier;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.model.catalog.NameMatch;
+import io.partita.planner.model.catalog.Ordering;
 import io.partita.planner.model.catalog.Sequence;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableColumns;
@@ -77,11 +78,20 @@ final class TableDraft {
     /** The columns of the primary key; none for a table without one. */
     List<String> key = List.of();
 
+    KeyOrder keyOrder = KeyOrder.NONE;
+
     @Nullable
     Sequence newSequence;
 
     private int lastId;
     private @Nullable Boolean keepsRules;
+
+    /** What gives ranges of the primary key. */
+    enum KeyOrder {
+        NONE,
+        STORE,
+        BUCKETS
+    }
 
     /** A column, and where its values come from. */
     static final class Slot {
@@ -154,6 +164,9 @@ final class TableDraft {
         sequences.addAll(rules.sequences());
         comment = definition.comment();
         key = table.primaryKey();
+        keyOrder = definition.key().ordered()
+                ? KeyOrder.STORE
+                : Ordering.hasOrderedKey(definition) ? KeyOrder.BUCKETS : KeyOrder.NONE;
         lastId = rules.lastId();
     }
 
@@ -170,6 +183,21 @@ final class TableDraft {
                             || binding.catalog().keepsRules(before);
         }
         return keepsRules;
+    }
+
+    /** Whether the store orders its key, and so its new indexes. */
+    boolean hasOrderedKey() {
+        return keyOrder == KeyOrder.STORE;
+    }
+
+    /** An ordered table proves it for a cluster that has been upgraded since this client connected. */
+    boolean storeOrdersKeys() {
+        return binding.catalog().capabilities().orderedKeys()
+                || (before != null && before.definition().key().ordered());
+    }
+
+    long globalIndexes() {
+        return indexes.stream().filter(IndexDefinition::isGlobal).count();
     }
 
     int nextId() {

@@ -3,6 +3,7 @@ package io.partita.planner.bind.definition;
 import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.parser.syntax.Statement.Option;
 import io.partita.planner.model.catalog.NameCase;
+import io.partita.planner.model.catalog.Ordering;
 import io.partita.planner.model.catalog.TableTraits;
 import java.util.HashMap;
 import java.util.List;
@@ -19,12 +20,14 @@ final class TableOptions {
 
     private TableOptions() {}
 
-    /** The options that the schema record keeps: all but {@link SwitchOptions} and {@link BillingOptions}. */
+    /** The options that the schema record keeps: all but {@link OrderedOption}, {@link SwitchOptions} and {@link BillingOptions}. */
     static Map<String, String> tags(List<Option> options) {
         Map<String, String> tags = new HashMap<>();
         for (Option option : options) {
             String name = option.name().text().toLowerCase(Locale.ROOT);
-            if (SwitchOptions.NAMES.contains(name) || BillingOptions.NAMES.contains(name)) {
+            if (SwitchOptions.NAMES.contains(name)
+                    || BillingOptions.NAMES.contains(name)
+                    || name.equals(Ordering.OPTION)) {
                 continue;
             }
             Choice choice = CHOICES.stream()
@@ -33,7 +36,7 @@ final class TableOptions {
                     .orElseThrow(() -> Refusal.invalid(
                             "there is no table option " + name + "; there is "
                                     + CHOICES.stream().map(Choice::syntax).collect(Collectors.joining(", "))
-                                    + ", stream = 'new_and_old' | 'new' | 'old' | 'keys' | 'off', ttl = column, pitr = true | false | days, and for capacity "
+                                    + ", ordered = true | false, stream = 'new_and_old' | 'new' | 'old' | 'keys' | 'off', ttl = column, pitr = true | false | days, and for capacity "
                                     + String.join(", ", BillingOptions.NAMES),
                             option.position()));
             if (tags.put(choice.tag(), choice.valueOf(option)) != null) {

@@ -86,8 +86,15 @@ public final class DefinitionText {
             if (unique != null && unique.isIndex()) {
                 following.add(
                         ";\nCREATE UNIQUE INDEX " + name(unique.name()) + " ON " + name(table.name()) + body(index));
-            } else if (unique == null) {
+            } else if (unique != null || Ordering.isKeyIndex(index)) {
+                // The table declares such an index, but not its options.
+                if (!options(index).isEmpty()) {
+                    following.add(";\nALTER TABLE " + name(table.name()) + " ALTER INDEX " + name(index.name())
+                            + " SET (" + String.join(", ", options(index)) + ")");
+                }
+            } else {
                 boolean isSql = index.key().attributes().stream().anyMatch(attribute -> Hidden.isName(attribute.name()))
+                        || !index.key().nullable().isEmpty()
                         || table.index(index.name() + TableKeys.SIBLING).isPresent();
                 if (TableKeys.condition(index.key(), rules.packed()) != null) {
                     following.add(";\nCREATE INDEX " + name(index.name()) + " ON " + name(table.name()) + body(index));
@@ -144,7 +151,7 @@ public final class DefinitionText {
                 + (index.projection().equals(IndexProjection.ALL)
                         ? ""
                         : " PROJECTION " + projection(index.projection()))
-                + with(CapacityText.options(table.settings(), index.name()))
+                + with(options(index))
                 + (condition == null ? "" : " WHERE " + condition);
     }
 
@@ -167,6 +174,11 @@ public final class DefinitionText {
         if (TableTraits.isClosed(table)) {
             options.put("columns", TableTraits.CLOSED);
         }
+        if (table.tags().containsKey(Ordering.DECLINED_TAG)) {
+            options.put(Ordering.OPTION, "false");
+        } else if (Ordering.hasOrderedKey(table) && !(table.key().ordered() && TableTraits.isSqlTable(table))) {
+            options.put(Ordering.OPTION, "true");
+        }
         StreamView view = table.settings().stream().view();
         if (view != null) {
             options.put("stream", option(view));
@@ -183,6 +195,17 @@ public final class DefinitionText {
                                         + option.getValue().replace("'", "''") + "'"),
                         CapacityText.options(table.settings(), Dimension.TABLE).stream())
                 .toList());
+    }
+
+    /** A global index is ordered as the key of its table is, unless it says otherwise. */
+    private List<String> options(IndexDefinition index) {
+        List<String> options = new ArrayList<>();
+        boolean isOrdered = Ordering.isOrdered(index.key());
+        if (isOrdered != table.key().ordered() && !Ordering.isKeyIndex(index)) {
+            options.add(Ordering.OPTION + " = '" + isOrdered + "'");
+        }
+        options.addAll(CapacityText.options(table.settings(), index.name()));
+        return options;
     }
 
     private static String with(List<String> options) {
@@ -203,7 +226,7 @@ public final class DefinitionText {
         }
         return (index.isGlobal() ? "GLOBAL INDEX " : "LOCAL INDEX ") + name(index.name()) + " ("
                 + String.join(", ", columns) + ") PROJECTION " + projection(index.projection())
-                + (index.isGlobal() ? with(CapacityText.options(table.settings(), index.name())) : "");
+                + (index.isGlobal() ? with(options(index)) : "");
     }
 
     private static String projection(IndexProjection projection) {

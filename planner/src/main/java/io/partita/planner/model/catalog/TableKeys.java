@@ -9,6 +9,7 @@ import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.expression.Hidden;
+import io.partita.planner.model.expression.IndexBuckets;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The keys and indexes of a table as SQL declares them, whichever attributes hold them. */
 public final class TableKeys {
-    /** Ends the name of an index of only the first column of another one, which lacks the rows with NULL in a later column. */
+    /** Ends the name of an index of only the first column of an unordered one, which lacks the rows with NULL in a later column. */
     public static final String SIBLING = ".partita";
 
     private static final Pattern ESCAPED = Pattern.compile("@(\\p{XDigit}{4})");
@@ -31,6 +32,7 @@ public final class TableKeys {
     /** The columns and expressions that key attributes stand for, as SQL text. */
     public static List<String> parts(List<KeyAttribute> attributes, Map<String, PackedKey> packed) {
         return attributes.stream()
+                .filter(attribute -> !IndexBuckets.isAttribute(attribute.name()))
                 .flatMap(attribute -> packed.containsKey(attribute.name())
                         ? packed.get(attribute.name()).parts().stream()
                         : Hidden.isName(attribute.name())
@@ -45,6 +47,9 @@ public final class TableKeys {
 
     /** The name of a key attribute for people: that of a packed one lists its parts. */
     public static String shown(SqlTable table, KeyAttribute attribute) {
+        if (IndexBuckets.isAttribute(attribute.name())) {
+            return "(bucket)";
+        }
         PackedKey packed = table.rules().packed().get(attribute.name());
         return packed == null ? attribute.name() : String.join(", ", packed.parts());
     }

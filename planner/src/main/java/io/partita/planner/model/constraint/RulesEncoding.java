@@ -152,8 +152,12 @@ final class RulesEncoding {
     private static Members encode(IndexDefinition index) {
         Function<KeyAttribute, Members> attribute = each ->
                 new Members().put("name", each.name()).put("type", each.type().name());
-        return new Members()
-                .put("name", index.name())
+        Members members = new Members();
+        if (index.key().ordered()) {
+            members.put("ordered", true)
+                    .put("nullable", new TreeSet<>(index.key().nullable()));
+        }
+        return members.put("name", index.name())
                 .put("partitions", index.key().partitions(), attribute)
                 .put("sorts", index.key().sorts(), attribute)
                 .put("projection", index.projection().kind().name())
@@ -248,10 +252,11 @@ final class RulesEncoding {
     }
 
     private static IndexDefinition index(StoredMap map) {
+        KeySchema key = new KeySchema(attributes(map, "partitions"), attributes(map, "sorts"));
         return new IndexDefinition(
                 map.text("name"),
                 IndexDefinition.Scope.GLOBAL,
-                new KeySchema(attributes(map, "partitions"), attributes(map, "sorts")),
+                map.has("ordered") ? key.inOrder(Set.copyOf(texts(map, "nullable"))) : key,
                 new IndexProjection(
                         IndexProjection.Kind.valueOf(map.text("projection")), Set.copyOf(texts(map, "included"))));
     }

@@ -40,6 +40,8 @@ public enum QueryErrorCode {
     SEQUENCE_EXHAUSTED("2200H"),
     /** The condition of a keyed write was false, in the partiql dialect. */
     CONDITION_FAILED("23P01"),
+    /** A table would have more indexes than it can. */
+    LIMIT_EXCEEDED("54000"),
     /** The scan policy refuses the statement. */
     SCAN_REFUSED("54P01"),
     /** The statement would pass its budget of read units. */

@@ -1,0 +1,203 @@
+package io.partita.planner.bind.definition;
+
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.IndexProjection;
+import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.engine.api.table.TableSchema;
+import io.partita.engine.api.validation.TableValidation;
+import io.partita.parser.syntax.Position;
+import io.partita.planner.bind.definition.TableDraft.Slot;
+import io.partita.planner.model.catalog.TableKeys;
+import io.partita.planner.model.constraint.PackedKey;
+import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.constraint.SessionClock;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Hidden;
+import io.partita.planner.model.expression.IndexBuckets;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.TypeNames;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the key attributes that hold an index of a SQL table. They are the columns themselves wherever the store then takes every
+ * row, so that other clients can read and write the index. Otherwise they are packed.
+ */
+final class IndexLayout {
+    private final TableDraft draft;
+
+    /**
+     * An index as SQL declares it.
+     *
+     * @param parts columns and expressions, as text
+     * @param condition of a partial index, or null
+     */
+    record Declared(
+            String name, List<String> parts, @Nullable String condition, IndexProjection projection) {}
+
+    IndexLayout(TableDraft draft) {
+        this.draft = draft;
+    }
+
+    Declared declarationOf(IndexDefinition index) {
+        return new Declared(
+                index.name(),
+                TableKeys.parts(index.key().attributes(), draft.packed),
+                TableKeys.condition(index.key(), draft.packed),
+                index.projection());
+    }
+
+    /** Whether CREATE INDEX can declare an index without naming types or roles. */
+    boolean isDeclarable(IndexDefinition index) {
+        return index.isGlobal()
+                && index.key().partitions().size() == 1
+                && declarationOf(index).parts().stream()
+                        .allMatch(part ->
+                                RuleText.column(part) == null || slot(part).isPresent());
+    }
+
+    /** Adds an index to the draft. */
+    void add(Declared index, boolean isOrdered, Position position) {
+        for (String part : index.parts()) {
+            slot(part)
+                    .filter(column -> !column.isPackable())
+                    .ifPresent(column -> KeyAttributes.of(column.name(), column.definition.type(), position));
+        }
+        Stream.concat(index.parts().stream().filter(part -> slot(part).isEmpty()), Stream.ofNullable(index.condition()))
+                .forEach(text -> warnOfClock(index.name(), text));
+        KeySchema key = !isOrdered
+                ? hashed(index)
+                : draft.storeOrdersKeys() ? ordered(hashed(index)) : inBuckets(index, position);
+        draft.indexes.add(new IndexDefinition(index.name(), IndexDefinition.Scope.GLOBAL, key, index.projection()));
+        if (needsSibling(key) && draft.globalIndexes() < TableValidation.MAX_GLOBAL_INDEXES) {
+            draft.indexes.add(new IndexDefinition(
+                    index.name() + TableKeys.SIBLING,
+                    IndexDefinition.Scope.GLOBAL,
+                    new KeySchema(key.partition(), null),
+                    index.projection()));
+        }
+    }
+
+    private KeySchema hashed(Declared index) {
+        List<String> parts = index.parts();
+        List<String> later = parts.subList(1, parts.size());
+        boolean isPartitionPlain = index.condition() == null && isPlain(parts.get(0));
+        boolean areLaterPlain = later.stream().allMatch(this::isPlain)
+                && (later.stream().allMatch(this::isInEveryRow)
+                        ? later.size()
+                                <= (draft.binding.catalog().isOnCurrentEngine() ? TableValidation.MAX_KEY_PARTS : 1)
+                        : later.size() == 1 && isPartitionPlain);
+        KeyAttribute partition = isPartitionPlain
+                ? slot(parts.get(0)).orElseThrow().attribute()
+                : pack(Hidden.PREFIX, parts.subList(0, 1), index.condition());
+        List<KeyAttribute> sorts = areLaterPlain
+                ? later.stream()
+                        .map(part -> slot(part).orElseThrow().attribute())
+                        .toList()
+                : List.of(pack(Hidden.PREFIX, later, null));
+        return new KeySchema(List.of(partition), sorts);
+    }
+
+    /** The ordered key that has an entry for each row of a SQL table. Its NOT NULL columns take NULL too, so DROP NOT NULL rebuilds nothing. */
+    KeySchema ordered(KeySchema key) {
+        return key.inOrder(key.attributes().stream()
+                .map(KeyAttribute::name)
+                .filter(attribute -> draft.isSqlTable() && !Hidden.isName(attribute))
+                .collect(Collectors.toSet()));
+    }
+
+    private KeySchema inBuckets(Declared index, Position position) {
+        if (!draft.isSqlTable()) {
+            throw withoutBuckets(position);
+        }
+        return new KeySchema(
+                pack(
+                        IndexBuckets.ATTRIBUTE,
+                        List.of(IndexBuckets.expression(index.parts().get(0))),
+                        index.condition()),
+                pack(Hidden.PREFIX, index.parts(), null));
+    }
+
+    static QueryException withoutBuckets(Position position) {
+        return Refusal.invalid(
+                "this store has no ordered keys, and an index of buckets would miss what an SDK writes; use a SQL table and a plain"
+                        + " CREATE INDEX of declared columns, or write a shard into each item and make it the partition key of an index",
+                position);
+    }
+
+    /** Whether a key lacks the rows that have NULL in a later column. */
+    boolean losesRows(KeySchema key) {
+        return draft.isSqlTable()
+                && key.sorts().stream()
+                        .map(KeyAttribute::name)
+                        .anyMatch(sort -> !Hidden.isName(sort)
+                                && !key.nullable().contains(sort)
+                                && !isInEveryRow(RuleText.ofName(sort)));
+    }
+
+    private boolean needsSibling(KeySchema key) {
+        return losesRows(key)
+                && (draft.key.isEmpty()
+                        || !draft.key.get(0).equals(key.partition().name()));
+    }
+
+    Optional<Slot> slot(String part) {
+        return draft.slot(RuleText.column(part));
+    }
+
+    private void warnOfClock(String index, String expression) {
+        Predicate<String> isZoned = column -> draft.slot(column)
+                .filter(slot -> TypeNames.ofColumn(slot.definition, draft.isSqlTable()) == SqlType.TIMESTAMPTZ)
+                .isPresent();
+        if (RuleText.columns(expression).stream().anyMatch(isZoned)
+                && SessionClock.isReadBy(
+                        RulesBinder.expression(expression, draft.scope(), draft.binding.catalog()), isZoned)) {
+            draft.binding
+                    .warnings()
+                    .add(
+                            new Execution.Warning(
+                                    Execution.Warning.WITHOUT_EFFECT,
+                                    "the index \"" + index + "\" computes " + expression
+                                            + " in UTC, and a query in the time zone of its session, so the index serves only sessions in UTC; name a zone with AT TIME ZONE"));
+        }
+    }
+
+    /** Amazon refuses a row whose text in an index is empty or long. */
+    private boolean isPlain(String part) {
+        return slot(part)
+                .filter(Slot::isPlain)
+                .filter(column -> {
+                    SqlType type = TypeNames.find(column.definition.typeName());
+                    boolean mayBeUnfit = (type == SqlType.STRING || type == SqlType.BINARY)
+                            && !column.definition.typeName().equals("UUID")
+                            && !draft.key.stream()
+                                    .limit(draft.key.size() > 2 ? 1 : 2)
+                                    .toList()
+                                    .contains(column.name());
+                    return !mayBeUnfit
+                            || !draft.isSqlTable()
+                            || draft.options.containsKey(TableSchema.ANY_INDEX_KEYS)
+                            || !draft.keepsRules();
+                })
+                .isPresent();
+    }
+
+    private boolean isInEveryRow(String part) {
+        return slot(part)
+                .filter(column -> column.isRequired() || draft.key.contains(column.name()))
+                .isPresent();
+    }
+
+    private KeyAttribute pack(String prefix, List<String> parts, @Nullable String condition) {
+        String attribute = prefix + draft.nextId();
+        draft.packed.put(attribute, new PackedKey(parts, condition));
+        return new KeyAttribute(attribute, AttributeType.B);
+    }
+}

@@ -1,0 +1,36 @@
+package io.partita.planner.bind.definition;
+
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Position;
+import io.partita.parser.syntax.Statement.Option;
+import io.partita.planner.model.catalog.Ordering;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The option {@code ordered} of a table or of an index, as a statement gives it. */
+record OrderedOption(boolean value, Position position) {
+
+    static Optional<OrderedOption> among(List<Option> options) {
+        List<Option> given = options.stream()
+                .filter(option -> option.name().text().equalsIgnoreCase(Ordering.OPTION))
+                .toList();
+        if (given.size() > 1) {
+            throw Refusal.twice("option", given.get(1).name());
+        }
+        return given.stream().findFirst().map(option -> new OrderedOption(truth(option.value()), option.position()));
+    }
+
+    private static boolean truth(Expression value) {
+        if (value instanceof Expression.BooleanLiteral flag) {
+            return flag.value();
+        }
+        Identifier word = SwitchOptions.name(value);
+        return switch (word == null ? "" : word.text().toLowerCase(Locale.ROOT)) {
+            case "true", "on" -> true;
+            case "false", "off" -> false;
+            default -> throw Refusal.invalid("ordered is true or false", value.position());
+        };
+    }
+}

@@ -1,0 +1,39 @@
+package io.partita.planner.model.catalog;
+
+import io.partita.engine.api.Capabilities;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.planner.model.expression.IndexBuckets;
+
+/** The option {@code ordered}: whether a key or an index gives ranges and the order of its first column. */
+public final class Ordering {
+    public static final String OPTION = "ordered";
+
+    /** Marks a table that was declared with {@code ordered = false}, unlike one of an earlier release or of a store without ordered keys. */
+    public static final String DECLINED_TAG = "partita.unordered";
+
+    /** The index of {@link IndexBuckets} that orders the primary key where the store cannot. */
+    public static final String KEY_INDEX = "partita_key_order";
+
+    private Ordering() {}
+
+    /** Whether a key is ordered by the store or by buckets. */
+    public static boolean isOrdered(KeySchema key) {
+        return key.ordered() || IndexBuckets.areIn(key);
+    }
+
+    /** The same of the primary key. */
+    public static boolean hasOrderedKey(TableDefinition table) {
+        return table.key().ordered() || table.indexes().stream().anyMatch(Ordering::isKeyIndex);
+    }
+
+    public static boolean isKeyIndex(IndexDefinition index) {
+        return index.name().equals(KEY_INDEX) && IndexBuckets.areIn(index.key());
+    }
+
+    /** Whether a table takes the option. Only SQL writes buckets, so they would miss items of a document table. */
+    public static boolean isPossible(SqlTable table, Capabilities store) {
+        return store.orderedKeys() || table.isSqlTable();
+    }
+}
