@@ -2,6 +2,7 @@ package io.partita.jdbc.metadata;
 
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDescription.IndexDescription;
+import io.partita.planner.model.catalog.Ordering;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
@@ -61,12 +62,18 @@ public final class KeyListings {
         tables.apply(tableName).ifPresent(table -> {
             long items = table.description().size().items();
             List<String> key = table.primaryKey().stream().map(RuleText::ofName).toList();
-            new ListedIndex(keyName(table), true, key, 1, null, items).addTo(rows, table);
+            new ListedIndex(keyName(table), true, key, Ordering.hasOrderedKey(table.definition()) ? 0 : 1, null, items)
+                    .addTo(rows, table);
             table.rules().all(Unique.class).stream()
                     .sorted(Comparator.comparing(Unique::name))
-                    .forEach(
-                            unique -> new ListedIndex(unique.name(), true, unique.parts(), 1, unique.condition(), items)
-                                    .addTo(rows, table));
+                    .forEach(unique -> new ListedIndex(
+                                    unique.name(),
+                                    true,
+                                    unique.parts(),
+                                    hashed(table, unique),
+                                    unique.condition(),
+                                    items)
+                            .addTo(rows, table));
             TableKeys.declaredIndexes(table.definition()).stream()
                     .filter(index -> !uniqueOnly
                             && TableKeys.uniqueOf(index, table.rules().constraints())
@@ -84,12 +91,23 @@ public final class KeyListings {
                 index.name(),
                 false,
                 TableKeys.parts(index.key().attributes(), packed),
-                index.key().partitions().size(),
+                hashed(index),
                 TableKeys.condition(index.key(), packed),
                 described == null ? 0 : described.size().items());
     }
 
-    /** @param hashed how many of its first parts are the partition key, and so have no order */
+    private static int hashed(IndexDefinition index) {
+        return Ordering.isOrdered(index.key()) ? 0 : index.key().partitions().size();
+    }
+
+    private static int hashed(SqlTable table, Unique unique) {
+        return table.definition()
+                .index(TableKeys.indexName(unique.name()))
+                .map(KeyListings::hashed)
+                .orElse(1);
+    }
+
+    /** @param hashed how many of its first parts have no order */
     private record ListedIndex(
             String name,
             boolean unique,
@@ -107,7 +125,7 @@ public final class KeyListings {
                     !unique,
                     null,
                     name,
-                    DatabaseMetaData.tableIndexHashed,
+                    hashed == 0 ? DatabaseMetaData.tableIndexOther : DatabaseMetaData.tableIndexHashed,
                     i + 1,
                     column,
                     i < hashed ? null : "A",

@@ -47,6 +47,9 @@ public abstract class CallLimit {
      */
     public abstract @Nullable RuntimeException reasonToStop(long waitedNanos);
 
+    /** A store calls this in the calling thread, between the steps of a call that builds an index. It may ask the store how far that has come. */
+    public void whileBuilding() {}
+
     /** Makes calls in this thread under this limit, which replaces the current one meanwhile. */
     public final <T extends @Nullable Object, E extends Exception> T apply(Calls<T, E> calls) throws E {
         CallLimit outer = CURRENT.get();

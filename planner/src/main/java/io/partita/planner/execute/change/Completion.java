@@ -33,6 +33,10 @@ record Completion(ChangeContext context, RelatedTables related) {
             new Truncation(context, lease).truncate(name);
             emptyGuards(lease, rules);
         }
+        // An index that is built again keeps its capacity.
+        TableDefinition former = steps.addedIndexes().isEmpty()
+                ? lease.table().definition()
+                : context.catalog().withCapacity(lease.table().definition());
         steps.droppedIndexes().forEach(index -> new IndexWork(context, lease).drop(name, index));
         if (steps.changeRows()) {
             context.forEachPage(
@@ -50,7 +54,9 @@ record Completion(ChangeContext context, RelatedTables related) {
                 : withGuards(lease, rules).in(steps.schema());
         if (!steps.addedIndexes().isEmpty()) {
             lease.hold(steps.onlyIndexes(schema), name, schema);
-            steps.addedIndexes().forEach(index -> new IndexWork(context, lease).add(name, index, CapacityPlan.NONE));
+            steps.addedIndexes()
+                    .forEach(index ->
+                            new IndexWork(context, lease).add(name, index, CapacityPlan.ofIndex(former, index.name())));
         }
         steps.discarded().forEach(table -> context.dropIfExists(lease, table));
         if (isDropped) {

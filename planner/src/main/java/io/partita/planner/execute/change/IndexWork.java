@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Adds and drops global indexes. A table builds one at a time, so each request waits for the one before it. */
 record IndexWork(ChangeContext context, Fence fence) {
@@ -69,28 +70,31 @@ record IndexWork(ChangeContext context, Fence fence) {
 
     /** Returns false if the table has an index of that name already. */
     boolean add(String table, IndexDefinition index, CapacityPlan capacity) {
-        if (!update(new TableUpdate.AddIndex(table, index, capacity.change()), index.name(), true)) {
+        IndexProgress progress = new IndexProgress(context, table, index.name());
+        TableDescription built = progress.apply(
+                () -> update(new TableUpdate.AddIndex(table, index, capacity.change()), index.name(), true));
+        if (built == null) {
             return false;
         }
+        progress.finish(built);
         capacity.scalings(table).forEach(context.store()::updateTable);
         return true;
     }
 
     /** Returns false if the table has no such index. */
     boolean drop(String table, String index) {
-        return update(new TableUpdate.DropIndex(table, index), index, false);
+        return update(new TableUpdate.DropIndex(table, index), index, false) != null;
     }
 
-    /** Another client may begin a change between the look and the request, which is then refused. */
-    private boolean update(TableUpdate update, String index, boolean isWanted) {
+    /** The table afterwards, or null if there was nothing to do. Another client may begin a change between the look and the request, which is then refused. */
+    private @Nullable TableDescription update(TableUpdate update, String index, boolean isWanted) {
         while (true) {
             TableDescription before = awaitIdle(update.table());
             if (before.definition().index(index).isPresent() == isWanted) {
-                return false;
+                return null;
             }
             try {
-                fence.around(() -> context.store().updateTable(update));
-                return true;
+                return fence.around(() -> context.store().updateTable(update));
             } catch (StoreException failure) {
                 if (failure.code().outcome() == ErrorCode.Outcome.UNKNOWN
                         || context.store()

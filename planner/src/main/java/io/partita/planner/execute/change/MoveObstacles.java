@@ -17,17 +17,17 @@ record MoveObstacles(ChangeContext context) {
     void check(SqlTable before, TableDefinition after) {
         String name = before.name();
         TableSettings settings = before.definition().settings();
-        refuseIf(!after.name().equals(name), name, "RENAME TO");
-        refuseIf(settings.stream().isOn(), name, "a stream");
-        refuseIf(settings.deletionProtected(), name, "deletion protection");
-        refuseIf(context.catalog().timeToLive(name).attribute() != null, name, "a time to live");
-        refuseIf(hasHistory(name), name, "point-in-time recovery");
+        refuseIf(!after.name().equals(name), before, after, "RENAME TO");
+        refuseIf(settings.stream().isOn(), before, after, "a stream");
+        refuseIf(settings.deletionProtected(), before, after, "deletion protection");
+        refuseIf(context.catalog().timeToLive(name).attribute() != null, before, after, "a time to live");
+        refuseIf(hasHistory(name), before, after, "point-in-time recovery");
         // Partita's engine carries auto scaling over, and itself refuses to rename a table that has a policy.
         if (context.catalog().isOnPartita()) {
             return;
         }
         List<String> attachments = attachments(name);
-        refuseIf(!attachments.isEmpty(), name, String.join(" and ", attachments));
+        refuseIf(!attachments.isEmpty(), before, after, String.join(" and ", attachments));
         if (settings.throughput() != null) {
             context.execution()
                     .warn(
@@ -38,13 +38,17 @@ record MoveObstacles(ChangeContext context) {
         }
     }
 
-    private static void refuseIf(boolean applies, String table, String obstacle) {
+    private static void refuseIf(boolean applies, SqlTable before, TableDefinition after, String obstacle) {
         if (applies) {
+            boolean orders = after.key().ordered() && !before.definition().key().ordered();
             throw new QueryException(
                     QueryErrorCode.INVALID_STATEMENT,
-                    "this change gives the rows of \"" + table
+                    "this change gives the rows of \"" + before.name()
                             + "\" other keys, so they move into a new table, which does not go with " + obstacle
-                            + "; leave that out or turn it off, and add it afterwards, or create the new table yourself and fill it with INSERT ... SELECT");
+                            + "; leave that out or turn it off, and add it afterwards, or "
+                            + (orders
+                                    ? "index the columns of the key with CREATE INDEX … WITH (ordered = true)"
+                                    : "create the new table yourself and fill it with INSERT ... SELECT"));
         }
     }
 

@@ -63,7 +63,7 @@ record TableMove(ChangeContext context, Settling settling) {
         requireNoStrandedRows(name);
         ChangeLease lease = new ChangeLease(context, before, true);
         new ChangeOutcome(settling).run(lease, name, () -> {
-            lease.hold(undoing);
+            lease.hold(undoing, name, closedToWrites(before));
             try (ChangeLease next = new ChangeLease(context, successor, true)) {
                 try {
                     IndexWork.requireSame(before, lease.table());
@@ -80,6 +80,18 @@ record TableMove(ChangeContext context, Settling settling) {
             }
         });
         ChangeOutcome.afterwards(name, "its rows may not be under that name yet", () -> requireNoStrandedRows(name));
+    }
+
+    /** The schema by which the store refuses the writes of SDKs. All nodes of a store with ordered keys obey it. */
+    private TableSchema closedToWrites(SqlTable table) {
+        TableSchema schema = table.definition().schema();
+        Map<String, String> options = new HashMap<>(schema.options());
+        if (context.catalog().capabilities().orderedKeys()) {
+            options.put(
+                    TableSchema.MOVING,
+                    Long.toString(table.description().created().toEpochMilli()));
+        }
+        return schema.withOptions(options);
     }
 
     /** Whether a successor has all rows. Until then, its steps drop it. */

@@ -1,13 +1,18 @@
 package io.partita.planner.model.plan;
 
 import io.partita.engine.api.capacity.CapacityChange;
+import io.partita.engine.api.capacity.CapacitySettings;
 import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.capacity.ScalingTarget;
+import io.partita.engine.api.capacity.UnitRates;
 import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableSettings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +25,24 @@ public record CapacityPlan(CapacityChange change, Map<Dimension, Optional<Scalin
 
     public CapacityPlan {
         targets = Map.copyOf(targets);
+    }
+
+    /** What gives a new index the capacity that the index of its name has in a table; nothing if there is none. */
+    public static CapacityPlan ofIndex(TableDefinition table, String index) {
+        if (table.index(index).isEmpty()) {
+            return NONE;
+        }
+        TableSettings.Throughput units = table.settings().throughputOf(index);
+        CapacitySettings capacity = table.settings().capacity();
+        return new CapacityPlan(
+                CapacityChange.of(
+                        index,
+                        units == null ? UnitRates.NONE : units.rates(),
+                        capacity.maximum(index),
+                        capacity.warm().getOrDefault(index, UnitRates.NONE)),
+                capacity.targets().entrySet().stream()
+                        .filter(target -> target.getKey().index().equals(index))
+                        .collect(Collectors.toMap(Map.Entry::getKey, target -> Optional.of(target.getValue()))));
     }
 
     /** This and a later one as one. */

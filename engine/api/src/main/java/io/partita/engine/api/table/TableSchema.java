@@ -27,6 +27,12 @@ public record TableSchema(
     /** The option by which the indexes of a table on Partita's engine take empty keys, and keys of any length. */
     public static final String ANY_INDEX_KEYS = "partita.any_index_keys";
 
+    /**
+     * The option of a table whose rows are being copied into its successor, so that it refuses all writes. Its value is the time at which
+     * the table was created, in milliseconds, and so it does not hold for a restored copy.
+     */
+    public static final String MOVING = "partita.moving";
+
     /** The option that says which range of numbers the identity column of a global table has in this region. */
     public static final String IDENTITY_RANGE = "partita.identity_range";
 

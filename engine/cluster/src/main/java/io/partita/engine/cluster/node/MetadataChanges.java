@@ -1,5 +1,6 @@
 package io.partita.engine.cluster.node;
 
+import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.table.TableDescription.Status;
 import io.partita.engine.cluster.replicaset.Waiting;
 import io.partita.engine.partitions.catalog.Index;
@@ -41,6 +42,7 @@ final class MetadataChanges implements CatalogChanges {
             if (index == null || index.status() != Status.CREATING) {
                 return;
             }
+            CallLimit.current().whileBuilding();
             waiting.pause(PAUSE);
         }
     }

@@ -1,5 +1,6 @@
 package io.partita.engine.remote.table;
 
+import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.capacity.Capacity;
 import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.capacity.ScalingTarget;
@@ -521,6 +522,7 @@ public final class RemoteTableControl {
             Predicate<software.amazon.awssdk.services.dynamodb.model.@Nullable TableDescription> condition) {
         AcceptedChange.finish(table, () -> {
             for (int looks = 1; !condition.test(look(table)); looks++) {
+                CallLimit.current().whileBuilding();
                 backoff.pause(looks);
             }
             return table;

@@ -204,6 +204,7 @@ public final class IndexMaintenance implements IndexBacklog, AutoCloseable {
                                 + "; the store goes on filling the index, and SHOW INDEXES says when it is active");
             }
             more = maintenance.whileStill(fill);
+            CallLimit.current().whileBuilding();
         }
     }
 

@@ -3,6 +3,7 @@ package io.partita.engine.partitions.partition.items;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.validation.ItemValidation;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.ItemCommand;
@@ -19,11 +20,14 @@ public final class WriteEffect {
      * @param isPart whether the write is a part of a transaction, which the service refuses in other words if an update gives an
      *     index key another type
      * @throws StoreException CONDITIONAL_CHECK_FAILED, or VALIDATION if the item does not allow the update or the
-     *     table has another schema version
+     *     table has another schema version or is moving
      */
     public static @Nullable Item after(ItemCommand command, Table table, @Nullable Item before, boolean isPart) {
         if (command.schemaVersion() != 0 && command.schemaVersion() != table.schemaVersion()) {
             throw StoreException.schemaChanged(table.name());
+        } else if (command.schemaVersion() == 0 && isMoving(table)) {
+            throw StoreException.validation("ALTER TABLE is copying the table " + table.name()
+                    + "; write again when it has ended. If its client has died, the next write by SQL frees the table");
         }
         checkCondition(command, before);
         if (command instanceof ItemCommand.PutItem put) {
@@ -34,6 +38,12 @@ public final class WriteEffect {
         return command instanceof ItemCommand.MergeItem merge
                 ? merge.item()
                 : command instanceof ItemCommand.CheckItem ? before : null;
+    }
+
+    /** Writers that know the schema wait for the change by themselves. The write of any other one would be lost with the table. */
+    private static boolean isMoving(Table table) {
+        String created = table.definition().tags().get(TableSchema.MOVING);
+        return created != null && created.equals(Long.toString(table.created().toEpochMilli()));
     }
 
     private static void checkCondition(ItemCommand command, @Nullable Item before) {
