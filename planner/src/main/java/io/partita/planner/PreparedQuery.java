@@ -9,6 +9,7 @@ import io.partita.planner.execute.BatchResult;
 import io.partita.planner.execute.Outcome;
 import io.partita.planner.execute.PlanExecutor;
 import io.partita.planner.execute.explain.PlanExplanation;
+import io.partita.planner.execute.forecast.Forecast;
 import io.partita.planner.execute.namecheck.NameCheck;
 import io.partita.planner.execute.read.Contention;
 import io.partita.planner.execute.transaction.Transaction;
@@ -99,8 +100,9 @@ public final class PreparedQuery {
     /** The plan as EXPLAIN prints it, with the parameters in their places. */
     public String explanation(List<@Nullable AttributeValue> parameters) {
         CompiledStatement statement = current();
-        return PlanExplanation.of(statement.plan(), arguments(statement, parameters, Execution.of(options)), null)
-                .text();
+        Arguments arguments = arguments(statement, parameters, Execution.of(options));
+        Forecast forecast = Forecast.of(statement.plan(), arguments, options, SqlTable::description);
+        return PlanExplanation.of(statement.plan(), arguments, forecast, null).text();
     }
 
     public List<ParameterDescription> parameters() {

@@ -224,9 +224,12 @@ final class OperatorOpener {
 
     private Cursor<Row> sorted(RowNode.Sort sort, Demand demand) {
         long kept = Bounds.value(sort.limit(), "LIMIT", Long.MAX_VALUE, context.arguments());
+        if (kept == 0) {
+            return Cursor.empty();
+        }
         Demand bounded = sort.limit() == null ? demand : demand.atMost(kept);
         RowOrder order = new RowOrder(sort.terms());
-        PagePlan.Summary first = kept > 0 && kept <= PagePlan.FirstRows.MAX_COUNT
+        PagePlan.Summary first = kept <= PagePlan.FirstRows.MAX_COUNT
                 ? new PagePlan.FirstRows(sort.terms(), (int) kept)
                 : new PagePlan.AllRows();
         try (Cursor<Row> input = summarized(sort.input(), first, bounded.ofAllItems())) {
@@ -234,9 +237,7 @@ final class OperatorOpener {
                     context.execution(),
                     "to sort them",
                     "add a LIMIT, or order by a key so that nothing need be sorted");
-            return kept == 0
-                    ? Cursor.empty()
-                    : new RowSorter(order, kept, memory).addAll(input, row -> order.keys(row, context.arguments()));
+            return new RowSorter(order, kept, memory).addAll(input, row -> order.keys(row, context.arguments()));
         }
     }
 }

@@ -10,6 +10,9 @@ import io.partita.planner.execute.constraint.ConstrainedWrites;
 import io.partita.planner.execute.explain.Actual;
 import io.partita.planner.execute.explain.PlanExplanation;
 import io.partita.planner.execute.explain.StepRows;
+import io.partita.planner.execute.forecast.Evidence;
+import io.partita.planner.execute.forecast.Forecast;
+import io.partita.planner.execute.forecast.StoreEvidence;
 import io.partita.planner.execute.read.Demand;
 import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.execute.read.ReadState;
@@ -435,9 +438,11 @@ public final class PlanExecutor {
     }
 
     private RowCursor explain(Plan.Explaining plan, Arguments arguments, Execution execution) {
+        Evidence evidence = new StoreEvidence(catalog, context(transactions.store(), arguments, execution, false));
+        Forecast forecast = Forecast.of(plan.plan(), arguments, execution.options(), evidence);
         Actual actual = plan.analyze() ? analyze(plan.plan(), arguments, execution) : null;
-        PlanExplanation explanation = PlanExplanation.of(plan.plan(), arguments, actual)
-                .with(PlannedScans.verdicts(plan.plan(), context(arguments, execution)));
+        PlanExplanation explanation = PlanExplanation.of(plan.plan(), arguments, forecast, actual)
+                .with(PlannedScans.verdicts(plan.plan(), forecast, context(arguments, execution)));
         List<String> lines = plan.format() == ExplainFormat.JSON
                 ? List.of(explanation.json())
                 : explanation.text().lines().toList();

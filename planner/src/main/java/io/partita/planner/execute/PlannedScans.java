@@ -1,5 +1,8 @@
 package io.partita.planner.execute;
 
+import io.partita.planner.execute.forecast.AccessCost;
+import io.partita.planner.execute.forecast.Amount;
+import io.partita.planner.execute.forecast.Forecast;
 import io.partita.planner.execute.operator.grouping.RowCount;
 import io.partita.planner.execute.read.Demand;
 import io.partita.planner.execute.read.ReadContext;
@@ -8,22 +11,29 @@ import io.partita.planner.execute.read.ScanGate;
 import io.partita.planner.execute.read.TableReader;
 import io.partita.planner.model.expression.SubqueryFunction;
 import io.partita.planner.model.path.AccessPath.SegmentedScan;
+import io.partita.planner.model.path.ScanRefusal;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowTree;
 import io.partita.planner.model.plan.TableAccess;
 import io.partita.planner.model.plan.WritePlan;
+import io.partita.planner.model.session.SessionOptions;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
-/** What the scan policy says of all scans of a statement together, before its first request. */
+/** What the scan policy says of a whole statement, before its first request. */
 final class PlannedScans {
     private final boolean explains;
     private final ReadContext context;
     private final List<ScanGate> gates = new ArrayList<>();
 
-    private PlannedScans(boolean explains, ReadContext context) {
+    private final Forecast forecast;
+
+    /** The scans that pass because of their cost. */
+    private final List<TableAccess> admitted = new ArrayList<>();
+
+    private PlannedScans(Plan plan, Demand demand, boolean explains, ReadContext context) {
+        this.forecast = Forecast.forPolicy(plan, demand, context);
         this.explains = explains;
         this.context = new ReadContext(
                 context.store(),
@@ -36,55 +46,95 @@ final class PlannedScans {
     }
 
     /**
-     * Refuses a query whose scans cost too much together.
+     * Refuses a query that scans, and is sure to cost too much.
      *
      * @throws io.partita.planner.model.error.QueryException SCAN_REFUSED
      */
     static void check(Plan.Reading query, Demand demand, ReadContext context) {
         if (query.accesses().hasScan()) {
-            PlannedScans scans = new PlannedScans(false, context);
+            PlannedScans scans = new PlannedScans(query, demand, false, context);
             scans.add(query.root(), demand.bounded());
+            scans.addTotal();
             scans.gates.forEach(gate -> gate.pass(context));
         }
     }
 
-    /** What EXPLAIN says: whether each scan of a plan passes, and why. */
-    static List<String> verdicts(Plan plan, ReadContext context) {
-        PlannedScans scans = new PlannedScans(true, context);
+    /**
+     * What EXPLAIN says: whether each scan of a plan passes, and why.
+     *
+     * @param shown may know more than an execution does before its first request
+     */
+    static List<String> verdicts(Plan plan, Forecast shown, ReadContext context) {
+        long maxRows = context.execution().maxRows();
+        PlannedScans scans =
+                new PlannedScans(plan, maxRows > 0 ? Demand.ALL.atMost(maxRows) : Demand.ALL, true, context);
         if (plan instanceof Plan.Reading reading) {
-            scans.add(reading.root(), context.execution().maxRows() > 0);
+            scans.add(reading.root(), maxRows > 0);
         } else if (plan instanceof Plan.Locking locking) {
-            scans.add(
-                    locking.query().root(),
-                    locking.limit() != null || context.execution().maxRows() > 0);
+            scans.add(locking.query().root(), locking.limit() != null || maxRows > 0);
         } else if (plan instanceof Plan.Writing writing) {
             scans.add(writing.write());
         }
+        scans.addTotal();
+        boolean isRefused = scans.gates.stream().anyMatch(ScanGate::refuses);
         List<String> verdicts = new ArrayList<>();
-        scans.gates.forEach(gate -> verdicts.add((gate.refuses() ? "refused: " : "passes: ") + gate.verdict()));
+        scans.gates.stream()
+                .filter(gate -> gate.refuses() == isRefused)
+                .forEach(gate -> verdicts.add((isRefused ? "refused: " : "passes: ") + gate.verdict()));
+        double expected = scans.total(plan instanceof Plan.Reading ? shown : scans.forecast)
+                .expected();
+        if (!isRefused && expected > scans.limit()) {
+            verdicts.add("will probably be stopped: its reads together are about " + ScanRefusal.units(expected)
+                    + ", above scanLimitUnits");
+        }
         if (plan instanceof Plan.Writing && scans.gates.stream().anyMatch(ScanGate::mayStop)) {
             verdicts.add("everything is found before the first item is written, because a scan may be stopped");
         }
         return verdicts;
     }
 
+    /** Only the least that the statement can cost refuses it here. One that may be cheaper is measured while it runs. */
+    private void addTotal() {
+        double least = total(forecast).least();
+        if (least > limit()
+                && forecast.costs().size() > admitted.size()
+                && gates.stream().noneMatch(ScanGate::refuses)) {
+            ScanRefusal refusal =
+                    ScanRefusal.byLimit((SegmentedScan) admitted.get(0).path(), limit());
+            gates.add(ScanGate.refusing(refusal, refusal.total("at least", least)));
+        }
+    }
+
+    /** The read units that count for the limit. */
+    private Amount total(Forecast known) {
+        return known.costs().stream()
+                .filter(cost -> counts(cost.access()))
+                .map(AccessCost::units)
+                .reduce(Amount.ZERO, Amount::plus);
+    }
+
+    private boolean counts(TableAccess access) {
+        return access.path() instanceof SegmentedScan
+                ? admitted.contains(access)
+                : !admitted.isEmpty() && context.scanPolicy(access) == SessionOptions.ScanPolicy.REJECT;
+    }
+
+    private double limit() {
+        return context.execution().options().scanLimitUnits();
+    }
+
     private void add(WritePlan write) {
+        RowNode query = RowTree.queryOf(write);
         if (write instanceof WritePlan.Steps steps) {
             steps.steps().forEach(this::add);
-        } else if (write instanceof WritePlan.UpdateEach update) {
-            add(update.search().access(), false);
-        } else if (write instanceof WritePlan.DeleteEach delete) {
-            add(delete.search().access(), false);
-        } else if (write instanceof WritePlan.EachFound found) {
-            add(found.query().root(), false);
-        } else if (write instanceof WritePlan.PutEach put) {
-            add(put.query().root(), false);
+        } else if (query != null) {
+            add(query, false);
         }
     }
 
     /** Adds the scans at and below a node; a bound on its rows makes previews of them. */
     private void add(RowNode node, boolean bounded) {
-        TableAccess counted = counted(node);
+        TableAccess counted = RowCount.accessOf(node);
         if (counted != null) {
             addCounted(counted, bounded);
         } else if (node instanceof RowNode.Access access) {
@@ -106,18 +156,6 @@ final class PlannedScans {
         }
     }
 
-    /** The access of which a node wants nothing but the number of items, or null. */
-    private static @Nullable TableAccess counted(RowNode node) {
-        if (node instanceof RowNode.Count count) {
-            return count.access();
-        }
-        return node instanceof RowNode.Aggregate aggregate
-                        && aggregate.input() instanceof RowNode.Access access
-                        && RowCount.isAll(aggregate)
-                ? access.access()
-                : null;
-    }
-
     /** Whether the store knows the number is asked once: by EXPLAIN, or by whoever counts, who asks the policy if it does not. */
     private void addCounted(TableAccess access, boolean bounded) {
         if (access.path() instanceof SegmentedScan scan && explains && TableReader.isCounted(access, context)) {
@@ -134,7 +172,13 @@ final class PlannedScans {
 
     private void add(TableAccess access, boolean bounded) {
         if (access.path() instanceof SegmentedScan scan) {
-            gates.add(ScanGate.of(access, scan, bounded, context));
+            double leastItems =
+                    forecast.cost(access).map(cost -> cost.items().least()).orElse(0.0);
+            ScanGate gate = ScanGate.of(access, scan, bounded, leastItems, context);
+            gates.add(gate);
+            if (gate.judgesTotal()) {
+                admitted.add(access);
+            }
         }
     }
 }

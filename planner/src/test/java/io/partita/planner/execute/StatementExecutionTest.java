@@ -305,7 +305,8 @@ class StatementExecutionTest {
                 .contains("change: total = total - 1")
                 .contains("condition: note = 'x'");
         assertThat(lines("EXPLAIN (FORMAT JSON) DELETE FROM orders WHERE customer = 'a' AND day = 1"))
-                .isEqualTo("{\"step\":\"Delete orders (customer = 'a', day = 1)\"}\n");
+                .isEqualTo(
+                        "{\"step\":\"Delete orders (customer = 'a', day = 1)\",\"total\":{\"writeUnits\":2,\"guesses\":[\"writeUnits\"]}}\n");
     }
 
     @Test

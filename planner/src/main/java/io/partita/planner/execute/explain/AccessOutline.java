@@ -3,6 +3,7 @@ package io.partita.planner.execute.explain;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.planner.execute.forecast.Forecast;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Scalar;
@@ -24,9 +25,10 @@ final class AccessOutline {
 
     private final Arguments arguments;
     private final ScalarNames names;
+    private final Forecast forecast;
 
-    AccessOutline(Arguments arguments) {
-        this(arguments, List.of());
+    AccessOutline(Arguments arguments, Forecast forecast) {
+        this(arguments, forecast, List.of());
     }
 
     /**
@@ -34,7 +36,8 @@ final class AccessOutline {
      *
      * @param lookedUp what the slots below zero stand for
      */
-    AccessOutline(Arguments arguments, List<String> lookedUp) {
+    AccessOutline(Arguments arguments, Forecast forecast, List<String> lookedUp) {
+        this.forecast = forecast;
         this.arguments = arguments;
         this.names = new ScalarNames(null, List.of(), lookedUp);
     }
@@ -55,12 +58,13 @@ final class AccessOutline {
         if (access.consistent() != null) {
             details.add(new Outline.Text("consistent", String.valueOf(access.consistent())));
         }
-        details.add(new Outline.Figures(
-                "estimate",
-                List.of(
-                        new Outline.Figure("readUnits", access.estimate().readUnits(), "read unit"),
-                        new Outline.Figure("roundTrips", access.estimate().roundTrips(), "round trip"),
-                        new Outline.Figure("rows", access.estimate().rows(), "row"))));
+        forecast.cost(access)
+                .ifPresent(cost -> details.add(new Outline.Figures(
+                        "estimate",
+                        List.of(
+                                Outline.Figure.units("readUnits", cost.units(), "read unit"),
+                                new Outline.Figure("roundTrips", cost.roundTrips(), "round trip"),
+                                Outline.Figure.rows(cost.rows())))));
         details.add(new Outline.Lines("considered", considered(access)));
         details.add(new Outline.Lines("advice", access.advice()));
         return new Outline(describe(access.path()), details, branches(access.path()));

@@ -1,5 +1,6 @@
 package io.partita.planner.execute.explain;
 
+import io.partita.planner.execute.forecast.Amount;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -45,7 +46,26 @@ record Outline(String step, List<Detail> details, List<Outline> inputs) {
     }
 
     /** A number with what it counts: {@code 1 read unit}, {@code 2 read units}. */
-    record Figure(String name, double value, String one, String many) {
+    record Figure(String name, double value, String one, String many, boolean isGuess) {
+        /** Below it, half a unit is of interest. */
+        private static final double SMALL = 100;
+
+        /** Products of many joins may overflow, and JSON has no infinity. */
+        private static final double LARGEST = 1e18;
+
+        Figure(String name, double value, String one, String many) {
+            this(name, value, one, many, false);
+        }
+
+        static Figure units(String name, Amount units, String one) {
+            double value = units.expected() < SMALL ? Math.ceil(2 * units.expected()) / 2 : Math.rint(units.expected());
+            return new Figure(name, Math.min(value, LARGEST), one, one + "s", units.isGuess());
+        }
+
+        static Figure rows(Amount rows) {
+            return new Figure("rows", Math.min(Math.ceil(rows.expected()), LARGEST), "row", "rows", rows.isGuess());
+        }
+
         Figure(String name, double value, String one) {
             this(name, value, one, one + "s");
         }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
+import java.util.List;
 
 /** Prints an outline as JSON. */
 final class OutlineJson {
@@ -52,6 +53,13 @@ final class OutlineJson {
                 out.writeFieldName(figure.name());
                 out.writeNumber(
                         BigDecimal.valueOf(figure.value()).stripTrailingZeros().toPlainString());
+            }
+            List<String> guesses = figures.figures().stream()
+                    .filter(Outline.Figure::isGuess)
+                    .map(Outline.Figure::name)
+                    .toList();
+            if (!guesses.isEmpty()) {
+                print(new Outline.Lines("guesses", guesses));
             }
             out.writeEndObject();
         } else if (detail instanceof Outline.Lines lines) {

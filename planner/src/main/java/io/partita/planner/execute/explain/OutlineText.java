@@ -32,7 +32,8 @@ final class OutlineText {
 
     private static String joined(Outline.Figures figures) {
         return figures.figures().stream()
-                .map(figure -> number(figure.value()) + " " + (figure.value() == 1 ? figure.one() : figure.many()))
+                .map(figure -> number(figure.value()) + " " + (figure.value() == 1 ? figure.one() : figure.many())
+                        + (figure.isGuess() ? " (a guess)" : ""))
                 .collect(Collectors.joining(", "));
     }
 

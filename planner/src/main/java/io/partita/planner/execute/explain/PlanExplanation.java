@@ -1,5 +1,6 @@
 package io.partita.planner.execute.explain;
 
+import io.partita.planner.execute.forecast.Forecast;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.plan.Plan;
 import java.util.List;
@@ -19,9 +20,20 @@ public final class PlanExplanation {
      * @param arguments shown in the place of the slots
      * @param actual what executing it has cost, or null if it was not executed
      */
-    public static PlanExplanation of(Plan plan, Arguments arguments, @Nullable Actual actual) {
-        Outline outline = new PlanOutline(arguments, actual == null ? null : actual.steps()).of(plan);
+    public static PlanExplanation of(Plan plan, Arguments arguments, Forecast forecast, @Nullable Actual actual) {
+        Outline outline = new PlanOutline(arguments, forecast, actual == null ? null : actual.steps()).of(plan);
+        if (!forecast.costs().isEmpty() || plan instanceof Plan.Writing) {
+            outline = outline.with(total(forecast));
+        }
         return new PlanExplanation(actual == null ? outline : outline.with(actual.detail()));
+    }
+
+    private static Outline.Detail total(Forecast forecast) {
+        Outline.Figure reads = Outline.Figure.units("readUnits", forecast.readUnits(), "read unit");
+        Outline.Figure writes = Outline.Figure.units("writeUnits", forecast.writeUnits(), "write unit");
+        return new Outline.Figures(
+                "total",
+                writes.value() == 0 ? List.of(reads) : reads.value() == 0 ? List.of(writes) : List.of(reads, writes));
     }
 
     /**

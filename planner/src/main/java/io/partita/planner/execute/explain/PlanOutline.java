@@ -1,5 +1,6 @@
 package io.partita.planner.execute.explain;
 
+import io.partita.planner.execute.forecast.Forecast;
 import io.partita.planner.model.catalog.DefinitionText;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.expression.Arguments;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** The outline of a plan. */
 final class PlanOutline {
     private final Arguments arguments;
+    private final Forecast forecast;
     private final @Nullable StepRows stepRows;
 
     /**
@@ -20,16 +22,17 @@ final class PlanOutline {
      *
      * @param stepRows how many rows the steps have yielded, or null if the plan was not executed
      */
-    PlanOutline(Arguments arguments, @Nullable StepRows stepRows) {
+    PlanOutline(Arguments arguments, Forecast forecast, @Nullable StepRows stepRows) {
         this.arguments = arguments;
+        this.forecast = forecast;
         this.stepRows = stepRows;
     }
 
     Outline of(Plan plan) {
         if (plan instanceof Plan.Reading reading) {
-            return new RowOutline(arguments, reading.root(), stepRows).of(reading.root());
+            return new RowOutline(arguments, forecast, reading.root(), stepRows).of(reading.root());
         } else if (plan instanceof Plan.Writing writing) {
-            return new WriteOutline(arguments, new AccessOutline(arguments), this::of).of(writing.write());
+            return new WriteOutline(arguments, new AccessOutline(arguments, forecast), this::of).of(writing.write());
         } else if (plan instanceof Plan.Locking locking) {
             return locks(locking);
         } else if (plan instanceof Plan.CreatingTable creating) {

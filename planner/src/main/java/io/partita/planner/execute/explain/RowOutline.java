@@ -1,5 +1,6 @@
 package io.partita.planner.execute.explain;
 
+import io.partita.planner.execute.forecast.Forecast;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarNames;
@@ -20,20 +21,27 @@ import org.jspecify.annotations.Nullable;
 final class RowOutline {
     private final Arguments arguments;
     private final AccessOutline accesses;
+    private final Forecast forecast;
     private final RowLabels labels;
     private final @Nullable StepRows stepRows;
     private final List<String> lookedUp;
 
-    RowOutline(Arguments arguments, RowNode root, @Nullable StepRows stepRows) {
-        this(arguments, new RowLabels(arguments, root), stepRows, List.of());
+    RowOutline(Arguments arguments, Forecast forecast, RowNode root, @Nullable StepRows stepRows) {
+        this(arguments, forecast, new RowLabels(arguments, root), stepRows, List.of());
     }
 
-    private RowOutline(Arguments arguments, RowLabels labels, @Nullable StepRows stepRows, List<String> lookedUp) {
+    private RowOutline(
+            Arguments arguments,
+            Forecast forecast,
+            RowLabels labels,
+            @Nullable StepRows stepRows,
+            List<String> lookedUp) {
         this.arguments = arguments;
+        this.forecast = forecast;
         this.labels = labels;
         this.stepRows = stepRows;
         this.lookedUp = lookedUp;
-        this.accesses = new AccessOutline(arguments, lookedUp);
+        this.accesses = new AccessOutline(arguments, forecast, lookedUp);
     }
 
     Outline of(RowNode node) {
@@ -152,7 +160,7 @@ final class RowOutline {
         ScalarNames right = labels.names(join.right());
         List<String> names = new ArrayList<>(lookedUp);
         join.lookups().forEach(lookup -> names.add(ScalarText.of(lookup, arguments, left)));
-        RowOutline found = new RowOutline(arguments, labels, stepRows, names);
+        RowOutline found = new RowOutline(arguments, forecast, labels, stepRows, names);
         return new Outline(
                 "LookupJoin " + keys(join.kind(), join.keys(), left, right),
                 condition(join.condition(), labels.pairs(join.left(), right.columns())),
@@ -165,7 +173,7 @@ final class RowOutline {
         List<Outline> inputs = new ArrayList<>(rows.inputs());
         for (RowNode.Subquery subquery : with.subqueries()) {
             String outer = subquery.outer().isEmpty() ? "" : " for each " + String.join(", ", subquery.outer());
-            RowOutline query = new RowOutline(arguments, labels, stepRows, subquery.outer());
+            RowOutline query = new RowOutline(arguments, forecast, labels, stepRows, subquery.outer());
             inputs.add(Outline.of(
                     subquery.form() == SubqueryFunction.Form.TABLE
                             ? "Table " + subquery.number() + ", computed once"

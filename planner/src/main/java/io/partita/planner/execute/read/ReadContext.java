@@ -7,6 +7,7 @@ import io.partita.planner.model.plan.AccessHints;
 import io.partita.planner.model.plan.TableAccess;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -66,10 +67,16 @@ public record ReadContext(
         return hinted != null ? hinted : options().consistentReads();
     }
 
+    /** The hint goes before the table's policy, and that before the session's. */
+    public SessionOptions.ScanPolicy scanPolicy(TableAccess access) {
+        return Objects.requireNonNullElse(access.hints().scanPolicy(), options().scanPolicy());
+    }
+
     /** The store, under the budget that the hints or the session set. */
-    MeteredStore metered(AccessHints hints) {
+    MeteredStore metered(TableAccess access) {
+        AccessHints hints = access.hints();
         double budget =
                 hints.maxReadUnits() > 0 ? hints.maxReadUnits() : options().maxReadUnits();
-        return new MeteredStore(store, execution, budget, null, state);
+        return new MeteredStore(store, execution, budget, ScanGate.ofKeys(access, this), state);
     }
 }

@@ -75,11 +75,12 @@ public final class ScanGate {
      * Asks the policy, and reserves what the scan is expected to cost if that is limited.
      *
      * @param bounded whether the statement returns a limited number of rows, so that the scan may be a preview
+     * @param leastItems what the statement needs of the scan in any case
      */
-    public static ScanGate of(TableAccess access, SegmentedScan scan, boolean bounded, ReadContext context) {
+    public static ScanGate of(
+            TableAccess access, SegmentedScan scan, boolean bounded, double leastItems, ReadContext context) {
         SessionOptions options = context.options();
-        ScanPolicy hinted = access.hints().scanPolicy();
-        ScanPolicy policy = hinted == null ? options.scanPolicy() : hinted;
+        ScanPolicy policy = context.scanPolicy(access);
         String what = ScanRefusal.what(scan);
         if (policy == ScanPolicy.ALLOW) {
             return new ScanGate("scans of " + what + " are allowed", null, Warns.NEVER, null, List.of());
@@ -97,10 +98,20 @@ public final class ScanGate {
             if (!bound.quota().admits(cost.units())) {
                 String reason =
                         bound.refusal().reason(cost.units(), bound.quota().committed());
-                String refusal = bound.refusal().message(reason);
-                return bounded && options.scanPreviewItems() > 0
-                        ? preview(what, options.scanPreviewItems(), refusal)
-                        : new ScanGate("would read " + reason, refusal, Warns.NEVER, null, bounds);
+
+                int items = options.scanPreviewItems();
+                if (!bounded || items <= 0) {
+                    return refusing(bound.refusal(), reason);
+                }
+                return leastItems <= items
+                        ? preview(what, items, bound.refusal().message(reason))
+                        : refusing(
+                                bound.refusal(),
+                                reason + "; a preview of " + items
+                                        + " items (scanPreviewItems) cannot answer it, because "
+                                        + (leastItems < cost.items()
+                                                ? "it skips or returns more rows"
+                                                : "it needs every item, as sorting and grouping do"));
             }
         }
         bounds.forEach(bound -> bound.quota().reserve(cost.units(), bounded));
@@ -113,6 +124,24 @@ public final class ScanGate {
                 null,
                 bounds,
                 isConsistent && !isAskedFor ? 0.5 : 1);
+    }
+
+    /** A gate that lets nothing pass. */
+    public static ScanGate refusing(ScanRefusal refusal, String reason) {
+        return new ScanGate("would read " + reason, refusal.message(reason), Warns.NEVER, null, List.of());
+    }
+
+    /** The gate of a read by key; null unless its statement has a scan that may run only because it is cheap. */
+    static @Nullable ScanGate ofKeys(TableAccess access, ReadContext context) {
+        ScanBound total = context.scans().ofTotal();
+        if (total == null
+                || access.path() instanceof SegmentedScan
+                || context.scanPolicy(access) != ScanPolicy.REJECT) {
+            return null;
+        }
+        total.quota().countKeys();
+        boolean paysDouble = context.isOfWrite() && !context.asksForConsistency(access);
+        return new ScanGate("reads by key", null, Warns.NEVER, null, List.of(total), paysDouble ? 0.5 : 1);
     }
 
     /** A scan that is none, because the store knows how many items there are. */
@@ -147,6 +176,11 @@ public final class ScanGate {
         return refusal != null;
     }
 
+    /** Whether the scan passes because of its cost, so that all reads of its statement count. */
+    public boolean judgesTotal() {
+        return !bounds.isEmpty();
+    }
+
     /** Whether the scan passes, and is stopped if it meets more than was expected. */
     public boolean mayStop() {
         return refusal == null && (preview != null || !bounds.isEmpty());
@@ -162,6 +196,9 @@ public final class ScanGate {
             throw new QueryException(QueryErrorCode.SCAN_REFUSED, refusal);
         } else if (mayStop()) {
             context.scans().letPassLimited();
+        }
+        if (judgesTotal()) {
+            context.scans().judgeTotal(bounds.get(0).refusal().scan());
         }
     }
 
@@ -186,9 +223,7 @@ public final class ScanGate {
     void checkLeft() {
         for (ScanBound bound : bounds) {
             if (bound.quota().left() <= 0) {
-                throw new QueryException(
-                        QueryErrorCode.SCAN_REFUSED,
-                        bound.refusal().after(bound.quota().taken()));
+                throw new QueryException(QueryErrorCode.SCAN_REFUSED, bound.exceeded());
             }
         }
     }

@@ -12,6 +12,7 @@ final class ScanQuota {
     private double reserved;
     private double expected;
     private double taken;
+    private volatile boolean countsKeys;
 
     /**
      * A quota.
@@ -44,6 +45,15 @@ final class ScanQuota {
     synchronized void reserve(double units, boolean stopsEarly) {
         expected += units;
         reserved += stopsEarly ? 0 : units;
+    }
+
+    /** Takes note that reads by key take of it too. */
+    void countKeys() {
+        countsKeys = true;
+    }
+
+    boolean countsKeys() {
+        return countsKeys;
     }
 
     synchronized void take(double units) {

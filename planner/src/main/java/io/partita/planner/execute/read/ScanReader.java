@@ -42,14 +42,22 @@ final class ScanReader {
     private final ScanPace pace;
 
     private ScanReader(AccessRead passing, SegmentedScan scan) {
-        this.gate = ScanGate.of(passing.access(), scan, passing.demand().bounded(), passing.context());
+        Demand demand = passing.demand();
+        this.filter = passing.filter();
+        boolean readsAll = demand.isAll()
+                && demand.waitsForEnd()
+                && passing.access().hints().only() == null
+                && (filter == null || !ConditionTranslator.isNever(filter));
+        double leastItems =
+                readsAll ? passing.context().scans().cost(scan, false).items() : 0;
+        this.gate = ScanGate.of(passing.access(), scan, demand.bounded(), leastItems, passing.context());
         gate.begin(passing.context());
         this.read = new AccessRead(
                 passing.access(), passing.context(), passing.store().behind(gate), passing.demand(), passing.work());
         this.scan = scan;
         this.index = ScanGate.index(scan);
         this.preview = gate.preview();
-        this.filter = read.filter();
+
         this.pace = new ScanPace(
                 read.context().options().scanUnitsPerSecond(),
                 read.workers().pause(),

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** The scans of one statement that may only run because they cost little. Safe to share between threads. */
 public final class StatementScans {
@@ -17,6 +18,7 @@ public final class StatementScans {
     private final ScanQuota ofStatement;
     private final Map<String, ScanQuota> ofTables = new ConcurrentHashMap<>();
     private volatile boolean limited;
+    private volatile @Nullable ScanBound ofTotal;
 
     /**
      * The scans of a statement that begins.
@@ -43,7 +45,21 @@ public final class StatementScans {
         limited = true;
     }
 
-    SqlTable latest(SqlTable planned) {
+    /** From now on the reads by key count too, because this scan may run only while the statement is cheap. */
+    void judgeTotal(SegmentedScan scan) {
+        if (ofTotal == null) {
+            ofTotal = new ScanBound(ofStatement, ScanRefusal.byLimit(scan, ofStatement.limit()));
+        }
+    }
+
+    /** What bounds the reads by key, or null if nothing does. */
+    @Nullable
+    ScanBound ofTotal() {
+        return ofTotal;
+    }
+
+    /** A table as it was described last. */
+    public SqlTable latest(SqlTable planned) {
         return latest.apply(planned);
     }
 

@@ -9,6 +9,8 @@ import io.partita.engine.api.table.TableDescription.Size;
 import io.partita.engine.api.table.TableDescription.Status;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.TableKeys;
+import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.predicate.AttributePaths;
 import io.partita.planner.model.predicate.Presence;
@@ -53,6 +55,25 @@ public record AccessTarget(SqlTable table, @Nullable IndexDefinition index, bool
         TableDescription description = table.description();
         IndexDescription known = index == null ? null : description.indexes().get(index.name());
         return known == null ? description.size() : known.size();
+    }
+
+    /** Whether at most one item has given values, none of them NULL, in so many leading attributes of the key. */
+    public boolean isUniqueBy(int attributes) {
+        return attributes >= key().attributes().size()
+                && (index == null
+                        || TableKeys.uniqueOf(index, table.rules().constraints())
+                                .filter(TableConstraint::isEnforced)
+                                .isPresent());
+    }
+
+    /** Whether it has an entry for each item of the table. */
+    public boolean holdsEveryItem() {
+        return size().items() == table.description().size().items() && !mayHoldNulls();
+    }
+
+    /** Whether its size may count entries with NULL in their key, which only ranges read. */
+    public boolean mayHoldNulls() {
+        return !key().nullable().stream().allMatch(this::isInEveryItem);
     }
 
     /** Whether it can be read: an index that is being filled cannot. */

@@ -22,13 +22,16 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 public final class CostModel {
+    /** A condition is assumed to keep one row in so many. */
+    public static final int FILTER = 10;
+
     static final int SPREAD_VALUES = Estimate.SPREAD_VALUES;
 
     private static final int UNKNOWN_ITEM_BYTES = 512;
     private static final int SMALLEST_COLLECTION = 10;
     private static final int NARROW_RANGE = 10;
     private static final int WIDE_RANGE = 3;
-    private static final int FILTER = 10;
+
     private static final int UNIT_BYTES = 4096;
     private static final int PAGE_BYTES = 1 << 20;
     private static final int BATCH_KEYS = 100;
@@ -54,6 +57,9 @@ public final class CostModel {
      * @param unique whether a value of the sort key is one item at most
      */
     public Estimate query(AccessTarget target, QueryRange range, boolean unique) {
+        if (target.isUniqueBy(range.fixed())) {
+            return range(target, 1);
+        }
         double collection = collection(target)
                 / Math.pow(NARROW_RANGE, range.sortPrefix(target.key()).size());
         double items = Math.max(1, Math.ceil(collection * share(range.sort(), unique, collection)));
@@ -87,7 +93,8 @@ public final class CostModel {
         return range(target, (double) target.size().items());
     }
 
-    private Estimate range(AccessTarget target, double items) {
+    /** Reading so many items that lie next to each other. */
+    public Estimate range(AccessTarget target, double items) {
         double bytes = items * itemBytes(target.size());
         return new Estimate(unitsOf(bytes), Math.max(1, Math.ceil(bytes / PAGE_BYTES)), items);
     }
@@ -134,7 +141,12 @@ public final class CostModel {
         return Math.max(1, Math.ceil(bytes / UNIT_BYTES)) * unit;
     }
 
-    private static double itemBytes(Size size) {
+    public static double itemsOfAPage(Size size) {
+        return Math.ceil(PAGE_BYTES / itemBytes(size));
+    }
+
+    /** The size of an average item. */
+    public static double itemBytes(Size size) {
         return size.items() == 0 ? UNKNOWN_ITEM_BYTES : Math.max(1, (double) size.bytes() / size.items());
     }
 }

@@ -32,6 +32,13 @@ public record QueryRange(
                 : Stream.concat(Stream.of(partition), further.stream()).toList();
     }
 
+    /** How many leading attributes of the key have one value. */
+    public int fixed() {
+        return 1
+                + further.size()
+                + (sort instanceof Compare compare && compare.comparator() == Comparator.EQUAL ? 1 : 0);
+    }
+
     /** The attribute that {@link #sort} is about, or null if the key has no more. */
     public @Nullable KeyAttribute ranged(KeySchema key) {
         return key.attribute(further.size() + 1);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param minute the read units that are provisioned for a minute of what is scanned, or null if it is paid for by the
  *     request
  */
-public record ScanCost(double units, @Nullable Double minute) {
+public record ScanCost(double units, double items, @Nullable Double minute) {
     private static final double SECONDS = 60;
 
     /**
@@ -31,7 +31,9 @@ public record ScanCost(double units, @Nullable Double minute) {
         Estimate whole =
                 scan.fetchesItems() ? cost.fetching(entries, table.description().size()) : entries;
         return new ScanCost(
-                whole.readUnits(), minute(table.description().definition().settings(), index));
+                whole.readUnits(),
+                entries.rows(),
+                minute(table.description().definition().settings(), index));
     }
 
     private static Optional<IndexDefinition> index(SegmentedScan scan, SqlTable table) {

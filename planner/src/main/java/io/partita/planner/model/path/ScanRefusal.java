@@ -42,6 +42,12 @@ public record ScanRefusal(SegmentedScan scan, String limit) {
                 + " SET (scan = 'allow'); EXPLAIN shows what would avoid it";
     }
 
+    /** What a scan and the reads by key of its statement would cost together, and the limit. */
+    public String total(String comparison, double units) {
+        return what(scan) + " and further items by their keys, together " + comparison + " " + units(units) + "; "
+                + limit;
+    }
+
     /** The same message for a statement that met more than was expected. */
     public String after(double units) {
         return message("all of " + what(scan) + ", more than " + units(units) + "; " + limit);

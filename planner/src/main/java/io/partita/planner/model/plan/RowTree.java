@@ -57,6 +57,18 @@ public final class RowTree {
         return node instanceof RowNode.Unnest unnest ? unnest.input() : null;
     }
 
+    /** The rows that a write finds before it writes; null if it names its items, or consists of steps. */
+    public static @Nullable RowNode queryOf(WritePlan write) {
+        if (write instanceof WritePlan.UpdateEach update) {
+            return new RowNode.Access(update.search().access());
+        } else if (write instanceof WritePlan.DeleteEach delete) {
+            return new RowNode.Access(delete.search().access());
+        } else if (write instanceof WritePlan.EachFound found) {
+            return found.query().root();
+        }
+        return write instanceof WritePlan.PutEach put ? put.query().root() : null;
+    }
+
     /** All table accesses at and below a node. */
     public static List<TableAccess> accesses(RowNode node) {
         List<TableAccess> accesses = new ArrayList<>();

@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.parser.syntax.Statement.ExplainFormat;
+import io.partita.planner.execute.forecast.Forecast;
+import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.expression.AggregateFunction;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.RankingFunction;
@@ -25,6 +27,7 @@ import io.partita.planner.model.plan.WindowCall.Frame;
 import io.partita.planner.model.plan.WindowCall.FrameBound;
 import io.partita.planner.model.plan.WindowCall.FrameBoundKind;
 import io.partita.planner.model.plan.WindowCall.FrameUnit;
+import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.testing.Bench;
 import io.partita.planner.testing.Plans;
 import java.util.List;
@@ -48,10 +51,13 @@ class RelationalPlansTest {
 
     /** The steps of a plan without what is said of its accesses. */
     private static List<String> steps(RowNode node, int width) {
-        return PlanExplanation.of(plan(node, width), Arguments.NONE, null)
+        Plan plan = plan(node, width);
+        Forecast forecast = Forecast.of(plan, Arguments.NONE, SessionOptions.DEFAULT, SqlTable::description);
+        return PlanExplanation.of(plan, Arguments.NONE, forecast, null)
                 .text()
                 .lines()
-                .filter(line -> !line.contains("estimate:") && !line.contains("projection:"))
+                .filter(line ->
+                        !line.contains("estimate:") && !line.contains("total:") && !line.contains("projection:"))
                 .toList();
     }
 

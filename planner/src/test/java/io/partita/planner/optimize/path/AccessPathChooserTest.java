@@ -158,9 +158,9 @@ class AccessPathChooserTest {
     void aScanCostsAllThatItMayRead() {
         SqlTable table = million(Status.ACTIVE);
         assertThat(ScanCost.of(new AccessPath.SegmentedScan(table, null, 0, false), table, false))
-                .isEqualTo(new ScanCost(125_000, null));
+                .isEqualTo(new ScanCost(125_000, 1_000_000, null));
         assertThat(ScanCost.of(new AccessPath.SegmentedScan(table, null, 0, false), table, true))
-                .isEqualTo(new ScanCost(250_000, null));
+                .isEqualTo(new ScanCost(250_000, 1_000_000, null));
         assertThat(ScanCost.of(new AccessPath.SegmentedScan(table, "narrow", 0, false), table, false)
                         .units())
                 .isEqualTo(4_395);

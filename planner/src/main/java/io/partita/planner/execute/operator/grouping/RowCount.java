@@ -7,10 +7,24 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.path.AccessPath.SegmentedScan;
 import io.partita.planner.model.plan.AggregateCall;
 import io.partita.planner.model.plan.RowNode;
+import io.partita.planner.model.plan.TableAccess;
+import org.jspecify.annotations.Nullable;
 
 /** Whether groups are only asked how many rows there are, which needs no row. */
 public final class RowCount {
     private RowCount() {}
+
+    /** The access of which a node wants nothing but the number of items, or null. */
+    public static @Nullable TableAccess accessOf(RowNode node) {
+        if (node instanceof RowNode.Count count) {
+            return count.access();
+        }
+        return node instanceof RowNode.Aggregate aggregate
+                        && aggregate.input() instanceof RowNode.Access access
+                        && isAll(aggregate)
+                ? access.access()
+                : null;
+    }
 
     /** Whether nothing is wanted of a node but the number of its rows. */
     public static boolean isAll(RowNode.Aggregate node) {

@@ -103,7 +103,8 @@ public final class ExecutedSubqueries implements Subqueries, AutoCloseable {
         }
     }
 
-    private static Demand demand(Subquery subquery) {
+    /** How many rows of a subquery decide its value. */
+    public static Demand demand(Subquery subquery) {
         return switch (subquery.form()) {
             case EXISTS -> Demand.ALL.atMost(1);
             case VALUE -> Demand.ALL.atMost(2);

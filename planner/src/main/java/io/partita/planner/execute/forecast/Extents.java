@@ -1,0 +1,88 @@
+package io.partita.planner.execute.forecast;
+
+import io.partita.engine.api.table.TableDescription;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.path.AccessPath;
+import io.partita.planner.model.path.AccessTarget;
+import io.partita.planner.model.path.CostModel;
+import io.partita.planner.model.path.QueryRange;
+import io.partita.planner.model.plan.AccessHints;
+import io.partita.planner.model.plan.TableAccess;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Finds out how many items the branches of an access path have. */
+record Extents(Evidence evidence, GivenValues values) {
+    /** Only its rows are used, which do not depend on consistency. */
+    private static final CostModel MODEL = new CostModel(false);
+
+    List<Extent> of(TableAccess access) {
+        return values.excludeAll(access.filter())
+                ? List.of()
+                : of(access.path(), access.hints()).toList();
+    }
+
+    private Stream<Extent> of(AccessPath path, AccessHints hints) {
+        if (path instanceof AccessPath.Nothing) {
+            return Stream.empty();
+        } else if (path instanceof AccessPath.FanOut fanOut) {
+            return fanOut.branches().stream().flatMap(branch -> of(branch, hints));
+        }
+        return Stream.of(branch(path, target(path.targets().get(0)), hints));
+    }
+
+    private Extent branch(AccessPath path, AccessTarget target, AccessHints hints) {
+        if (path instanceof AccessPath.KeyLookup) {
+            return new Extent(target, Amount.ONE, Amount.ONE, true, false);
+        } else if (path instanceof AccessPath.BatchKeyLookup lookup) {
+            Amount keys = lookup.groups().stream()
+                    .map(group -> keys(group.partitions()).times(keys(group.sorts())))
+                    .reduce(Amount.ZERO, Amount::plus);
+            return new Extent(target, keys, keys, true, false);
+        } else if (path instanceof AccessPath.KeyQuery query) {
+            return query(target, query.range(), false);
+        } else if (path instanceof AccessPath.IndexQuery query) {
+            return query(target, query.range(), query.fetchesItems());
+        } else if (path instanceof AccessPath.SegmentedScan scan) {
+            Amount share = hints.only() == null
+                    ? Amount.ONE
+                    : new Amount(0, 1.0 / hints.only().of(), 1);
+            Amount segments = Amount.of(Math.max(1, scan.segments()));
+            return new Extent(target, segments, all(target).times(share), false, scan.fetchesItems());
+        }
+        throw new IllegalArgumentException("no branch: " + path);
+    }
+
+    private Amount keys(List<Scalar> scalars) {
+        return scalars.stream().map(values::keys).reduce(Amount::plus).orElse(Amount.ONE);
+    }
+
+    private Extent query(AccessTarget target, QueryRange range, boolean fetchesItems) {
+        Amount collections = range.values().stream().map(values::keys).reduce(Amount.ONE, Amount::times);
+        Amount each = target.isUniqueBy(range.fixed())
+                ? Amount.ONE.orLess()
+                : Amount.guess(
+                        MODEL.query(target, range, target.index() == null).rows());
+        return new Extent(target, collections, each.times(collections).atMost(all(target)), false, fetchesItems);
+    }
+
+    /** All items of a table or index. */
+    Amount all(AccessTarget target) {
+        long items = target.size().items();
+        return items == 0 && !evidence.hasCurrentSizes() ? Amount.guess(1) : Amount.of((double) items);
+    }
+
+    /** The table of the plan, with the latest sizes unless its key has changed since. */
+    private AccessTarget target(AccessPath.Target read) {
+        SqlTable planned = read.table();
+        TableDescription latest = evidence.sizes(planned);
+        SqlTable table = latest.definition().key().equals(planned.definition().key())
+                ? new SqlTable(latest, planned.columns(), planned.collections(), planned.kept())
+                : planned;
+        return read.index() == null
+                ? AccessTarget.of(table)
+                : AccessTarget.of(
+                        table, planned.definition().index(read.index()).orElseThrow());
+    }
+}
