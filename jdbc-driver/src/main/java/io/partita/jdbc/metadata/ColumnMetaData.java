@@ -56,17 +56,22 @@ public final class ColumnMetaData implements ResultSetMetaData, SelfWrapper {
         return column(column).label();
     }
 
-    /** The attribute that the column comes from unchanged, or else its label. */
+    /** The column of a view, the path or the attribute that the column comes from unchanged, or else its label. */
     @Override
     public String getColumnName(int column) throws SQLException {
         ColumnDescription description = column(column);
-        String attribute = description.attribute();
+        String attribute = description.source() == null
+                ? description.attribute()
+                : description.source().name();
         return attribute == null ? description.label() : attribute;
     }
 
     @Override
     public String getTableName(int column) throws SQLException {
-        String table = column(column).table();
+        ColumnDescription description = column(column);
+        String table = description.source() == null
+                ? description.table()
+                : description.source().view();
         return table == null ? "" : table;
     }
 
@@ -117,11 +122,14 @@ public final class ColumnMetaData implements ResultSetMetaData, SelfWrapper {
         return type(column).isNumeric();
     }
 
-    /** Unknown even of keys, because an outer join makes NULL of them. */
+    /** Unknown for a computed column. */
     @Override
     public int isNullable(int column) throws SQLException {
-        column(column);
-        return columnNullableUnknown;
+        ColumnDescription description = column(column);
+        if (description.isRequired()) {
+            return columnNoNulls;
+        }
+        return description.attribute() == null ? columnNullableUnknown : columnNullable;
     }
 
     @Override

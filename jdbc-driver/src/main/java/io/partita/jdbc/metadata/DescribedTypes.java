@@ -54,7 +54,8 @@ public final class DescribedTypes {
 
     private List<ColumnDescription> allColumns(SqlTable table) {
         return catalog.samples().describe(table).columns().stream()
-                .map(column -> new ColumnDescription(column.name(), column.type(), table.name(), column.name()))
+                .map(column -> new ColumnDescription(column.name(), column.type(), table.name(), column.name())
+                        .required(table.requires(column.name())))
                 .toList();
     }
 

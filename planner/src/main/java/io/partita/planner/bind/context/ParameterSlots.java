@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The parameters of one statement, and what its text says of them. */
 public final class ParameterSlots {
-    private static final ParameterDescription UNKNOWN = new ParameterDescription(SqlType.ANY, null, false, null);
+    private static final ParameterDescription UNKNOWN = new ParameterDescription(SqlType.ANY, null, false, null, false);
 
     private final List<ParameterDescription> descriptions = new ArrayList<>();
 
@@ -42,7 +42,7 @@ public final class ParameterSlots {
             descriptions.add(UNKNOWN);
         }
         if (spreads) {
-            describe(parameter.index(), new ParameterDescription(SqlType.ANY, null, true, null));
+            describe(parameter.index(), new ParameterDescription(SqlType.ANY, null, true, null, false));
         }
         return new Scalar.Argument(parameter.index(), spreads);
     }
@@ -58,7 +58,9 @@ public final class ParameterSlots {
     public void expect(Scalar value, SqlType type, @Nullable String attribute) {
         if (value instanceof Scalar.Argument argument && argument.slot() < descriptions.size()) {
             ParameterDescription known = descriptions.get(argument.slot());
-            describe(argument.slot(), new ParameterDescription(type, attribute, known.spreads(), known.operator()));
+            describe(
+                    argument.slot(),
+                    new ParameterDescription(type, attribute, known.spreads(), known.operator(), known.keepsText()));
         }
     }
 
@@ -68,7 +70,18 @@ public final class ParameterSlots {
             ParameterDescription known = descriptions.get(argument.slot());
             describe(
                     argument.slot(),
-                    new ParameterDescription(known.type(), known.attribute(), known.spreads(), operator));
+                    new ParameterDescription(
+                            known.type(), known.attribute(), known.spreads(), operator, known.keepsText()));
+        }
+    }
+
+    /** Notes that the statement itself converts the text of a parameter, if the expression is one. */
+    public void keepText(Expression expression) {
+        if (expression instanceof Expression.Parameter parameter) {
+            ParameterDescription known = descriptions.get(parameter.index());
+            describe(
+                    parameter.index(),
+                    new ParameterDescription(known.type(), known.attribute(), known.spreads(), known.operator(), true));
         }
     }
 

@@ -75,7 +75,7 @@ final class BlockBinder {
         groups.allow(Allowed.AGGREGATES, "HAVING");
         Scalar having = select.having().map(expressions::condition).orElse(null);
         groups.allow(Allowed.AGGREGATES_AND_WINDOWS, "ORDER BY");
-        List<ColumnDescription> columns = items.stream().map(Item::column).toList();
+        List<ColumnDescription> columns = items.stream().map(this::column).toList();
         OrderBinder ofOutputs = new OrderBinder(binding.fixed(), scope, scope::knows, items, columns);
         List<SortTerm> order = ofOutputs.bind(query.orderBy());
         List<Scalar> firstOf = ofOutputs.values(select.distinctOn());
@@ -91,6 +91,13 @@ final class BlockBinder {
         }
         return new BoundRelation.Query(
                 block(query, relation, where, having, new PickedRows(outputs, order, firstOf, qualify)), columns, star);
+    }
+
+    /** Outer joins and grouping sets give NULL also for a column that has none in its table. */
+    private ColumnDescription column(Item item) {
+        return groups.hasSets() || !scope.isInEveryRow(item.scalar())
+                ? item.column().required(false)
+                : item.column();
     }
 
     private Scalar.Column otherAttributes(FromSource source) {
@@ -196,7 +203,11 @@ final class BlockBinder {
                 scalar,
                 scope.origin(scalar)
                         .map(column -> column.as(label))
-                        .orElseGet(() -> new ColumnDescription(label, types.of(scalar), null, null)),
+                        .orElseGet(() -> SelectListBinder.withPath(
+                                new ColumnDescription(label, types.of(scalar), null, null),
+                                output.expression(),
+                                scalar,
+                                expressions)),
                 output.alias());
     }
 

@@ -50,9 +50,15 @@ final class CommonColumn {
                 .map(ColumnDescription::type)
                 .reduce(CommonType::of)
                 .orElse(texts.isEmpty() ? SqlType.ANY : SqlType.STRING);
-        ColumnDescription first = branches.get(0).column();
+        ColumnDescription first = branches.get(0)
+                .column()
+                .required(branches.stream().allMatch(branch -> branch.column().isRequired()));
         if (branches.stream()
-                .allMatch(branch -> branch.column().as(first.label()).equals(first))) {
+                .allMatch(branch -> branch.column()
+                        .as(first.label())
+                        .from(first.source())
+                        .required(first.isRequired())
+                        .equals(first))) {
             return first;
         }
         return new ColumnDescription(

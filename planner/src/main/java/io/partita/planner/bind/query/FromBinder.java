@@ -180,15 +180,26 @@ final class FromBinder {
     // ---- joins ----
 
     private Supplier<BoundRelation> join(Join join) {
+        int earlier = scope.sources().size();
         Supplier<BoundRelation> left = source(join.left());
         int leftSources = scope.sources().size();
         if (LateralBinder.seesLeft(join.right())) {
-            return laterals.join(join, left);
+            Supplier<BoundRelation> joined = laterals.join(join, left);
+            markOptional(kind(join), earlier, leftSources);
+            return joined;
         }
         Supplier<BoundRelation> right = source(join.right());
         JoinKind kind = kind(join);
+        markOptional(kind, earlier, leftSources);
         Scalar condition = condition(join, kind, leftSources);
         return () -> new BoundRelation.Joined(kind, left.get(), right.get(), condition);
+    }
+
+    private void markOptional(JoinKind kind, int firstLeft, int firstRight) {
+        int from = kind == JoinKind.RIGHT || kind == JoinKind.FULL ? firstLeft : firstRight;
+        int to =
+                kind == JoinKind.LEFT || kind == JoinKind.FULL ? scope.sources().size() : firstRight;
+        scope.sources().subList(from, to).forEach(FromSource::makeOptional);
     }
 
     private static JoinKind kind(Join join) {

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 /** What stands in FROM under one name. Its columns are numbered in the order in which the statement needs them. */
 abstract sealed class FromSource {
     private final Identifier name;
+    private boolean isOptional;
 
     FromSource(Identifier name) {
         this.name = name;
@@ -38,6 +39,15 @@ abstract sealed class FromSource {
 
     Identifier name() {
         return name;
+    }
+
+    /** Notes that an outer join keeps rows that have no partner in this source. */
+    void makeOptional() {
+        isOptional = true;
+    }
+
+    boolean isOptional() {
+        return isOptional;
     }
 
     boolean isNamed(Identifier other) {

@@ -430,4 +430,8 @@ final class GroupBinder {
         }
         return groups;
     }
+
+    boolean hasSets() {
+        return sets.size() > 1;
+    }
 }

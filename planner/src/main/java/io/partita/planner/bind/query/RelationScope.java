@@ -183,6 +183,13 @@ final class RelationScope implements Scope {
         return Optional.ofNullable(scalar instanceof Scalar.Column field ? describe(field) : members.describe(scalar));
     }
 
+    /** Whether a scalar is a column of a source that no outer join fills with NULL. */
+    boolean isInEveryRow(Scalar scalar) {
+        return scalar instanceof Scalar.Column field
+                && fields.get(field.index()).identity() instanceof SourceColumn of
+                && !of.source().isOptional();
+    }
+
     /** Whether a field is read of a row, so that it has no meaning for a group of rows. */
     boolean isOfRow(Scalar.Column field) {
         return fields.get(field.index()).identity() instanceof SourceColumn;

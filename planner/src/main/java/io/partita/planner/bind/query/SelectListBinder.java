@@ -85,7 +85,27 @@ public final class SelectListBinder {
     private Item bind(Output output) {
         Scalar scalar = expressions.bind(output.expression());
         String label = output.alias().map(Identifier::text).orElseGet(() -> label(output.expression(), scalar));
-        return new Item(scalar, describe(label, scalar), output.alias());
+        ColumnDescription column = describe(label, scalar);
+        if (scope != null && output.expression() instanceof Expression.PathExpression path) {
+            column = scope.viewColumn(path)
+                    .map(ColumnDescription::source)
+                    .map(column::from)
+                    .orElse(column);
+        }
+        return new Item(
+                scalar,
+                column.source() == null ? withPath(column, output.expression(), scalar, expressions) : column,
+                output.alias());
+    }
+
+    /** Names a column by its whole path if it steps into a computed document. Its last name may be that of another column. */
+    static ColumnDescription withPath(
+            ColumnDescription column, Expression written, Scalar scalar, ExpressionBinder expressions) {
+        return written instanceof Expression.PathExpression path
+                        && !path.steps().isEmpty()
+                        && scalar instanceof Scalar.Call
+                ? column.at(expressions.text(written))
+                : column;
     }
 
     ColumnDescription describe(String label, Scalar scalar) {
@@ -134,11 +154,12 @@ public final class SelectListBinder {
     public static List<ColumnDescription> known(SqlTable table) {
         return table.columns().stream()
                 .map(column -> new ColumnDescription(
-                        column.name(),
-                        column.type(),
-                        table.name(),
-                        column.name(),
-                        column.origin() == Column.Origin.SAMPLED))
+                                column.name(),
+                                column.type(),
+                                table.name(),
+                                column.name(),
+                                column.origin() == Column.Origin.SAMPLED)
+                        .required(table.requires(column.name())))
                 .toList();
     }
 }

@@ -29,10 +29,19 @@ public final class ViewQueryBinder {
         if (isOfOneTable(query)) {
             BoundStatement bound = new QueryBinder(inner).bind(query);
             if (bound instanceof BoundStatement.Queried queried && isPlain(queried.query())) {
-                return new BoundView.OfItems(view, named(queried.query(), names, inner));
+                BoundQuery items = named(queried.query(), names, inner);
+                return new BoundView.OfItems(view, items.with(items.output(), ofView(view, items.columns())));
             }
         }
-        return new BoundView.OfRows(new RelationBinder(inner).open(query, null).renamed(names));
+        BoundRelation.Query rows = new RelationBinder(inner).open(query, null).renamed(names);
+        return new BoundView.OfRows(
+                new BoundRelation.Query(rows.relation(), ofView(view, rows.columns()), rows.star()));
+    }
+
+    private static List<ColumnDescription> ofView(String view, List<ColumnDescription> columns) {
+        return columns.stream()
+                .map(column -> column.from(new ColumnDescription.Source(view, column.label())))
+                .toList();
     }
 
     private static boolean isOfOneTable(Query query) {

@@ -118,13 +118,18 @@ public final class TableScope implements Scope {
 
     /** What a column of the view, or what lies in it, is called. */
     public String label(PathExpression expression) {
+        return viewColumn(expression).map(ColumnDescription::label).orElseGet(() -> ColumnLabels.of(expression));
+    }
+
+    /** The column of the view that an expression names as a whole. */
+    public Optional<ColumnDescription> viewColumn(PathExpression expression) {
         List<PathStep> steps = expression.steps();
         boolean isQualified = isTable(expression.root()) && !steps.isEmpty();
         Identifier column = isQualified && steps.get(0) instanceof NameStep first ? first.name() : expression.root();
         boolean isColumn = steps.size() == (isQualified ? 1 : 0);
         return isColumn && view != null && view.find(column).isPresent()
-                ? view.columns().get(view.get(column)).label()
-                : ColumnLabels.of(expression);
+                ? Optional.of(view.columns().get(view.get(column)))
+                : Optional.empty();
     }
 
     private static Scalar within(Scalar column, List<PathStep> steps) {
@@ -191,13 +196,17 @@ public final class TableScope implements Scope {
     public ColumnDescription describe(String label, Scalar scalar) {
         String attribute = attribute(scalar);
         if (attribute == null) {
-            return new ColumnDescription(label, new ScalarTypes(this).of(scalar), null, null);
+            ColumnDescription computed = new ColumnDescription(label, new ScalarTypes(this).of(scalar), null, null);
+            return scalar instanceof Scalar.Attribute nested
+                    ? computed.at(nested.path().toString())
+                    : computed;
         }
         return new ColumnDescription(
-                label,
-                names.type(table, attribute),
-                table.name(),
-                attribute,
-                column(attribute).isEmpty());
+                        label,
+                        names.type(table, attribute),
+                        table.name(),
+                        attribute,
+                        column(attribute).isEmpty())
+                .required(table.requires(attribute));
     }
 }

@@ -13,6 +13,7 @@ import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.expression.Scope;
 import io.partita.planner.bind.table.TableScope;
+import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.column.ColumnRule;
 import io.partita.planner.model.column.ColumnRules;
@@ -135,6 +136,9 @@ final class AssignmentBinder {
                 ? names.subquery(written)
                 : binder.bindValue(written);
         SqlType shown = path.isTopLevel() ? binding.names().type(table, path.attribute()) : SqlType.ANY;
+        if (table.column(path.attribute()).filter(Column::isDocument).isPresent()) {
+            binding.parameters().keepText(written);
+        }
         StoredForm form = new StoredForm(
                 path.toString(),
                 shown,

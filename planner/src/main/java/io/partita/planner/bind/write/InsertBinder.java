@@ -23,6 +23,7 @@ import io.partita.planner.bind.expression.KeyType;
 import io.partita.planner.bind.table.HintBinder;
 import io.partita.planner.bind.table.TableScope;
 import io.partita.planner.model.catalog.DefinitionText;
+import io.partita.planner.model.catalog.ShapedText;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.column.ColumnRules;
@@ -219,10 +220,13 @@ public final class InsertBinder {
         return new Scalar.Call(ScalarFunctions.MAP, operands);
     }
 
-    /** Lets text for an undeclared attribute take the type that the sample shows. The literals of an item stay as written. */
+    /** Lets text take the types that the sample shows. The literals of an item stay as written. */
     private Scalar asShown(String attribute, Expression written, Scalar value) {
         boolean isExact = insert.source() instanceof InsertValue && !(written instanceof Expression.Parameter);
-        if (isExact || scope.column(attribute).isPresent()) {
+        if (isExact
+                || scope.column(attribute)
+                        .filter(column -> !column.isDocument() && column.type() != SqlType.ANY)
+                        .isPresent()) {
             return value;
         }
         AttributeType literal = binding.literals().type(value);
@@ -230,9 +234,31 @@ public final class InsertBinder {
                 attribute,
                 binding.names().type(table, attribute),
                 AssignedValueBinder.origin(written, values.types().of(value)));
-        return form.showsOtherThanText() && (literal == null || literal == AttributeType.S)
-                ? new Scalar.Call(form, List.of(value))
-                : value;
+        if (literal != null && literal != AttributeType.S) {
+            return value;
+        }
+        Scalar shaped = value;
+        if (takesShape(form, written)) {
+            binding.parameters().keepText(written);
+            shaped = new Scalar.Call(
+                    new ShapedText(binding.catalog().samples(), table, attribute, form.shown()), List.of(value));
+        }
+        return form.showsOtherThanText() && scope.column(attribute).isEmpty()
+                ? new Scalar.Call(form, List.of(shaped))
+                : shaped;
+    }
+
+    /** In a column of mixed types, a quoted literal stays text: its writer, unlike a grid, could have left out the quotes. */
+    private boolean takesShape(StoredForm form, Expression written) {
+        if (form.shown() == SqlType.ANY) {
+            return written instanceof Expression.Parameter
+                    && insert.source() instanceof InsertRows
+                    && binding.names()
+                            .find(table, new Identifier(form.name(), true, written.position()))
+                            .isPresent();
+        }
+        return form.origin() == StoredForm.Origin.UNTYPED
+                && (form.shown() == SqlType.MAP || form.shown() == SqlType.LIST);
     }
 
     private static void checkOnce(List<InsertedColumn> columns) {

@@ -30,6 +30,11 @@ public record Column(
         this(name, type, declaredType, origin, false);
     }
 
+    /** Whether it is a map or a list that is meant to hold sets and binaries too, unlike a JSON column. */
+    public boolean isDocument() {
+        return (type == SqlType.MAP || type == SqlType.LIST) && !declaredType.startsWith("JSON");
+    }
+
     public boolean isNullable() {
         return !isRequired && origin != Origin.PARTITION_KEY && origin != Origin.SORT_KEY;
     }

@@ -147,4 +147,11 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
                 .filter(column -> TableTraits.writtenAs(column.type(), definition()) == SqlType.TIMESTAMPTZ)
                 .isPresent();
     }
+
+    /** Whether every row has a value for an attribute. In a document table, NOT NULL holds only for rows that SQL has written since. */
+    public boolean requires(String attribute) {
+        return isSqlTable()
+                ? column(attribute).filter(column -> !column.isNullable()).isPresent()
+                : primaryKey().contains(attribute);
+    }
 }

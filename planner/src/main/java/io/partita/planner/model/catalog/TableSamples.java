@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,6 +87,12 @@ public final class TableSamples {
         volatile @Nullable Sample sample;
         volatile boolean wasWritten;
 
+        /** By attribute. They take time and memory, so samples have them only after a statement has asked for one. */
+        volatile Map<String, ValueShape> shapes = Map.of();
+
+        volatile boolean wantsShapes;
+        volatile boolean hasShapes;
+
         /** Whether the sample was taken for the columns of a statement, and not for metadata. */
         volatile boolean isOfStatement;
 
@@ -137,6 +144,10 @@ public final class TableSamples {
      * @param isWide whether the sample must be as large as that of {@link #describe}
      */
     public SqlTable recent(SqlTable table, boolean isWide) {
+        return TableColumns.withSampled(table, recentTypes(table, isWide));
+    }
+
+    private Map<String, SqlType> recentTypes(SqlTable table, boolean isWide) {
         Slot slot = slot(table);
         Sample known = slot.sample;
         int limit = isWide ? LISTING_ITEMS : STATEMENT_ITEMS;
@@ -148,11 +159,28 @@ public final class TableSamples {
                         : isWhole && (slot.wasWritten || clock.millis() - known.takenAt() >= WHOLE_MILLIS));
         long items =
                 isPartial ? limit : Math.min(limit, table.description().size().items());
-        return TableColumns.withSampled(
-                table,
-                isDue && slot.mayReadEarly(REQUEST_ITEMS + items, clock.millis())
-                        ? read(table, slot, limit)
-                        : types(table, slot, false));
+        return isDue && slot.mayReadEarly(REQUEST_ITEMS + items, clock.millis())
+                ? read(table, slot, limit)
+                : types(table, slot, false);
+    }
+
+    /** The shape of a declared or undeclared attribute, in a sample as new as that of {@link #recent}. */
+    public ValueShape shapeOf(SqlTable table, String attribute) {
+        Slot slot = slot(table);
+        if (slot.hasShapes) {
+            recentTypes(table, false);
+        } else {
+            slot.wantsShapes = true;
+            read(table, slot, LISTING_ITEMS);
+            slot.hasShapes = true;
+        }
+        return slot.shapes.getOrDefault(attribute, ValueShape.UNSEEN);
+    }
+
+    /** Whether the present sample has all items of the table. */
+    boolean isWhole(SqlTable table) {
+        Sample known = slot(table).sample;
+        return known != null && known.extent() == Extent.WHOLE;
     }
 
     /** Whether the present sample has an undeclared attribute with a value that is neither NULL nor of this type. */
@@ -163,6 +191,15 @@ public final class TableSamples {
                 && EnumSet.complementOf(EnumSet.of(type, AttributeType.NULL)).stream()
                         .anyMatch(other ->
                                 known.seen().lastSeen().containsKey(new SeenTypes.Attribute(attribute, other)));
+    }
+
+    /** Whether the present sample has an undeclared attribute with a map or a list. */
+    public boolean showsDocument(SqlTable table, String attribute) {
+        Sample known = slot(table).sample;
+        return known != null
+                && Stream.of(AttributeType.M, AttributeType.L)
+                        .anyMatch(
+                                type -> known.seen().lastSeen().containsKey(new SeenTypes.Attribute(attribute, type)));
     }
 
     /** The type of an undeclared attribute; ANY if the sample does not have it. */
@@ -242,7 +279,7 @@ public final class TableSamples {
         Sample sample = slot.sample;
         if (sample == null || sample.extent() != Extent.PARTIAL || sample.limit() < limit || slot.wasWritten) {
             slot.wasWritten = false;
-            sample = scan(table, limit);
+            sample = scan(table, slot, limit);
         }
         if (sample.extent() == Extent.WHOLE) {
             return keep(slot, sample);
@@ -273,7 +310,7 @@ public final class TableSamples {
 
     private Sample take(SqlTable table, Slot slot, int limit) {
         slot.wasWritten = false;
-        Sample sample = scan(table, limit);
+        Sample sample = scan(table, slot, limit);
         return keep(slot, sample.extent() == Extent.WHOLE ? sample : sample.with(stored.read(table.description())));
     }
 
@@ -291,7 +328,7 @@ public final class TableSamples {
     }
 
     /** Reads at most one page of each segment. */
-    private Sample scan(SqlTable table, int limit) {
+    private Sample scan(SqlTable table, Slot slot, int limit) {
         int segments = limit >= STATEMENT_ITEMS && table.description().size().items() > limit ? SEGMENTS : 1;
         // The latest write matters only in a small table.
         ReadOptions options = ReadOptions.DEFAULT
@@ -311,6 +348,10 @@ public final class TableSamples {
             } else if (failure.code() != ErrorCode.RESOURCE_NOT_FOUND) {
                 throw failure;
             }
+        }
+        // The small sample of a statement would lose the paths that a larger one has shown.
+        if (slot.wantsShapes && (extent == Extent.WHOLE || limit == LISTING_ITEMS || slot.shapes.isEmpty())) {
+            slot.shapes = ValueShape.byAttribute(items);
         }
         long now = clock.millis();
         return new Sample(SeenTypes.of(items, table, now), extent, limit, now);

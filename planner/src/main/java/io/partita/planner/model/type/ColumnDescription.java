@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param attribute the top-level attribute that the column comes from unchanged, or null
  * @param isSampled whether the type is only that of a sample, so that other items may differ
  * @param members of a map that holds columns of a table; null for any other column
+ * @param source what metadata names in place of the table and the attribute, or null
+ * @param isRequired whether no row of the result has NULL in it
  */
 public record ColumnDescription(
         String label,
@@ -18,13 +20,22 @@ public record ColumnDescription(
         @Nullable String table,
         @Nullable String attribute,
         boolean isSampled,
-        @Nullable Members members) {
+        @Nullable Members members,
+        @Nullable Source source,
+        boolean isRequired) {
+
+    /**
+     * A column of a view, or a path into a document. A tool writes an edited cell to the column of this name.
+     *
+     * @param view null for a path
+     */
+    public record Source(@Nullable String view, String name) {}
     /** Says that a map is a row of a table, or only its key. */
     public record Members(String table, boolean isKey) {}
 
     public ColumnDescription(
             String label, SqlType type, @Nullable String table, @Nullable String attribute, boolean isSampled) {
-        this(label, type, table, attribute, isSampled, null);
+        this(label, type, table, attribute, isSampled, null, null, false);
     }
 
     /** A column whose type is declared or computed. */
@@ -34,11 +45,24 @@ public record ColumnDescription(
 
     /** The same column under another name. */
     public ColumnDescription as(String newLabel) {
-        return new ColumnDescription(newLabel, type, table, attribute, isSampled, members);
+        return new ColumnDescription(newLabel, type, table, attribute, isSampled, members, source, isRequired);
     }
 
     public ColumnDescription withMembers(@Nullable Members others) {
-        return new ColumnDescription(label, type, table, attribute, isSampled, others);
+        return new ColumnDescription(label, type, table, attribute, isSampled, others, source, isRequired);
+    }
+
+    public ColumnDescription from(@Nullable Source other) {
+        return new ColumnDescription(label, type, table, attribute, isSampled, members, other, isRequired);
+    }
+
+    /** The same column as the value at a path into a document. */
+    public ColumnDescription at(String path) {
+        return from(new Source(null, path));
+    }
+
+    public ColumnDescription required(boolean value) {
+        return new ColumnDescription(label, type, table, attribute, isSampled, members, source, value);
     }
 
     /** The type that expressions may rely on. */

@@ -9,9 +9,11 @@ import org.jspecify.annotations.Nullable;
  * @param attribute the attribute that it is compared with or assigned to, or null
  * @param spreads whether a list bound to it stands for its elements, as in {@code IN (?)}
  * @param operator the operator because of which NULL may not be bound to it, or null if it may
+ * @param keepsText whether JSON text must reach the statement as text, because the statement restores its sets and binaries
  */
 public record ParameterDescription(
         SqlType type,
         @Nullable String attribute,
         boolean spreads,
-        @Nullable String operator) {}
+        @Nullable String operator,
+        boolean keepsText) {}

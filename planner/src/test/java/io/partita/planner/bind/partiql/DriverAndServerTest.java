@@ -156,11 +156,11 @@ class DriverAndServerTest {
 
         assertThat(((Plan.Reading) query.plan()).columns())
                 .containsExactly(
-                        new ColumnDescription("sk", SqlType.NUMBER, "Pair", "sk"),
-                        new ColumnDescription("k", SqlType.ANY, null, null));
+                        new ColumnDescription("sk", SqlType.NUMBER, "Pair", "sk").required(true),
+                        new ColumnDescription("k", SqlType.ANY, null, null).at("m.k"));
         assertThat(query.parameters())
                 .containsExactly(
-                        new ParameterDescription(SqlType.STRING, "pk", false, null),
-                        new ParameterDescription(SqlType.NUMBER, "sk", false, ">"));
+                        new ParameterDescription(SqlType.STRING, "pk", false, null, false),
+                        new ParameterDescription(SqlType.NUMBER, "sk", false, ">", false));
     }
 }

@@ -37,12 +37,12 @@ record StatementTypes(SqlTable table, ParameterSlots parameters, PartiqlBinding 
         outputs.forEach((label, path) -> columns.add(
                 path.isTopLevel()
                         ? describe(label, type(path))
-                        : new ColumnDescription(label, SqlType.ANY, null, null)));
+                        : new ColumnDescription(label, SqlType.ANY, null, null).at(path.toString())));
         return columns;
     }
 
     private ColumnDescription describe(String attribute, SqlType type) {
-        return new ColumnDescription(attribute, type, table.name(), attribute);
+        return new ColumnDescription(attribute, type, table.name(), attribute).required(table.requires(attribute));
     }
 
     Returned returned(Image image) {
