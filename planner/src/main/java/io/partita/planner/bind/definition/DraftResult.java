@@ -45,7 +45,7 @@ final class DraftResult {
         this.position = position;
         this.key = KeyLayout.schema(draft);
         this.referrers = Referrers.of(draft);
-        indexes.serveKey(position);
+        new TableOrdering(draft, indexes).serve(key, position);
         draft.constraints.stream()
                 .filter(TableConstraint.Unique.class::isInstance)
                 .forEach(unique -> indexes.serve((TableConstraint.Unique) unique, position));

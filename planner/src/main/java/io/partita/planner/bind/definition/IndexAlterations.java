@@ -85,7 +85,7 @@ final class IndexAlterations {
         IndexBinder binder =
                 new IndexBinder(() -> KeyLayout.schema(draft), new KnownAttributeTypes(draft.scope()::columns));
         Optional<OrderedOption> option = OrderedOption.among(index.options());
-        boolean isOrdered = option.map(OrderedOption::value).orElse(draft.hasOrderedKey());
+        boolean isOrdered = option.map(OrderedOption::value).orElse(draft.ordersIndexes());
         if (index.kind() == Statement.IndexKind.LOCAL && draft.before != null) {
             throw Refusal.invalid(
                     "a local index can only be declared with its table, in CREATE TABLE; make it GLOBAL",
@@ -153,31 +153,8 @@ final class IndexAlterations {
                 && (name.length() >= SHORTEST_NAME || draft.binding.catalog().isOnCurrentEngine())) {
             layout.add(
                     new IndexLayout.Declared(name, unique.parts(), unique.condition(), IndexProjection.ALL),
-                    draft.hasOrderedKey(),
+                    draft.ordersIndexes(),
                     position);
-        }
-    }
-
-    /** Takes the option of the table. Where the store has ordered keys, it also converts the global indexes. */
-    void orderTable(OrderedOption option) {
-        draft.keyOrder = !option.value()
-                ? TableDraft.KeyOrder.NONE
-                : draft.storeOrdersKeys() ? TableDraft.KeyOrder.STORE : TableDraft.KeyOrder.BUCKETS;
-        draft.options.compute(Ordering.DECLINED_TAG, (tag, old) -> option.value() ? null : "true");
-        if (draft.storeOrdersKeys()) {
-            draft.indexes.removeIf(Ordering::isKeyIndex);
-            for (IndexDefinition index : List.copyOf(draft.indexes)) {
-                if (index.isGlobal() && !index.name().endsWith(TableKeys.SIBLING)) {
-                    order(index, option);
-                }
-            }
-        } else if (option.value() && !draft.isSqlTable()) {
-            throw IndexLayout.withoutBuckets(option.position());
-        } else if (option.value() && draft.key.isEmpty()) {
-            throw Refusal.invalid(
-                    "the table " + draft.name
-                            + " has no primary key to order; declare one, or use CREATE INDEX … WITH (ordered = true)",
-                    option.position());
         }
     }
 
@@ -203,17 +180,6 @@ final class IndexAlterations {
 
     private static IndexDefinition withKey(IndexDefinition index, KeySchema key) {
         return new IndexDefinition(index.name(), index.scope(), key, index.projection());
-    }
-
-    /** Adds, replaces or drops the index of buckets that orders the primary key, so that it fits the finished draft. */
-    void serveKey(Position position) {
-        List<String> parts = draft.key.stream().map(RuleText::ofName).toList();
-        boolean isWanted = draft.keyOrder == TableDraft.KeyOrder.BUCKETS && !parts.isEmpty();
-        draft.indexes.removeIf(index -> Ordering.isKeyIndex(index)
-                && !(isWanted && layout.declarationOf(index).parts().equals(parts)));
-        if (isWanted && draft.indexes.stream().noneMatch(index -> index.name().equals(Ordering.KEY_INDEX))) {
-            layout.add(new IndexLayout.Declared(Ordering.KEY_INDEX, parts, null, IndexProjection.ALL), true, position);
-        }
     }
 
     /** Refuses a statement that would add, drop or rename the index of the primary key by its name. */

@@ -21,7 +21,7 @@ final class KeyLayout {
     /** Those of a draft. It also sets the packed attributes that they need. */
     static KeySchema schema(TableDraft draft) {
         KeySchema key = attributes(draft);
-        return draft.hasOrderedKey() ? key.inOrder() : key.hashed();
+        return draft.keyOrder == TableDraft.KeyOrder.STORE ? key.inOrder() : key.hashed();
     }
 
     private static KeySchema attributes(TableDraft draft) {

@@ -151,7 +151,7 @@ final class TableAlteration {
     private void changeTable(Alteration alteration) {
         if (alteration instanceof Alteration.SetOptions set) {
             draft.options.putAll(TableOptions.tags(set.options()));
-            OrderedOption.among(set.options()).ifPresent(indexes::orderTable);
+            OrderedOption.among(set.options()).ifPresent(new TableOrdering(draft, indexes)::set);
             TableSchema sofar = new TableSchema(
                     draft.columns.stream().map(slot -> slot.definition).toList(), draft.options, null);
             switches =

@@ -63,7 +63,7 @@ final class TableDeclaration {
         statement.columns().forEach(columns::declare);
         statement.following().forEach(option -> take(option, draft, columns));
         key(impliesKey);
-        OrderedOption.among(statement.options()).ifPresent(indexes::orderTable);
+        OrderedOption.among(statement.options()).ifPresent(new TableOrdering(draft, indexes)::set);
         // A foreign key may refer to a unique constraint that is written after it.
         clauses.stream()
                 .filter(clause -> !(clause.rule() instanceof ConstraintClause.Primary))

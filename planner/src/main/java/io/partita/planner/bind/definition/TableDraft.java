@@ -90,6 +90,9 @@ final class TableDraft {
     enum KeyOrder {
         NONE,
         STORE,
+        /** The ordered index {@link Ordering#KEY_INDEX}. */
+        INDEX,
+        /** The same as an index of buckets. */
         BUCKETS
     }
 
@@ -166,7 +169,9 @@ final class TableDraft {
         key = table.primaryKey();
         keyOrder = definition.key().ordered()
                 ? KeyOrder.STORE
-                : Ordering.hasOrderedKey(definition) ? KeyOrder.BUCKETS : KeyOrder.NONE;
+                : Ordering.isDefaultOfIndexes(definition)
+                        ? KeyOrder.INDEX
+                        : Ordering.hasOrderedKey(definition) ? KeyOrder.BUCKETS : KeyOrder.NONE;
         lastId = rules.lastId();
     }
 
@@ -185,15 +190,15 @@ final class TableDraft {
         return keepsRules;
     }
 
-    /** Whether the store orders its key, and so its new indexes. */
-    boolean hasOrderedKey() {
-        return keyOrder == KeyOrder.STORE;
+    /** Whether a new global index is ordered unless it says otherwise. */
+    boolean ordersIndexes() {
+        return keyOrder == KeyOrder.STORE || keyOrder == KeyOrder.INDEX;
     }
 
     /** An ordered table proves it for a cluster that has been upgraded since this client connected. */
     boolean storeOrdersKeys() {
         return binding.catalog().capabilities().orderedKeys()
-                || (before != null && before.definition().key().ordered());
+                || (before != null && Ordering.isDefaultOfIndexes(before.definition()));
     }
 
     long globalIndexes() {

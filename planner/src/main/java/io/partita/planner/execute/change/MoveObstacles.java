@@ -5,10 +5,12 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSettings;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.TableTies;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
 import java.util.List;
+import java.util.Optional;
 
 /** Refuses a change of a key if the new table would silently lack something that the old one has. */
 record MoveObstacles(ChangeContext context) {
@@ -17,17 +19,15 @@ record MoveObstacles(ChangeContext context) {
     void check(SqlTable before, TableDefinition after) {
         String name = before.name();
         TableSettings settings = before.definition().settings();
-        refuseIf(!after.name().equals(name), before, after, "RENAME TO");
-        refuseIf(settings.stream().isOn(), before, after, "a stream");
-        refuseIf(settings.deletionProtected(), before, after, "deletion protection");
-        refuseIf(context.catalog().timeToLive(name).attribute() != null, before, after, "a time to live");
-        refuseIf(hasHistory(name), before, after, "point-in-time recovery");
+        refuseIf(!after.name().equals(name), name, "RENAME TO");
+        Optional<String> tie = TableTies.first(context.catalog(), before);
+        refuseIf(tie.isPresent(), name, tie.orElse(""));
         // Partita's engine carries auto scaling over, and itself refuses to rename a table that has a policy.
         if (context.catalog().isOnPartita()) {
             return;
         }
         List<String> attachments = attachments(name);
-        refuseIf(!attachments.isEmpty(), before, after, String.join(" and ", attachments));
+        refuseIf(!attachments.isEmpty(), name, String.join(" and ", attachments));
         if (settings.throughput() != null) {
             context.execution()
                     .warn(
@@ -38,17 +38,13 @@ record MoveObstacles(ChangeContext context) {
         }
     }
 
-    private static void refuseIf(boolean applies, SqlTable before, TableDefinition after, String obstacle) {
+    private static void refuseIf(boolean applies, String table, String obstacle) {
         if (applies) {
-            boolean orders = after.key().ordered() && !before.definition().key().ordered();
             throw new QueryException(
                     QueryErrorCode.INVALID_STATEMENT,
-                    "this change gives the rows of \"" + before.name()
+                    "this change gives the rows of \"" + table
                             + "\" other keys, so they move into a new table, which does not go with " + obstacle
-                            + "; leave that out or turn it off, and add it afterwards, or "
-                            + (orders
-                                    ? "index the columns of the key with CREATE INDEX … WITH (ordered = true)"
-                                    : "create the new table yourself and fill it with INSERT ... SELECT"));
+                            + "; leave that out or turn it off, and add it afterwards, or create the new table yourself and fill it with INSERT ... SELECT");
         }
     }
 
@@ -63,17 +59,6 @@ record MoveObstacles(ChangeContext context) {
                             "a change of the key creates table \"" + table
                                     + "\" again, and has to know what that would lose; allow dynamodb:GetResourcePolicy and dynamodb:DescribeKinesisStreamingDestination",
                             failure);
-        }
-    }
-
-    private boolean hasHistory(String table) {
-        try {
-            return context.store().backups().window(table) != null;
-        } catch (StoreException failure) {
-            if (failure.code() == ErrorCode.NOT_SUPPORTED) {
-                return false;
-            }
-            throw failure;
         }
     }
 }

@@ -197,11 +197,10 @@ public final class DefinitionText {
                 .toList());
     }
 
-    /** A global index is ordered as the key of its table is, unless it says otherwise. */
     private List<String> options(IndexDefinition index) {
         List<String> options = new ArrayList<>();
         boolean isOrdered = Ordering.isOrdered(index.key());
-        if (isOrdered != table.key().ordered() && !Ordering.isKeyIndex(index)) {
+        if (isOrdered != Ordering.isDefaultOfIndexes(table) && !Ordering.isKeyIndex(index)) {
             options.add(Ordering.OPTION + " = '" + isOrdered + "'");
         }
         options.addAll(CapacityText.options(table.settings(), index.name()));

@@ -13,7 +13,7 @@ public final class Ordering {
     /** Marks a table that was declared with {@code ordered = false}, unlike one of an earlier release or of a store without ordered keys. */
     public static final String DECLINED_TAG = "partita.unordered";
 
-    /** The index of {@link IndexBuckets} that orders the primary key where the store cannot. */
+    /** The index that orders the primary key if the store has no ordered keys, or if the table has {@link TableTies}. */
     public static final String KEY_INDEX = "partita_key_order";
 
     private Ordering() {}
@@ -28,8 +28,14 @@ public final class Ordering {
         return table.key().ordered() || table.indexes().stream().anyMatch(Ordering::isKeyIndex);
     }
 
+    /** Whether a new global index is ordered unless it says otherwise. Buckets are made only on request. */
+    public static boolean isDefaultOfIndexes(TableDefinition table) {
+        return table.key().ordered()
+                || table.index(KEY_INDEX).filter(index -> index.key().ordered()).isPresent();
+    }
+
     public static boolean isKeyIndex(IndexDefinition index) {
-        return index.name().equals(KEY_INDEX) && IndexBuckets.areIn(index.key());
+        return index.name().equals(KEY_INDEX) && isOrdered(index.key());
     }
 
     /** Whether a table takes the option. Only SQL writes buckets, so they would miss items of a document table. */

@@ -246,6 +246,18 @@ public final class SqlCatalog {
         return cache.timeToLive(table);
     }
 
+    /** Whether a table has point-in-time recovery; not cached. */
+    boolean hasHistory(String table) {
+        try {
+            return store.backups().window(table) != null;
+        } catch (StoreException failure) {
+            if (failure.code() == ErrorCode.NOT_SUPPORTED) {
+                return false;
+            }
+            throw QueryException.of(failure);
+        }
+    }
+
     /** What the store can do. */
     public Capabilities capabilities() {
         return store.capabilities();

@@ -1,0 +1,84 @@
+package io.partita.planner.bind.definition;
+
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.IndexProjection;
+import io.partita.engine.api.table.KeySchema;
+import io.partita.parser.syntax.Position;
+import io.partita.planner.bind.definition.TableDraft.KeyOrder;
+import io.partita.planner.model.catalog.Ordering;
+import io.partita.planner.model.catalog.TableKeys;
+import io.partita.planner.model.catalog.TableTies;
+import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.expression.IndexBuckets;
+import io.partita.planner.model.session.Execution;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** The option {@code ordered} of a table, and the index that orders its primary key where the table itself cannot. */
+record TableOrdering(TableDraft draft, IndexAlterations indexes) {
+
+    /** Takes the option. Where the store has ordered keys, it also converts the global indexes. */
+    void set(OrderedOption option) {
+        draft.keyOrder = option.value() ? possibleOrder(option.position()) : KeyOrder.NONE;
+        draft.options.compute(Ordering.DECLINED_TAG, (tag, old) -> option.value() ? null : "true");
+        if (draft.storeOrdersKeys()) {
+            for (IndexDefinition index : List.copyOf(draft.indexes)) {
+                if (index.isGlobal()
+                        && !index.name().endsWith(TableKeys.SIBLING)
+                        && !index.name().equals(Ordering.KEY_INDEX)) {
+                    indexes.order(index, option);
+                }
+            }
+        }
+    }
+
+    private KeyOrder possibleOrder(Position position) {
+        if (draft.storeOrdersKeys()) {
+            Optional<String> tie =
+                    draft.before == null || draft.before.definition().key().ordered()
+                            ? Optional.empty()
+                            : TableTies.first(draft.binding.catalog(), draft.before);
+            tie.ifPresent(this::warnOfIndex);
+            return tie.isPresent() ? KeyOrder.INDEX : KeyOrder.STORE;
+        } else if (!draft.isSqlTable()) {
+            throw IndexLayout.withoutBuckets(position);
+        } else if (draft.key.isEmpty()) {
+            throw Refusal.invalid(
+                    "the table " + draft.name
+                            + " has no primary key to order; declare one, or use CREATE INDEX … WITH (ordered = true)",
+                    position);
+        }
+        return KeyOrder.BUCKETS;
+    }
+
+    private void warnOfIndex(String tie) {
+        draft.binding
+                .warnings()
+                .add(new Execution.Warning(
+                        Execution.Warning.WITHOUT_EFFECT,
+                        "table \"" + draft.name + "\" has " + tie + ", so its rows stay in place, and the index "
+                                + Ordering.KEY_INDEX
+                                + " orders its key; to save that index, repeat the statement without " + tie));
+    }
+
+    /** Adds, replaces or drops the index of the primary key, so that it fits the finished draft. */
+    void serve(KeySchema key, Position position) {
+        IndexLayout layout = new IndexLayout(draft);
+        List<String> parts = draft.key.stream().map(RuleText::ofName).toList();
+        boolean wantsBuckets = draft.keyOrder == KeyOrder.BUCKETS && !parts.isEmpty();
+        Predicate<IndexDefinition> fits = index -> IndexBuckets.areIn(index.key())
+                ? wantsBuckets && layout.declarationOf(index).parts().equals(parts)
+                : draft.keyOrder == KeyOrder.INDEX && index.key().equals(key.inOrder());
+        draft.indexes.removeIf(index -> index.name().equals(Ordering.KEY_INDEX) && !fits.test(index));
+        if (draft.indexes.stream().anyMatch(Ordering::isKeyIndex)) {
+            return;
+        }
+        if (wantsBuckets) {
+            layout.add(new IndexLayout.Declared(Ordering.KEY_INDEX, parts, null, IndexProjection.ALL), true, position);
+        } else if (draft.keyOrder == KeyOrder.INDEX) {
+            draft.indexes.add(new IndexDefinition(
+                    Ordering.KEY_INDEX, IndexDefinition.Scope.GLOBAL, key.inOrder(), IndexProjection.ALL));
+        }
+    }
+}
