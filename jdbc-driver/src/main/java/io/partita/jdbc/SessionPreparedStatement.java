@@ -81,8 +81,12 @@ final class SessionPreparedStatement extends SessionStatement implements Prepare
 
     /** The same for an execution, which gets the warnings about the parameters. */
     private KeyedQuery query(Execution begun) throws SQLException {
+        return query(begun, false);
+    }
+
+    private KeyedQuery query(Execution begun, boolean isBatch) throws SQLException {
         KeyedQuery current = query();
-        parameters.warnOfLostMoments(current.query().lastPlan(), begun);
+        parameters.warnOfLostMoments(current.query().lastPlan(), isBatch, begun);
         return current;
     }
 
@@ -117,6 +121,7 @@ final class SessionPreparedStatement extends SessionStatement implements Prepare
     public void addBatch() throws SQLException {
         requireOpen();
         lastAdded = parameters.snapshot(session().options().maxIntermediateBytes());
+        parameters.noteEntry(batch().size() == 0);
         batch().add(lastAdded);
     }
 
@@ -127,7 +132,7 @@ final class SessionPreparedStatement extends SessionStatement implements Prepare
             if (entries.size() > 0) {
                 remember(sql, lastAdded);
             }
-            return executing(begun -> countEach(query(begun), entries, begun));
+            return executing(begun -> countEach(query(begun, entries.size() > 0), entries, begun));
         }
     }
 

@@ -40,6 +40,7 @@ public final class BoundParameters {
     private final @Nullable AttributeValue[] values;
     private final boolean[] given;
     private final BitSet displaced = new BitSet();
+    private final BitSet displacedInBatch = new BitSet();
     private Map<Integer, SqlType> times = Map.of();
 
     public BoundParameters(List<ParameterDescription> descriptions) {
@@ -93,16 +94,25 @@ public final class BoundParameters {
         }
     }
 
-    /** Warns of such a parameter if the statement may make an instant of it. */
-    public void warnOfLostMoments(Plan plan, Execution execution) {
-        if (!displaced.isEmpty()
+    /** Notes that the values have become an entry of a batch. */
+    public void noteEntry(boolean isFirst) {
+        if (isFirst) {
+            displacedInBatch.clear();
+        }
+        displacedInBatch.or(displaced);
+    }
+
+    /** Warns of a local time that names another moment, if the statement may make an instant of it. */
+    public void warnOfLostMoments(Plan plan, boolean isBatch, Execution execution) {
+        BitSet lost = isBatch ? displacedInBatch : displaced;
+        if (!lost.isEmpty()
                 && plan instanceof Plan.Writing writing
                 && writing.write().table().columns().stream()
                         .map(Column::name)
                         .anyMatch(writing.write().table()::holdsInstants)) {
             execution.warn(new Execution.Warning(
                     Execution.Warning.OTHER_TYPE,
-                    "parameter " + (displaced.nextSetBit(0) + 1)
+                    "parameter " + (lost.nextSetBit(0) + 1)
                             + " is bound as a local time, which names another moment in the time zone of the session;"
                             + " if it is meant for a TIMESTAMPTZ column, write CAST(? AS TIMESTAMPTZ)"));
         }

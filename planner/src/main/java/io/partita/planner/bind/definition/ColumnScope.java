@@ -13,10 +13,15 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.type.SqlType;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The names in a CHECK, in an index or after USING: the declared columns of one table, and nothing else. */
-record ColumnScope(String tableName, List<Column> columns) implements Scope {
+record ColumnScope(String tableName, List<Column> columns, Predicate<String> ofInstants) implements Scope {
+    /** For expressions that do not depend on which columns hold only instants. */
+    ColumnScope(String tableName, List<Column> columns) {
+        this(tableName, columns, column -> false);
+    }
 
     /** @throws QueryException UNKNOWN_COLUMN */
     String name(Identifier name) {
@@ -46,6 +51,11 @@ record ColumnScope(String tableName, List<Column> columns) implements Scope {
     @Override
     public @Nullable String declaredType(Scalar scalar) {
         return column(attribute(scalar)).map(Column::declaredType).orElse(null);
+    }
+
+    @Override
+    public boolean holdsInstants(Scalar scalar) {
+        return column(attribute(scalar)).map(Column::name).filter(ofInstants).isPresent();
     }
 
     @Override

@@ -43,7 +43,7 @@ public final class RulesBinder {
 
     private RulesBinder(SqlTable table, SqlCatalog catalog) {
         this.catalog = catalog;
-        this.scope = new ColumnScope(table.name(), table.columns());
+        this.scope = new ColumnScope(table.name(), table.columns(), table::holdsInstants);
         this.key = Set.copyOf(table.primaryKey());
     }
 

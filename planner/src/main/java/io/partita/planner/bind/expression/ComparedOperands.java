@@ -56,7 +56,8 @@ public final class ComparedOperands {
                 .comparison()
                 .withQuery(
                         values,
-                        new BoundRelation.Query(TimeComparison.outputs(query.relation(), columns), query.columns()));
+                        new BoundRelation.Query(TimeComparison.outputs(query.relation(), columns), query.columns()),
+                        expressions::isInstant);
     }
 
     public List<Scalar> of(List<Expression> written, List<Scalar> bound) {

@@ -22,6 +22,7 @@ import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.function.FunctionLibrary;
 import io.partita.planner.model.session.Execution.Warning;
+import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
@@ -385,15 +386,24 @@ public final class ExpressionBinder {
         SqlType type = types.of(value);
         boolean isLeaf = value instanceof Scalar.Attribute || value instanceof Scalar.Column;
         String table = scope != null && isLeaf && type == SqlType.TIMESTAMPTZ ? scope.table(value) : null;
-        return table == null
+        return writtenType(type, table);
+    }
+
+    private SqlType writtenType(SqlType type, @Nullable String table) {
+        return table == null || type != SqlType.TIMESTAMPTZ
                 ? type
                 : TableTraits.writtenAs(type, binding.catalog().table(table).definition());
     }
 
-    /** Whether all values of a scalar are instants. The rules of a table are bound without it, so there that is unknown. */
+    /** Whether all values of a scalar are instants. */
     boolean isInstant(Scalar value) {
         boolean isOfRule = value instanceof Scalar.Attribute && scope != null && scope.table(value) == null;
-        return !isOfRule && writtenType(value) == SqlType.TIMESTAMPTZ;
+        return isOfRule ? scope.holdsInstants(value) : writtenType(value) == SqlType.TIMESTAMPTZ;
+    }
+
+    /** The same for a column of a subquery. */
+    boolean isInstant(ColumnDescription column) {
+        return writtenType(column.certainType(), column.table()) == SqlType.TIMESTAMPTZ;
     }
 
     /** The type of the key attribute that a scalar is, or null if it is none of the table's own key. */

@@ -40,6 +40,11 @@ public interface Scope {
     @Nullable
     String table(Scalar scalar);
 
+    /** Whether an attribute holds only instants, where the catalog does not have its table. */
+    default boolean holdsInstants(Scalar scalar) {
+        return false;
+    }
+
     /** The declared type of a scalar, where the catalog does not have its table; or null. */
     default @Nullable String declaredType(Scalar scalar) {
         return null;

@@ -18,10 +18,12 @@ import io.partita.planner.model.expression.TimeValues;
 import io.partita.planner.model.expression.WindowFunction;
 import io.partita.planner.model.plan.RowNode.SortTerm;
 import io.partita.planner.model.predicate.ComputedKey;
+import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -248,7 +250,8 @@ public final class TimeComparison {
     /** A comparison with the rows of a query: both sides by what they are compared by. */
     public record WithQuery(List<Scalar> operands, BoundRelation relation) {}
 
-    public WithQuery withQuery(List<Scalar> operands, BoundRelation.Query query) {
+    public WithQuery withQuery(
+            List<Scalar> operands, BoundRelation.Query query, Predicate<ColumnDescription> holdsInstants) {
         List<Scalar> compared = new ArrayList<>();
         List<@Nullable UnaryOperator<Scalar>> columns = new ArrayList<>();
         for (int i = 0; i < operands.size(); i++) {
@@ -256,7 +259,8 @@ public final class TimeComparison {
             SqlType own = types.of(operand);
             SqlType other = query.columns().get(i).certainType();
             if (hasOwnOrder(own) || hasOwnOrder(other)) {
-                compared.add(ordered(operand, hasOwnOrder(own) ? own : other));
+                Scalar time = ordered(operand, hasOwnOrder(own) ? own : other);
+                compared.add(holdsInstants.test(query.columns().get(i)) ? besideInstants(time) : time);
                 columns.add(column -> call(ScalarFunctions.TIME_ORDER, column, hasOwnOrder(other) ? other : own));
             } else {
                 Coercion ofOperand = Coercion.between(operand instanceof Scalar.Argument ? SqlType.STRING : own, other);

@@ -287,6 +287,10 @@ public final class TimeValues {
         try {
             return stored(value, type, arguments);
         } catch (QueryException noTime) {
+            if (arguments.zone() == null) {
+                // A plan serves all time zones, so the value is left to the execution.
+                throw noTime;
+            }
             return null;
         }
     }

@@ -132,7 +132,14 @@ class EqualTimesTest {
             statement.execute(COLUMNS + "TZ" + key + ")");
             insertBatch(connection, "2024-03-31 02:30", "2024-03-31 03:10");
             for (String test : List.of(
-                    "at = ?", "? = at", "at IN (?, '2024-01-01')", "at >= ?", "at < ?", "COALESCE(at, NOW()) = ?")) {
+                    "at = ?",
+                    "? = at",
+                    "at IN (?, '2024-01-01')",
+                    "at >= ?",
+                    "at < ?",
+                    "COALESCE(at, NOW()) = ?",
+                    "at < '2024-03-31 03:20' AND ? IN (SELECT at FROM marks)",
+                    "at < '2024-03-31 03:20' AND ? >= ALL (SELECT at FROM marks)")) {
                 String condition = "k = 1 AND j = 1 AND " + test;
                 assertThat(count(statement, condition.replace("?", "'2024-03-31 02:30'")))
                         .as(test)
@@ -170,6 +177,51 @@ class EqualTimesTest {
             } else {
                 assertThat(insert.getWarnings().getMessage()).endsWith("write CAST(? AS TIMESTAMPTZ)");
             }
+        }
+    }
+
+    @Test
+    void aBatchWarnsOfAnyEntryThatLosesItsMoment() throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement()) {
+            statement.execute(COLUMNS + "TZ)");
+            PreparedStatement insert =
+                    connection.prepareStatement("INSERT INTO marks (at) SELECT x FROM (SELECT ? AS x) AS given");
+            for (String zone : List.of("Asia/Tokyo", "Europe/Berlin")) {
+                insert.setTimestamp(
+                        1,
+                        Timestamp.from(Instant.parse("2024-06-01T10:00:00Z")),
+                        Calendar.getInstance(TimeZone.getTimeZone(zone)));
+                insert.addBatch();
+            }
+            insert.executeBatch();
+            assertThat(insert.getWarnings().getMessage()).endsWith("write CAST(? AS TIMESTAMPTZ)");
+
+            insert.addBatch();
+            insert.executeBatch();
+            assertThat((Throwable) insert.getWarnings()).isNull();
+        }
+    }
+
+    @Test
+    void aViewMovesATimeThatClocksSkip() throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement()) {
+            statement.execute(COLUMNS + "TZ)");
+            insertBatch(connection, "2024-03-31 02:30");
+            statement.execute("CREATE VIEW skipped AS SELECT at FROM marks WHERE at = TIMESTAMP '2024-03-31 02:30:00'");
+            assertThat(count(statement, "at IN (SELECT at FROM skipped)")).isOne();
+        }
+    }
+
+    @Test
+    void aCheckMovesATimeThatClocksSkip() throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement()) {
+            statement.execute(COLUMNS + "TZ CHECK (at <= '2024-03-31 02:30'))");
+            insertBatch(connection, "2024-03-31 02:30", "2024-03-31 03:10");
+            assertThatThrownBy(() -> insertBatch(connection, "2024-03-31 03:31"))
+                    .hasFieldOrPropertyWithValue("SQLState", "23514");
         }
     }
 
