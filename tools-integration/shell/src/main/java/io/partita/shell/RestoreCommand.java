@@ -4,6 +4,7 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.backup.Job;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.objects.ObjectStore;
+import io.partita.engine.api.restore.RestoreMark;
 import io.partita.engine.partitions.archive.ArchivedDatabase;
 import io.partita.engine.partitions.archive.ArchivedDatabase.Restorable;
 import io.partita.shell.backup.DatabaseRestore;
@@ -122,6 +123,9 @@ final class RestoreCommand implements Callable<Integer> {
             Restorable found = contents.tables().stream()
                     .filter(each -> each.name().equals(table))
                     .findFirst()
+                    .or(() -> contents.tables().stream()
+                            .filter(each -> RestoreMark.ownName(each.name()).equals(table))
+                            .findFirst())
                     .orElseThrow(() -> StoreException.validation(
                             "The archive has no table " + table + " there; see partita backup list --archive"));
             return List.of(new Restorable(Objects.requireNonNullElse(target, table), found.items(), found.backup()));

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.engine.api.backup.RestoreRequest;
 import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.ResourcePolicy;
+import io.partita.engine.api.table.TableDescription;
 import io.partita.jdbc.PartitaStatement;
 import io.partita.jdbc.open.ConnectionUrl;
 import io.partita.jdbc.open.SharedStores;
@@ -125,6 +127,26 @@ final class BackupCommandTest {
 
         assertThat(sql(latest, "SELECT COUNT(*) FROM notes")).contains("100");
         assertThat(sql(named, "SELECT COUNT(*) FROM notes")).contains("100");
+    }
+
+    @Test
+    void aTableIsFoundAlthoughAChangeOfItsKeyHadJustFreedItsName() throws SQLException {
+        try (StoreLease lease = lease(data)) {
+            TableDescription notes = lease.items().describeTable("notes");
+            lease.items()
+                    .updateTable(new TableUpdate.Alter(
+                            "notes",
+                            SystemTable.FORMER + "notes",
+                            notes.definition().schema(),
+                            null,
+                            notes.schemaStatus().version()));
+        }
+        sql(data, "BACKUP DATABASE AS 'night'");
+        Path restored = directory.resolve("restored");
+
+        done("backup", "restore", "notes", "--archive", archive, "--backup", "night", "--url", restored);
+
+        assertThat(sql(restored, "SELECT 'rows: ' || COUNT(*) FROM notes")).contains("rows: 1");
     }
 
     @Test

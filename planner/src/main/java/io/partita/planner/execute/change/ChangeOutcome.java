@@ -57,7 +57,7 @@ record ChangeOutcome(Settling settling) {
         try {
             rest.run();
         } catch (QueryException | StoreException failure) {
-            QueryException cause = translated(failure);
+            QueryException cause = QueryException.ofEither(failure);
             String outcome = "the change of table \"" + name + "\" is committed, but " + doubt
                     + "; do not repeat this statement";
             boolean keepsCode = isRefusedForGood(cause)
@@ -74,19 +74,14 @@ record ChangeOutcome(Settling settling) {
 
     /** Whether the store has refused a request for a reason that waiting does not cure. */
     static boolean isRefusedForGood(RuntimeException failure) {
-        return translated(failure).getCause() instanceof StoreException cause
+        return QueryException.ofEither(failure).getCause() instanceof StoreException cause
                 && !cause.isSchemaChanged()
                 && (cause.code() == ErrorCode.ACCESS_DENIED || cause.code() == ErrorCode.VALIDATION);
     }
 
-    /** @param failure of the store or of the query layer */
-    static QueryException translated(RuntimeException failure) {
-        return failure instanceof StoreException store ? QueryException.of(store) : (QueryException) failure;
-    }
-
     /** A failure that neither the driver nor an application takes for a reason to repeat the statement. */
     static QueryException report(RuntimeException failure, String outcome) {
-        QueryException cause = translated(failure);
+        QueryException cause = QueryException.ofEither(failure);
         boolean isStopped = cause.code() == QueryErrorCode.CANCELLED || cause.code() == QueryErrorCode.TIMED_OUT;
         return QueryException.of(
                 isStopped ? cause.code() : QueryErrorCode.OUTCOME_UNKNOWN, cause.getMessage() + "; " + outcome, cause);

@@ -115,7 +115,7 @@ record Settling(ChangeContext context) {
             }
             return true;
         } catch (QueryException | StoreException failure) {
-            if (lease.isLost() || OutdatedPlans.isRefusal(ChangeOutcome.translated(failure))) {
+            if (lease.isLost() || OutdatedPlans.isRefusal(QueryException.ofEither(failure))) {
                 return false;
             }
             throw failure;

@@ -10,6 +10,7 @@ import io.partita.engine.api.table.Fence;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.SchemaAttempts;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableSchema;
 import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.execute.write.RowSource;
 import io.partita.planner.execute.write.WriteKeys;
@@ -86,6 +87,16 @@ public final class TableChanges {
         return SchemaAttempts.repeat(() -> rebuild(existing(name), true));
     }
 
+    /** The table as the store has it now, or null. Unlike the catalog, this does not try to recover a missing table. */
+    public @Nullable SqlTable describe(String name) {
+        return context.describe(name);
+    }
+
+    /** Replaces the schema of a table, unless another client has changed it. */
+    public SqlTable alter(SqlTable table, TableSchema schema) {
+        return context.catalog().of(context.alter(table, table.name(), schema));
+    }
+
     private SqlTable existing(String name) {
         SqlTable table = settling.idle(name, true);
         if (table == null) {
@@ -99,11 +110,7 @@ public final class TableChanges {
         SqlTable before = rules.guards() == null
                         || context.describe(rules.guards().name()) != null
                 ? table
-                : context.catalog()
-                        .of(context.alter(
-                                table,
-                                table.name(),
-                                rules.withGuards(null).in(table.definition().schema())));
+                : alter(table, rules.withGuards(null).in(table.definition().schema()));
         AtomicInteger ids = new AtomicInteger(rules.lastId());
         List<TableConstraint> renumbered = rules.constraints().stream()
                 .map(each ->

@@ -3,7 +3,6 @@ package io.partita.planner.execute.restore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
-import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
@@ -166,14 +165,7 @@ record RestoredForeignKeys(SqlCatalog catalog, ReadContext reads, TableChanges c
         TableSchema schema = rules.withConstraints(constraints, id)
                 .withGuards(null)
                 .in(child.definition().schema());
-        reads.store()
-                .updateTable(new TableUpdate.Alter(
-                        name,
-                        name,
-                        schema,
-                        null,
-                        child.description().schemaStatus().version()));
-        catalog.invalidate(name);
+        changes.alter(child, schema);
         if (rules.guards() != null
                 && !rules.lackGuards(child.description().created())
                 && catalog.freshKeysOf(rules.guards().name()).isPresent()) {

@@ -2,7 +2,6 @@ package io.partita.planner.execute.restore;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.restore.RestoreMark;
 import io.partita.engine.api.table.SchemaAttempts;
 import io.partita.engine.api.table.TableDefinition;
@@ -12,17 +11,18 @@ import io.partita.planner.execute.change.TableChanges;
 import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.PendingChange;
 import io.partita.planner.model.constraint.RestoredRules;
 import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
 import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Execution;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces the marked record of a restored table by one of its own, with one compare-and-set. RESTORE does so, or else the first client that
@@ -37,6 +37,9 @@ public final class TableAdoption {
     private final TableChanges changes;
     private final RestoredForeignKeys foreignKeys;
 
+    /** The sources of restored tables, which their records no longer name once they are adopted. */
+    private final Map<String, String> sources = new HashMap<>();
+
     public TableAdoption(SqlCatalog catalog, ReadContext reads, TableChanges changes) {
         this.catalog = catalog;
         this.reads = reads;
@@ -47,7 +50,7 @@ public final class TableAdoption {
     /** Adopts a table if it waits for that, and then its relatives, whose records change when guards are built. */
     public void adoptIfMarked(String name) {
         boolean wasMarked = SchemaAttempts.repeat(() -> {
-            SqlTable table = describe(name);
+            SqlTable table = changes.describe(name);
             if (table == null || !table.awaitsAdoption()) {
                 return false;
             }
@@ -57,9 +60,12 @@ public final class TableAdoption {
                         "table \"" + name + "\" is still being restored; try again when that has ended");
             }
             // A user who may not change the record learns that here, before sequences are made and rows are read.
-            SqlTable same = write(table, table.definition().schema());
+            SqlTable same = changes.alter(table, table.definition().schema());
             if (same.awaitsAdoption()) {
-                adopt(same, same.definition(), Map.of());
+                adopt(
+                        same,
+                        same.definition(),
+                        targets(RestoreMark.in(same.definition().rules())));
             }
             return true;
         });
@@ -77,16 +83,26 @@ public final class TableAdoption {
                 .forEach(key -> adoptIfMarked(key.parent()));
     }
 
-    /** The catalog would try to recover a missing table, and that leads here. */
-    private @Nullable SqlTable describe(String name) {
-        try {
-            return catalog.of(reads.store().describeTable(name));
-        } catch (StoreException failure) {
-            if (failure.code() == ErrorCode.RESOURCE_NOT_FOUND) {
-                return null;
-            }
-            throw failure;
-        }
+    /** The tables that were restored with this one, by the names that their sources had at the restored time. */
+    private Map<String, String> targets(RestoreMark mark) {
+        Map<String, String> targets = new HashMap<>();
+        mark.group()
+                .targets()
+                .forEach((source, target) ->
+                        targets.put(sources.computeIfAbsent(target, unknown -> sourceOf(target, source)), target));
+        return targets;
+    }
+
+    private boolean isRestored(String name) {
+        SqlTable table = changes.describe(name);
+        return table != null && table.description().status() != TableDescription.Status.CREATING;
+    }
+
+    private String sourceOf(String target, String requested) {
+        SqlTable table = changes.describe(target);
+        RestoreMark mark =
+                table == null ? null : RestoreMark.in(table.definition().rules());
+        return mark == null ? requested : mark.source();
     }
 
     static boolean isAdopted(SqlTable table) {
@@ -107,7 +123,7 @@ public final class TableAdoption {
     void adopt(SqlTable table, TableDefinition marked, Map<String, String> targets) {
         RestoreMark mark = RestoreMark.in(marked.rules());
         if (mark == null) {
-            write(table, marked.schema());
+            changes.alter(table, marked.schema());
             return;
         }
         RestoredRules restored = new RestoredRules(mark, targets);
@@ -117,7 +133,7 @@ public final class TableAdoption {
         try {
             TableRules rules = restored.of(marked.schema(), adoption);
             TableSchema schema = rules.in(marked.schema());
-            write(table, rules.change() == null ? adoption.apply(schema) : stamped(table, schema));
+            changes.alter(table, rules.change() == null ? adoption.apply(schema) : stamped(table, schema));
         } catch (QueryException | StoreException failure) {
             if (!(failure instanceof StoreException refusal) || refusal.code().outcome() != ErrorCode.Outcome.UNKNOWN) {
                 sequences.discard();
@@ -126,6 +142,25 @@ public final class TableAdoption {
         }
         sequences.passLateRows();
         foreignKeys.warnOfDropped(marked, restored);
+        if (wasBeingCreated(RestoredRules.ofSource(marked.schema()), mark.source())) {
+            reads.execution()
+                    .warn(
+                            new Execution.Warning(
+                                    Execution.Warning.RESTORED_OTHERWISE,
+                                    "table \"" + table.name()
+                                            + "\" may lack rows, because its source was being created at that time; restore it from a later time"));
+        }
+    }
+
+    /** The steps of a table that is being created would drop it. So do those of DROP TABLE, but there the table has made its guards its own. */
+    private static boolean wasBeingCreated(TableRules source, String name) {
+        PendingChange change = source.change();
+        return change != null
+                && !change.steps().announces()
+                && change.steps().discarded().contains(name)
+                && (source.guards() == null
+                        ? !source.needGuards()
+                        : source.guards().owner() == TableRules.GuardTable.NO_OWNER);
     }
 
     private static TableSchema stamped(SqlTable table, TableSchema schema) {
@@ -134,25 +169,15 @@ public final class TableAdoption {
         return schema.withOptions(options);
     }
 
-    private SqlTable write(SqlTable table, TableSchema schema) {
-        try {
-            return catalog.of(reads.store()
-                    .updateTable(new TableUpdate.Alter(
-                            table.name(),
-                            table.name(),
-                            schema,
-                            null,
-                            table.description().schemaStatus().version())));
-        } finally {
-            catalog.invalidate(table.name());
-        }
-    }
-
     /** Enforces the foreign keys that have waited for a table, and returns the tables that refer to it now. */
     List<String> resumeChildren(String name) {
         SqlTable parent = catalog.table(name);
         List<String> children = new ArrayList<>();
         for (String child : foreignKeys.children(parent)) {
+            // A child of the same restore may learn only by its adoption which copy it refers to.
+            if (sources.containsKey(child) && isRestored(child)) {
+                adoptIfMarked(child);
+            }
             if (SchemaAttempts.repeat(() -> foreignKeys.resume(child, parent))) {
                 adoptIfMarked(child);
                 adoptParents(child);

@@ -5,6 +5,7 @@ import io.partita.engine.api.backup.Job;
 import io.partita.engine.api.backup.RestoreRequest;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.restore.RestoreGroup;
 import io.partita.engine.api.restore.RestoreMark;
 import io.partita.engine.api.scope.TablePrefix;
 import io.partita.engine.api.table.SchemaAttempts;
@@ -27,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Restores the tables of one statement, all of them or none. For one execution; failures of the store are the caller's to translate. */
 public final class TableRestore {
@@ -52,19 +54,28 @@ public final class TableRestore {
     public void run(List<RestoreRequest> requests) {
         List<String> adopted;
         try {
-            requests.forEach(this::begin);
+            RestoreGroup group = group(requests);
+            requests.forEach(request -> begin(request.in(group)));
             begun.forEach(this::await);
             adopted = adopt(requests);
             adopted.forEach(adoption::adoptParents);
             adopted.forEach(this::settle);
         } catch (QueryException | StoreException failure) {
-            checkRunning();
+            checkRunning(requests.size());
             takeBack(failure);
             throw failure;
         } finally {
             requests.forEach(request -> catalog.invalidate(request.target()));
         }
         adopted.forEach(this::resumeChildren);
+    }
+
+    private static RestoreGroup group(List<RestoreRequest> requests) {
+        return requests.size() == 1
+                ? RestoreGroup.NONE
+                : new RestoreGroup(requests.stream()
+                        .collect(Collectors.toMap(
+                                RestoreRequest::source, RestoreRequest::target, (first, last) -> last)));
     }
 
     private void begin(RestoreRequest request) {
@@ -89,7 +100,7 @@ public final class TableRestore {
         long unused = store.backups().await(Job.Kind.RESTORE, table, "", items -> execution.checkRunning());
     }
 
-    private void checkRunning() {
+    private void checkRunning(int asked) {
         try {
             execution.checkRunning();
         } catch (QueryException stopped) {
@@ -98,9 +109,7 @@ public final class TableRestore {
                     : QueryException.of(
                             stopped.code(),
                             stopped.getMessage() + "; the restore goes on"
-                                    + (begun.size() > 1
-                                            ? ", but copies may lack their foreign keys to each other"
-                                            : ""),
+                                    + (begun.size() == asked ? "" : " for " + String.join(", ", begun) + " alone"),
                             stopped);
         }
     }
@@ -119,7 +128,7 @@ public final class TableRestore {
             } else {
                 warn("table \"" + table.name()
                         + "\" gets its sequences and constraints when a connection with tablePrefix=" + prefix
-                        + " first writes it; a copy gets no foreign keys to other tables");
+                        + " first writes it; a copy gets no foreign keys to live tables");
             }
         }
         own.forEach(request -> SchemaAttempts.repeat(() -> adopt(request, targets)));
@@ -130,12 +139,12 @@ public final class TableRestore {
         SqlTable table = catalog.of(store.describeTable(request.target()));
         if (TableAdoption.isAdopted(table)) {
             warn("another client has written table \"" + table.name()
-                    + "\" first, so it is as if restored alone; SHOW CREATE TABLE lists its foreign keys");
+                    + "\" first, and got the warnings of its restore; SHOW CREATE TABLE lists its foreign keys");
             return table;
         }
         TableSchema schema = declarations(request, table);
         if (RestoreMark.in(schema.rules()) == null) {
-            schema = RestoreMark.marked(schema, request.source(), request.target());
+            schema = RestoreMark.marked(schema, request.source(), request.target(), RestoreGroup.NONE);
         }
         // At other endpoints, the write also copies the record into the tags.
         if (catalog.isOnPartita() ? !schema.rules().isEmpty() : !schema.equals(TableSchema.EMPTY)) {
@@ -205,8 +214,7 @@ public final class TableRestore {
             }
         }
         if (!left.isEmpty()) {
-            QueryException failure =
-                    cause instanceof StoreException refusal ? QueryException.of(refusal) : (QueryException) cause;
+            QueryException failure = QueryException.ofEither(cause);
             throw QueryException.of(
                     failure.code(),
                     failure.getMessage() + "; the restore could not be taken back, so run DROP TABLE IF EXISTS "

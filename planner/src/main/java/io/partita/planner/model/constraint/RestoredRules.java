@@ -21,9 +21,9 @@ public record RestoredRules(RestoreMark mark, Map<String, String> targets) {
     /** The owner of a change that the source was under. It has released its lease, so the next client takes over. */
     private static final String OWNER = "restore";
 
-    /** For a table that is restored alone. */
+    /** For the tables that the mark names. */
     public RestoredRules(RestoreMark mark) {
-        this(mark, Map.of());
+        this(mark, mark.group().targets());
     }
 
     /** The schema that the table of a record has after the change that it may be under. */

@@ -38,6 +38,11 @@ public final class QueryException extends RuntimeException {
         return new QueryException(StoreFailures.codeOf(failure), failure.getMessage(), Position.NONE, failure);
     }
 
+    /** A failure of the store or of the query layer, as the latter. */
+    public static QueryException ofEither(RuntimeException failure) {
+        return failure instanceof StoreException store ? of(store) : (QueryException) failure;
+    }
+
     /** The same failure with a message and code that say more about the statement. */
     public static QueryException of(QueryErrorCode code, String message, Throwable cause) {
         return new QueryException(code, message, Position.NONE, cause);

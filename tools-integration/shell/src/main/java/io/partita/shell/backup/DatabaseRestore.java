@@ -6,6 +6,7 @@ import io.partita.engine.api.capacity.CapacityChange;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.restore.RestoreGroup;
 import io.partita.engine.api.restore.RestoreMark;
 import io.partita.engine.api.restore.SavedSequences;
 import io.partita.engine.api.table.IndexDefinition;
@@ -105,12 +106,14 @@ public final class DatabaseRestore {
                         .filter(other ->
                                 other.name().equals(sequences) && other.time().equals(table.time()))
                         .forEach(other -> other.items().read(() -> {}, reader)));
-        RestoreMark.Kind kind = !archived.contains(table)
+        RestoreMark.Kind kind = archived.stream()
+                        .noneMatch(other -> other.items().equals(table.items())
+                                && RestoreMark.ownName(other.name()).equals(RestoreMark.ownName(table.name())))
                 ? RestoreMark.Kind.COPY
                 : restored.stream().anyMatch(other -> other.name().equals(sequences))
                         ? RestoreMark.Kind.WITH_DATABASE
                         : RestoreMark.Kind.REPLACEMENT;
-        return RestoreMark.marked(schema, source.name(), table.name(), kind);
+        return RestoreMark.marked(schema, source.name(), table.name(), kind, RestoreGroup.NONE);
     }
 
     private void dropFilled() {

@@ -1,5 +1,6 @@
 package io.partita.engine.api.backup;
 
+import io.partita.engine.api.restore.RestoreGroup;
 import io.partita.engine.api.table.TableDefinition;
 import java.time.Instant;
 import java.util.function.UnaryOperator;
@@ -17,7 +18,18 @@ public record RestoreRequest(
         @Nullable String label,
         @Nullable Instant time,
         String target,
+        RestoreGroup group,
         @Nullable UnaryOperator<TableDefinition> overrides) {
+    /** For a table that is restored alone. */
+    public RestoreRequest(
+            String source,
+            @Nullable String label,
+            @Nullable Instant time,
+            String target,
+            @Nullable UnaryOperator<TableDefinition> overrides) {
+        this(source, label, time, target, RestoreGroup.NONE, overrides);
+    }
+
     public static RestoreRequest of(BackupId backup, String target) {
         return new RestoreRequest(backup.table(), backup.label(), null, target, null);
     }
@@ -27,6 +39,10 @@ public record RestoreRequest(
     }
 
     public RestoreRequest with(UnaryOperator<TableDefinition> newOverrides) {
-        return new RestoreRequest(source, label, time, target, newOverrides);
+        return new RestoreRequest(source, label, time, target, group, newOverrides);
+    }
+
+    public RestoreRequest in(RestoreGroup newGroup) {
+        return new RestoreRequest(source, label, time, target, newGroup, overrides);
     }
 }

@@ -1,6 +1,7 @@
 package io.partita.engine.api.restore;
 
 import io.partita.engine.api.document.StoredMap;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.scope.TablePrefix;
 import io.partita.engine.api.system.SystemTable;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param source the name that the source had at the restored time, as its schema writes names
  * @param target the name of the restored table, written in the same way
  */
-public record RestoreMark(String source, String target, Kind kind) {
+public record RestoreMark(String source, String target, Kind kind, RestoreGroup group) {
     private static final String MEMBER = "restored";
 
     /** How a restored table stands to its source. */
@@ -36,19 +37,23 @@ public record RestoreMark(String source, String target, Kind kind) {
         }
         StoredMap mark = new StoredMap(member.entries());
         try {
-            return new RestoreMark(mark.text("source"), mark.text("target"), Kind.valueOf(mark.text("kind")));
-        } catch (IllegalArgumentException unknown) {
+            return new RestoreMark(
+                    mark.text("source"),
+                    mark.text("target"),
+                    Kind.valueOf(mark.text("kind")),
+                    RestoreGroup.parse(mark.text("group")));
+        } catch (IllegalArgumentException | StoreException unknown) {
             return null;
         }
     }
 
     /** The schema of a table that is restored from another one, both by their stored names. One that can name nothing else gets no mark. */
-    public static TableSchema marked(TableSchema schema, String source, String target) {
-        return marked(schema, source, target, ownName(source).equals(target) ? Kind.REPLACEMENT : Kind.COPY);
+    public static TableSchema marked(TableSchema schema, String source, String target, RestoreGroup group) {
+        return marked(schema, source, target, ownName(source).equals(target) ? Kind.REPLACEMENT : Kind.COPY, group);
     }
 
     /** The same for a caller that knows the kind. */
-    public static TableSchema marked(TableSchema schema, String source, String target, Kind kind) {
+    public static TableSchema marked(TableSchema schema, String source, String target, Kind kind, RestoreGroup group) {
         if (schema.rules().isEmpty() && !schema.hasIdentity()) {
             return schema;
         }
@@ -64,9 +69,14 @@ public record RestoreMark(String source, String target, Kind kind) {
                 MEMBER,
                 Map.of(
                         "source",
-                                AttributeValue.of(earlier == null ? without(prefix, ownName(source)) : earlier.source),
-                        "target", AttributeValue.of(without(prefix, target)),
-                        "kind", AttributeValue.of((earlier != null && earlier.isCopy() ? Kind.COPY : kind).name())));
+                        AttributeValue.of(earlier == null ? without(prefix, ownName(source)) : earlier.source),
+                        "target",
+                        AttributeValue.of(without(prefix, target)),
+                        "group",
+                        AttributeValue.of(group.renamed(name -> without(prefix, ownName(name)))
+                                .text()),
+                        "kind",
+                        AttributeValue.of((earlier != null && earlier.isCopy() ? Kind.COPY : kind).name())));
     }
 
     /** Whether a schema has guards, children, sequences or a change under way, which a restored table must settle before it is written. */
@@ -77,7 +87,7 @@ public record RestoreMark(String source, String target, Kind kind) {
     }
 
     /** A change of the key gives the old table another name for a moment, which its schema does not know. */
-    private static String ownName(String source) {
+    public static String ownName(String source) {
         return source.replace(SystemTable.FORMER, "");
     }
 

@@ -70,6 +70,7 @@ record PrefixedBackups(Backups backups, TablePrefix prefix) implements Backups {
                 request.label(),
                 request.time(),
                 prefix.stored(request.target()),
+                request.group().renamed(prefix::stored),
                 overrides == null ? null : table -> prefix.stored(overrides.apply(prefix.shown(table))))));
     }
 

@@ -58,14 +58,18 @@ final class Restores implements JobWork {
             replay = points.replay(moment.history(), moment.time());
             TableDefinition past = replay.table().definition();
             definition = withIndexesOf(past, BackupContext.source(table, 0).restored(request.target()));
-            schema = RestoreMark.marked(withSequencesAt(moment.time(), past.schema()), past.name(), request.target());
+            schema = RestoreMark.marked(
+                    withSequencesAt(moment.time(), past.schema()), past.name(), request.target(), request.group());
         } else {
             StoredBackup stored = backups.complete(new BackupId(request.source(), request.label()));
             parts.put(Job.LABEL, request.label());
             replay = stored.replay(records.files());
             definition = stored.source().restored(request.target());
             schema = RestoreMark.marked(
-                    withSequencesOf(request.label(), definition.schema()), request.source(), request.target());
+                    withSequencesOf(request.label(), definition.schema()),
+                    request.source(),
+                    request.target(),
+                    request.group());
         }
         definition = definition.withSchema(schema);
         parts.put(Job.TIME, TimedNames.instant(replay.time()).toString());

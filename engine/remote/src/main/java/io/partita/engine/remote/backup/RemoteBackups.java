@@ -10,6 +10,7 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.restore.RestoreGroup;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.remote.client.CallEffect;
 import io.partita.engine.remote.client.Nodes;
@@ -27,8 +28,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.BackupDetails;
 import software.amazon.awssdk.services.dynamodb.model.BackupSummary;
@@ -227,26 +230,36 @@ public final class RemoteBackups implements Backups {
         if (restore.overrides() != null) {
             throw new StoreException(
                     ErrorCode.NOT_SUPPORTED, "Only a store in this process takes overrides for a restore");
-        } else if (restore.label() != null) {
+        }
+        Consumer<AwsRequestOverrideConfiguration.Builder> group = call -> {
+            if (!restore.group().equals(RestoreGroup.NONE) && probe.isPartita()) {
+                call.putHeader(RestoreGroup.HEADER, restore.group().text());
+            }
+        };
+        if (restore.label() != null) {
             BackupSummary source = find(new BackupId(restore.source(), restore.label()));
             String arn = source.backupArn();
             BackedUpSchemas.Kept kept = probe.isPartita() ? null : schemas.ofBackup(backup(source), source.tableId());
             return schemas.give(
                     kept,
+                    restore.group(),
                     nodes.call(
                                     CallEffect.WRITE,
-                                    client -> client.restoreTableFromBackup(
-                                            request -> request.backupArn(arn).targetTableName(restore.target())))
+                                    client -> client.restoreTableFromBackup(request -> request.backupArn(arn)
+                                            .targetTableName(restore.target())
+                                            .overrideConfiguration(group)))
                             .tableDescription());
         }
         BackedUpSchemas.Kept kept = probe.isPartita() ? null : schemas.ofHistory(restore.source());
         return schemas.give(
                 kept,
+                restore.group(),
                 nodes.call(
                                 CallEffect.WRITE,
                                 client -> client.restoreTableToPointInTime(
                                         request -> request.sourceTableName(restore.source())
                                                 .targetTableName(restore.target())
+                                                .overrideConfiguration(group)
                                                 .restoreDateTime(restore.time())
                                                 .useLatestRestorableTime(restore.time() == null ? true : null)))
                         .tableDescription());

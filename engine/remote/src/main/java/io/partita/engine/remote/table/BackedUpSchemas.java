@@ -7,6 +7,7 @@ import io.partita.engine.api.backup.BackupId;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.restore.RestoreGroup;
 import io.partita.engine.api.restore.RestoreMark;
 import io.partita.engine.api.restore.SavedSequences;
 import io.partita.engine.api.table.TableDescription.SchemaStatus;
@@ -110,11 +111,12 @@ public final class BackedUpSchemas {
     }
 
     /** Gives a table its record as soon as its restore is accepted, also if the caller has stopped waiting, and describes the table. */
-    public io.partita.engine.api.table.TableDescription give(@Nullable Kept kept, TableDescription target) {
+    public io.partita.engine.api.table.TableDescription give(
+            @Nullable Kept kept, RestoreGroup group, TableDescription target) {
         if (kept == null) {
             return Descriptions.ofKeys(target);
         }
-        TableSchema schema = RestoreMark.marked(kept.schema(), kept.source(), target.tableName());
+        TableSchema schema = RestoreMark.marked(kept.schema(), kept.source(), target.tableName(), group);
         AcceptedChange.finish(
                 target.tableName(),
                 () -> CallLimit.none().apply(() -> {

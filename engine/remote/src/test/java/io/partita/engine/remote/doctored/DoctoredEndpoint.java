@@ -196,7 +196,7 @@ public final class DoctoredEndpoint implements AutoCloseable {
 
     private static String ownHeaders(String head) {
         return head.lines()
-                .filter(line -> line.matches("(?i)x-partita-(snapshot|fence):.*"))
+                .filter(line -> line.matches("(?i)x-partita-(snapshot|fence|restore-group):.*"))
                 .map(line -> "\r\n" + line)
                 .collect(Collectors.joining());
     }

@@ -6,6 +6,7 @@ import io.partita.engine.api.backup.Job;
 import io.partita.engine.api.backup.RestoreRequest;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.restore.RestoreGroup;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.server.call.Answer;
 import io.partita.engine.server.call.Call;
@@ -78,8 +79,10 @@ record RestoreTable(ItemStore store, SourceTables sources, DescriptionWriter wri
     private Answer restore(Call call, String operation, RestoreRequest request) {
         call.permission().require(operation, resources.table(request.target()));
         call.permission().checkWholeTable(resources.table(request.source()));
+        RestoreGroup group = call.restoreGroup();
+        group.targets().values().forEach(target -> call.permission().require("DescribeTable", resources.table(target)));
         try {
-            TableDescription table = store.backups().restore(request);
+            TableDescription table = store.backups().restore(request.in(group));
             return writer.answer("TableDescription", table, store.archive().job(Job.Kind.RESTORE, request.target()));
         } catch (StoreException failure) {
             throw failure.code() == ErrorCode.RESOURCE_IN_USE ? taken(request.target()) : failure;

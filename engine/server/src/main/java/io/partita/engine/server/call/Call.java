@@ -3,6 +3,7 @@ package io.partita.engine.server.call;
 import com.fasterxml.jackson.core.JsonParser;
 import io.partita.engine.api.reduction.Reduction;
 import io.partita.engine.api.request.Snapshot;
+import io.partita.engine.api.restore.RestoreGroup;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.wire.Parameters;
 import io.partita.engine.server.wire.Structure;
@@ -24,7 +25,8 @@ public final class Call {
             @Nullable String host,
             boolean isDriver,
             boolean readsEncodedPages,
-            @Nullable String reduction) {}
+            @Nullable String reduction,
+            @Nullable String restoreGroup) {}
 
     @FunctionalInterface
     private interface Request {
@@ -98,6 +100,11 @@ public final class Call {
                     ? ServiceException.serialization(null)
                     : refused;
         }
+    }
+
+    /** The tables that the caller restores together. */
+    public RestoreGroup restoreGroup() {
+        return RestoreGroup.parse(client.restoreGroup());
     }
 
     /** What the caller may do. */

@@ -9,6 +9,7 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.reduction.Reduction;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.Snapshot;
+import io.partita.engine.api.restore.RestoreGroup;
 import io.partita.engine.api.table.Fence;
 import io.partita.engine.server.call.Answer;
 import io.partita.engine.server.call.Call;
@@ -286,7 +287,8 @@ public final class Endpoint implements HttpService {
                                 call.header("Host"),
                                 isOfDriver(call),
                                 EncodedPage.FORM.equals(call.header(EncodedPage.HEADER)),
-                                call.header(Reduction.HEADER)),
+                                call.header(Reduction.HEADER),
+                                call.header(RestoreGroup.HEADER)),
                         resources);
                 String snapshot = call.header(SNAPSHOT_HEADER);
                 if (snapshot != null && !operation.readsSnapshots()) {

@@ -146,7 +146,7 @@ class ItemScriptTest {
                             body,
                             permission,
                             true,
-                            new Call.Client(null, false, false, null),
+                            new Call.Client(null, false, false, null, null),
                             new Resources("us-east-1", "000000000000")))
                     .write(json);
         } catch (ServiceException | StoreException refused) {

@@ -42,11 +42,15 @@ class RestoresTest {
 
     /** A time after all writes so far, and before all later ones. */
     static String now() {
+        return " AT TIMESTAMP '" + moment() + "'";
+    }
+
+    static Instant moment() {
         Instant time = Instant.now().plusMillis(2);
         while (!Instant.now().isAfter(time)) {
             Thread.onSpinWait();
         }
-        return " AT TIMESTAMP '" + time + "'";
+        return time;
     }
 
     @Test

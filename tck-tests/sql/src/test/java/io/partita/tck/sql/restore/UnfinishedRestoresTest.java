@@ -7,14 +7,17 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.backup.BackupId;
 import io.partita.engine.api.backup.Backups;
 import io.partita.engine.api.backup.RestoreRequest;
+import io.partita.engine.api.restore.RestoreGroup;
 import io.partita.engine.remote.doctored.Answer;
 import io.partita.engine.remote.doctored.DoctoredEndpoint;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -151,6 +154,62 @@ class UnfinishedRestoresTest {
             assertThat(client.rows("SELECT * FROM saved.by_chip ORDER BY 1")).isIn(before, after);
             client.run("DROP TABLE saved");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"owners AS one, pets AS two", "pets AS two, owners AS one"})
+    void copiesReferToEachOtherAlthoughAnotherClientWritesOneFirst(String tables) throws SQLException {
+        client.run("BACKUP DATABASE");
+        String first = tables.startsWith("owners") ? "one" : "two";
+        AtomicInteger restores = new AtomicInteger();
+        try (Client other = Client.of("jdbc:partita://" + server.listen(), "")) {
+            server.doctor(request -> {
+                if (request.is("RestoreTableFromBackup") && restores.incrementAndGet() == 2) {
+                    assertThatCode(() -> other.run("DELETE FROM " + first + " WHERE id = 9"))
+                            .doesNotThrowAnyException();
+                }
+                return server.forward(request);
+            });
+            assertThat(client.run("RESTORE TABLE " + tables)).contains("another client");
+        }
+        assertCopiesReferToEachOther();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"one", "two"})
+    void copiesOfAStoppedRestoreReferToEachOther(String firstWritten) throws SQLException {
+        client.run("ALTER TABLE owners SET (pitr = 1); ALTER TABLE pets SET (pitr = 1)");
+        Instant time = RestoresTest.moment();
+        client.run("ALTER TABLE owners RENAME TO keepers");
+        RestoreGroup group = RestoreGroup.parse("keepers=one,pets=two");
+        group.targets()
+                .forEach((source, target) ->
+                        backups.restore(RestoreRequest.at(source, time, target).in(group)));
+
+        client.run("DELETE FROM " + firstWritten + " WHERE id = 9");
+
+        assertCopiesReferToEachOther();
+    }
+
+    private void assertCopiesReferToEachOther() throws SQLException {
+        client.run("DELETE FROM one WHERE id = 1");
+        client.assertRefused("INSERT INTO two VALUES (3, 1, 3)", "23503");
+        assertThat(client.rows("SELECT id FROM two")).containsExactly("2");
+        assertThat(client.rows("SELECT id FROM pets")).hasSize(2);
+    }
+
+    @Test
+    void aTableThatWasBeingFilledIsRestoredWithAWarning() throws SQLException {
+        server.doctor(request -> {
+            if (request.is("WriteItems")) {
+                backUp("copy");
+            }
+            return server.forward(request);
+        });
+        client.run("CREATE TABLE copy AS SELECT * FROM pets");
+        server.doctor(server::forward);
+
+        assertThat(client.run("RESTORE TABLE copy AS part")).contains("may lack rows");
     }
 
     @Test
