@@ -16,6 +16,7 @@ enum BenchmarkSection {
     TPCH,
     JOINS,
     WIDE,
+    RANGES,
     REPORTS,
     SPILL,
     ACCESS,
@@ -68,6 +69,7 @@ enum BenchmarkSection {
             case TPCH -> new TpchQueries(settings, report).run();
             case JOINS -> new JoinQueries(settings, report).run();
             case WIDE -> new WideRows(settings, report).run();
+            case RANGES -> new OrderedReads(settings, report, Contender.all(directory)).run();
             case REPORTS -> new ReportQueries(report, directory).run();
             case SPILL -> new SpilledQueries(report).run();
             case ACCESS -> new RequestAccess(settings, report).run();

@@ -1,5 +1,7 @@
 package io.partita.tck.benchmark;
 
+import java.io.File;
+import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -13,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -33,7 +36,7 @@ final class BesideRelease {
     private record Build(String name, Driver driver) {}
 
     private interface Work {
-        Workload.Operation on(Connection connection, AtomicLong fresh) throws SQLException;
+        Workload.Operation on(Connection connection) throws SQLException;
     }
 
     BesideRelease(Settings settings, Report report, Path directory) {
@@ -48,11 +51,11 @@ final class BesideRelease {
             report.heading("no comparison with a release: name its jar with -Dreleased.jar=PATH");
             return;
         }
-        URL old = Path.of(released).toUri().toURL();
-        URL own = BesideRelease.class.getProtectionDomain().getCodeSource().getLocation();
-        List<Build> builds = List.of(load("release", old), load("this build", own), load("release again", old));
+        String own = System.getProperty("java.class.path");
+        List<Build> builds =
+                List.of(load("release", released), load("this build", own), load("release again", released));
         for (Workload workload : List.of(Workload.POINT, Workload.QUERY)) {
-            Work reads = (connection, fresh) -> workload.operation(connection, settings.rows(), 1, fresh);
+            Work reads = connection -> workload.operation(connection, settings.rows(), 1, fill(connection));
             compare(workload.title(), builds, false, reads);
             compare(workload.title(), builds, true, reads);
         }
@@ -60,17 +63,28 @@ final class BesideRelease {
                 Workload.INSERT.title(),
                 builds,
                 true,
-                (connection, fresh) -> Workload.INSERT.operation(connection, settings.rows(), 1, fresh));
-        compare("rows in batches of " + BATCH, builds, true, (connection, fresh) -> new Inserts(connection, fresh, 1));
+                connection -> Workload.INSERT.operation(connection, settings.rows(), 1, fill(connection)));
+        compare(
+                "rows in batches of " + BATCH,
+                builds,
+                true,
+                connection -> new Inserts(connection, fill(connection), 1));
         compare(
                 "rows in statements of " + BATCH,
                 builds,
                 true,
-                (connection, fresh) -> new Inserts(connection, fresh, BATCH));
+                connection -> new Inserts(connection, fill(connection), BATCH));
+        Work reports = connection -> new Reports(ReportQueries.loaded(connection, settings.rows()));
+        compare("reports", builds, false, reports);
+        compare("reports", builds, true, reports);
     }
 
-    private static Build load(String name, URL jar) throws ReflectiveOperationException {
-        ClassLoader loader = new URLClassLoader(new URL[] {jar}, ClassLoader.getPlatformClassLoader());
+    private static Build load(String name, String classPath) throws ReflectiveOperationException, IOException {
+        List<URL> entries = new ArrayList<>();
+        for (String entry : classPath.split(File.pathSeparator, -1)) {
+            entries.add(Path.of(entry).toUri().toURL());
+        }
+        ClassLoader loader = new URLClassLoader(entries.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
         return new Build(
                 name,
                 loader.loadClass("io.partita.jdbc.PartitaDriver")
@@ -85,9 +99,10 @@ final class BesideRelease {
             List<Workload.Operation> operations = new ArrayList<>();
             for (Build build : builds) {
                 String store = onDisk ? "file:" + Files.createTempDirectory(directory, "release") : "mem:";
-                Connection connection = build.driver().connect("jdbc:partita:" + store, new Properties());
+                Connection connection =
+                        build.driver().connect("jdbc:partita:" + store + "?scanPolicy=allow", new Properties());
                 connections.add(connection);
-                operations.add(work.on(connection, fill(connection)));
+                operations.add(work.on(connection));
             }
             List<Series> all =
                     builds.stream().map(build -> new Series(build.name())).toList();
@@ -125,6 +140,20 @@ final class BesideRelease {
             }
         }
         return next;
+    }
+
+    /** Runs each of the reports once. */
+    private record Reports(Connection connection) implements Workload.Operation {
+        @Override
+        public long run() throws SQLException {
+            for (Map.Entry<String, String> query : ReportQueries.QUERIES) {
+                QueryComparison.read(connection, query.getValue());
+            }
+            return ReportQueries.QUERIES.size();
+        }
+
+        @Override
+        public void close() {}
     }
 
     /** Inserts {@link #BATCH} rows with one call. */

@@ -10,6 +10,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -17,6 +18,16 @@ import java.util.stream.IntStream;
 
 /** What a reporting tool asks of one large table: in memory beside H2 and DuckDB, and through a server beside PostgreSQL. */
 final class ReportQueries {
+    /** The queries by their names. */
+    static final List<Map.Entry<String, String>> QUERIES = List.of(
+            Map.entry("filter", "SELECT id, amount FROM sales WHERE quantity = 7 AND amount > 900"),
+            Map.entry("group", "SELECT region, COUNT(*), SUM(amount), MAX(quantity) FROM sales GROUP BY region"),
+            Map.entry(
+                    "join",
+                    "SELECT c.city, SUM(s.amount) FROM sales s JOIN customers c ON c.id = s.customer GROUP BY c.city"),
+            Map.entry("top 20", "SELECT id, amount FROM sales ORDER BY amount DESC, id LIMIT 20"),
+            Map.entry("distinct count", "SELECT COUNT(DISTINCT customer) FROM sales"));
+
     private static final int SALES = 200_000;
     private static final int CUSTOMERS = 5_000;
     private static final int ROWS_OF_AN_INSERT = 500;
@@ -54,18 +65,17 @@ final class ReportQueries {
         try (Connection theirs = loaded(empty)) {
             QueryComparison comparison = new QueryComparison(report, ours, theirs, RUNS);
             comparison.heading(SALES + " rows, " + place);
-            comparison.compare("filter", "SELECT id, amount FROM sales WHERE quantity = 7 AND amount > 900");
-            comparison.compare(
-                    "group", "SELECT region, COUNT(*), SUM(amount), MAX(quantity) FROM sales GROUP BY region");
-            comparison.compare(
-                    "join",
-                    "SELECT c.city, SUM(s.amount) FROM sales s JOIN customers c ON c.id = s.customer GROUP BY c.city");
-            comparison.compare("top 20", "SELECT id, amount FROM sales ORDER BY amount DESC, id LIMIT 20");
-            comparison.compare("distinct count", "SELECT COUNT(DISTINCT customer) FROM sales");
+            for (Map.Entry<String, String> query : QUERIES) {
+                comparison.compare(query.getKey(), query.getValue());
+            }
         }
     }
 
     private static Connection loaded(Connection connection) throws SQLException {
+        return loaded(connection, SALES);
+    }
+
+    static Connection loaded(Connection connection, int sales) throws SQLException {
         SplittableRandom random = new SplittableRandom(42);
         try (Statement statement = connection.createStatement()) {
             statement.execute("CREATE TABLE customers (id INT PRIMARY KEY, name VARCHAR(40), city VARCHAR(20))");
@@ -75,7 +85,7 @@ final class ReportQueries {
             insert(
                     statement,
                     "sales",
-                    SALES,
+                    sales,
                     id -> random.nextInt(CUSTOMERS) + ", 'region-" + random.nextInt(12) + "', " + random.nextInt(1, 21)
                             + ", " + BigDecimal.valueOf(random.nextInt(100_000), 2) + ", 'the note of sale number " + id
                             + "'");

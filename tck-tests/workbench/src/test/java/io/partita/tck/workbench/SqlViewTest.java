@@ -67,6 +67,12 @@ final class SqlViewTest {
     }
 
     @Test
+    void aPlanHasATotalAndMarksAGuess() {
+        Browser page = scene.open("SQL").write("SELECT * FROM purchases WHERE RANDOM() < total");
+        page.click("Plan").shows("total: about", "read unit", "(a guess)");
+    }
+
+    @Test
     void aWriteWithoutAKeyAsksFirst() throws SQLException {
         Browser page = scene.open("SQL");
         Map.of(

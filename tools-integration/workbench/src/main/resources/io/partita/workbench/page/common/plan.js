@@ -2,7 +2,16 @@
 import { listing } from "./api.js";
 import { counted, el } from "./dom.js";
 
-/** @typedef {{step: string, inputs?: Step[], advice?: string[], estimate?: {readUnits: number, roundTrips: number, rows: number}}} Step */
+/** @typedef {{readUnits?: number, writeUnits?: number, roundTrips?: number, rows?: number, guesses?: string[]}} Figures */
+/** @typedef {{step: string, inputs?: Step[], advice?: string[], estimate?: Figures, total?: Figures, "scan policy"?: string[]}} Step */
+
+/** @type {["rows" | "readUnits" | "writeUnits" | "roundTrips", string][]} */
+const NOUNS = [
+  ["rows", "row"],
+  ["readUnits", "read unit"],
+  ["writeUnits", "write unit"],
+  ["roundTrips", "round trip"],
+];
 
 /** From the cheapest to the dearest: the first word of a step, its name for people, and its class. @type {[RegExp, string, string][]} */
 const PATHS = [
@@ -11,6 +20,8 @@ const PATHS = [
   [/^BatchKeyLookup/, "batch lookup", "lookup"],
   [/^KeyQuery/, "key query", "query"],
   [/^IndexQuery/, "index query", "query"],
+  [/^KeyRange/, "key range", "query"],
+  [/^IndexRange/, "index range", "query"],
   [/^FanOut/, "fan-out", "fan-out"],
   [/^SegmentedScan/, "scan", "scan"],
 ];
@@ -32,40 +43,47 @@ function badge(some) {
   return path && el("span", `badge ${path[2]}`, path[1]);
 }
 
-/** A step with an estimate includes those of its inputs. @param {Step} plan @returns {number} */
-function readUnits(plan) {
-  return plan.estimate?.readUnits ?? (plan.inputs ?? []).reduce((sum, input) => sum + readUnits(input), 0);
+/** @param {Figures} figures */
+function about(figures) {
+  const texts = NOUNS.flatMap(([name, noun]) => {
+    const value = figures[name];
+    return value === undefined ? [] : counted(value, noun) + (figures.guesses?.includes(name) ? " (a guess)" : "");
+  });
+  return `about ${texts.join(" · ")}`;
 }
 
 /** @param {Step} plan */
 export function verdict(plan) {
-  const units = readUnits(plan);
-  return el("span", "row verdict", badge(steps(plan)), units > 0 && el("span", "faint", `about ${counted(units, "read unit")}`));
+  const isRefused = plan["scan policy"]?.some((line) => line.startsWith("refused"));
+  return el(
+    "span",
+    "row verdict",
+    badge(steps(plan)),
+    plan.total && el("span", "faint", about(plan.total)),
+    isRefused && el("span", "warning", "the scan policy refuses it"),
+  );
 }
 
-/** The statements that create the indexes which would avoid its scans. @param {Step} plan */
+/** The statements that create or order the indexes which would avoid its scans. @param {Step} plan */
 export function missingIndexes(plan) {
   return steps(plan)
     .flatMap((step) => step.advice ?? [])
-    .filter((advice) => advice.startsWith("CREATE "));
+    .filter((advice) => /^(CREATE|ALTER) /.test(advice));
 }
 
 /** @param {Step} plan @returns {HTMLElement} */
 export function picture(plan) {
-  const { step, inputs, estimate, ...others } = plan;
+  const { step, inputs, estimate, total, ...others } = plan;
   const lines = Object.entries(others).flatMap(([name, value]) =>
     [value].flat().map((line) => el("div", {}, el("span", "faint", `${name}: `), typeof line === "string" ? line : JSON.stringify(line))),
   );
-  const figures = estimate && [
-    counted(estimate.rows, "row"),
-    counted(estimate.readUnits, "read unit"),
-    counted(estimate.roundTrips, "request"),
-  ];
+
   const box = el(
     "div",
     "card step",
     el("div", "row", badge([plan]), el("strong", {}, step)),
-    figures && el("div", {}, `about ${figures.join(" · ")}`),
+    estimate && el("div", {}, about(estimate)),
+    total && el("div", {}, el("span", "faint", "total: "), about(total)),
     lines,
   );
   return el("div", "branch", box, inputs && el("div", "inputs", inputs.map(picture)));

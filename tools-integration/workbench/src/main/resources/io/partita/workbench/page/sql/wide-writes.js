@@ -91,5 +91,5 @@ export async function confirmWrite(sql, options) {
 
 /** @param {import("../common/plan.js").Step} plan */
 function isWide(plan) {
-  return /^(Update|Delete|Merge)/.test(plan.step) && steps(plan).some(({ step }) => /^(SegmentedScan|KeyQuery|IndexQuery)/.test(step));
+  return /^(Update|Delete|Merge)/.test(plan.step) && steps(plan).some(({ step }) => /^(SegmentedScan|(Key|Index)(Query|Range))/.test(step));
 }
