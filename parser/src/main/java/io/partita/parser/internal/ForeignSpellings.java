@@ -27,6 +27,9 @@ final class ForeignSpellings {
             PartitaLexer.USING,
             PartitaLexer.FOR);
 
+    /** A longer number is the place of no element. */
+    private static final int INDEX_DIGITS = 9;
+
     private final TokenList tokens;
     private final BitSet dropped = new BitSet();
 
@@ -74,19 +77,27 @@ final class ForeignSpellings {
         }
     }
 
-    /** In a query, {@code array[0]} and {@code array['a']} are paths. */
+    /** In a query, {@code array[0]} and {@code array['a']} may be paths. Only the binder knows whether there is such a column. */
     private void reduceArray(int bracket, boolean isDefinition) {
         int before = tokens.type(bracket - 1);
         if (before == PartitaLexer.IDENTIFIER
                 && isName(bracket - 1, "array")
                 && tokens.type(bracket - 2) != PartitaLexer.DOT) {
-            if (isDefinition || tokens.type(bracket + 2) != PartitaLexer.RBRACKET) {
+
+            boolean mayBePath = (isIndex(bracket + 1) || tokens.type(bracket + 1) == PartitaLexer.STRING)
+                    && tokens.type(bracket + 2) == PartitaLexer.RBRACKET;
+            if (isDefinition || !mayBePath) {
                 dropped.set(bracket - 1);
             }
         } else if (tokens.type(bracket + 1) == PartitaLexer.RBRACKET && endsType(before)) {
             tokens.setType(bracket, PartitaLexer.ARRAY_BRACKETS);
             dropped.set(bracket + 1);
         }
+    }
+
+    private boolean isIndex(int at) {
+        return tokens.type(at) == PartitaLexer.INTEGER
+                && tokens.get(at).getText().length() <= INDEX_DIGITS;
     }
 
     /** After any other word, {@code []} is an empty list. */

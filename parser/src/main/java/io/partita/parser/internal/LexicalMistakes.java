@@ -19,9 +19,7 @@ final class LexicalMistakes {
                         source.text(token)
                                 + " is neither a number nor a name; a name that begins with a digit stands in double"
                                 + " quotes");
-            case PartitaLexer.UNTERMINATED_STRING ->
-                throw failure(
-                        source, token, "the text that begins here has no closing '; a ' inside a text is written ''");
+            case PartitaLexer.UNTERMINATED_STRING -> throw failure(source, token, unterminated(source.text(token)));
             case PartitaLexer.UNTERMINATED_NAME ->
                 throw failure(
                         source,
@@ -35,6 +33,13 @@ final class LexicalMistakes {
             case PartitaLexer.UNKNOWN_SIGN -> throw failure(source, token, unknownSign(source.text(token)));
             default -> {}
         }
+    }
+
+    private static String unterminated(String text) {
+        return "the text that begins here has no closing "
+                + (text.startsWith("$")
+                        ? DollarQuotes.quote(text) + "; a name that begins so stands in double quotes"
+                        : "'; a ' inside a text is written ''");
     }
 
     private static SyntaxFailure failure(Source source, Token token, String problem) {

@@ -56,6 +56,9 @@ final class LiteralBuilder {
 
     /** The text of a string literal without its quotes. */
     static String unquote(String literal) {
+        if (literal.charAt(0) == '$') {
+            return DollarQuotes.unquote(literal);
+        }
         if (literal.charAt(0) != '\'') {
             return Character.toUpperCase(literal.charAt(0)) == 'E' ? unescape(literal) : unquote(literal.substring(1));
         }

@@ -287,6 +287,12 @@ final class QueryBuilder {
         if (context.DOT_STAR() != null) {
             return new AllColumns(Optional.of(qualifier(context, expression)), position);
         }
+        String word = context.bareAlias() == null ? "" : Words.upperCase(source.text(context.stop));
+        if (word.equals("ISNULL") || word.equals("NOTNULL")) {
+            throw source.failure(
+                    context.stop,
+                    word + " is not an operator. " + ForeignWords.within(word) + " As an alias, it needs AS.");
+        }
         return new Output(expression, Optional.of(builders.names().name(context.stop)), position);
     }
 

@@ -15,7 +15,7 @@ public final class StatementReader {
      */
     public static Statement read(String text, int maximumDepth, boolean isSql) {
         Source source = new Source(text);
-        TokenList tokens = isSql ? ForeignSpellings.reduce(TokenList.of(source)) : TokenList.of(source);
+        TokenList tokens = isSql ? ForeignSpellings.reduce(TokenList.of(source)) : TokenList.of(source, false);
         Statement foreign = isSql ? ForeignStatements.recognize(source, tokens) : null;
         if (foreign != null) {
             return foreign;

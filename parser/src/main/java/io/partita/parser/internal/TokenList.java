@@ -26,12 +26,20 @@ final class TokenList implements TokenStream {
     }
 
     static TokenList of(Source source) {
+        return of(source, true);
+    }
+
+    /** @param isSql whether dollar quotes begin a text; in PartiQL they are part of a name */
+    static TokenList of(Source source, boolean isSql) {
         PartitaLexer lexer = new PartitaLexer(new TextStream(source.text()));
         lexer.removeErrorListeners();
         List<CommonToken> tokens = new ArrayList<>();
         CommonToken token;
         do {
             token = (CommonToken) lexer.nextToken();
+            if (isSql) {
+                DollarQuotes.read(source.text(), token, lexer);
+            }
             token.setTokenIndex(tokens.size());
             tokens.add(token);
         } while (token.getType() != Token.EOF);

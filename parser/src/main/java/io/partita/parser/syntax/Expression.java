@@ -86,6 +86,14 @@ public sealed interface Expression extends Node {
         public PathExpression {
             steps = List.copyOf(steps);
         }
+
+        /** Whether an arrow follows the first name, as in {@code a -> 'b'}. */
+        public boolean beginsWithArrow() {
+            return !steps.isEmpty()
+                    && steps.get(0) instanceof NameStep first
+                    && first.position().equals(first.name().position())
+                    && first.position().offset() > root.position().offset();
+        }
     }
 
     /** Steps into the value of any other expression: {@code (SELECT …)[0].b}, {@code f(x).b}. */
@@ -95,12 +103,28 @@ public sealed interface Expression extends Node {
         }
     }
 
-    sealed interface PathStep extends Node {}
+    /** A step has one meaning in all its spellings. Its position covers a dot or brackets, but not an arrow. */
+    sealed interface PathStep extends Node {
+        /** Whether it was written in brackets. */
+        boolean isSubscript();
+    }
 
-    record NameStep(Identifier name, Position position) implements PathStep {}
+    record NameStep(Identifier name, Position position) implements PathStep {
+        @Override
+        public boolean isSubscript() {
+            return position.offset() < name.position().offset()
+                    && position.offset() + position.length()
+                            > name.position().offset() + name.position().length();
+        }
+    }
 
     /** A constant index from 0. */
-    record IndexStep(int index, Position position) implements PathStep {}
+    record IndexStep(int index, Position position) implements PathStep {
+        @Override
+        public boolean isSubscript() {
+            return position.length() >= ("[" + index + "]").length();
+        }
+    }
 
     // ---- operators ----
 

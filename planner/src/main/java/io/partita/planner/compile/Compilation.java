@@ -73,6 +73,7 @@ final class Compilation {
             case SQL -> new StatementBinder(binding).bind(statement);
             case PARTIQL -> new PartiqlPlanner(binding).bind(statement);
         };
+        binding.warnings().addAll(binding.names().additions());
         return new CompiledStatement(
                 plan(bound, literals),
                 parameters.descriptions(),

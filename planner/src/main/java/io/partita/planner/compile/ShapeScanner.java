@@ -29,7 +29,7 @@ final class ShapeScanner {
         this.shape = new StringBuilder(text.length());
     }
 
-    /** The shape of a text; null if it is malformed, so that the parser has to say how. */
+    /** The shape of a text; null if it is malformed, or has quotes that only the parser can read. */
     static @Nullable StatementShape scan(String text) {
         return new ShapeScanner(text).scan();
     }
@@ -41,6 +41,9 @@ final class ShapeScanner {
                 if (!string()) {
                     return null;
                 }
+            } else if (c == '$' || ((c == 'E' || c == 'e') && next() == '\'')) {
+                // In dollar quotes and after a backslash, a quote does not end a text.
+                return null;
             } else if (isDigit(c)) {
                 number();
             } else if (isNameStart(c)) {

@@ -44,6 +44,11 @@ record ColumnScope(String tableName, List<Column> columns, Predicate<String> ofI
     }
 
     @Override
+    public boolean knows(Identifier name) {
+        return new KnownAttributeTypes(() -> columns).find(name).isPresent();
+    }
+
+    @Override
     public SqlType type(Scalar leaf) {
         return column(attribute(leaf)).map(Column::type).orElse(SqlType.ANY);
     }

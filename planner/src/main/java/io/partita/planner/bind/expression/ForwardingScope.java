@@ -4,6 +4,7 @@ import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.FunctionCall;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Expression.PathStep;
+import io.partita.parser.syntax.Identifier;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.type.SqlType;
 import java.util.List;
@@ -20,6 +21,11 @@ public abstract class ForwardingScope implements Scope {
     @Override
     public Scalar resolve(PathExpression expression) {
         return scope.resolve(expression);
+    }
+
+    @Override
+    public boolean knows(Identifier name) {
+        return scope.knows(name);
     }
 
     @Override

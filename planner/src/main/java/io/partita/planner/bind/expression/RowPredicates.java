@@ -174,7 +174,7 @@ public final class RowPredicates {
         return new RowValue(
                 IntStream.range(0, names.size())
                         .<Expression>mapToObj(place -> new Expression.StepInto(
-                                row, List.of(new Expression.IndexStep(place, position)), position))
+                                row, List.of(new Expression.IndexStep(place, Position.NONE)), position))
                         .toList(),
                 position);
     }

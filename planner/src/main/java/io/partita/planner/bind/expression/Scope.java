@@ -4,6 +4,7 @@ import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.FunctionCall;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Expression.PathStep;
+import io.partita.parser.syntax.Identifier;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.type.SqlType;
@@ -19,6 +20,9 @@ public interface Scope {
      * @throws io.partita.planner.model.error.QueryException AMBIGUOUS_NAME or UNKNOWN_COLUMN
      */
     Scalar resolve(PathExpression expression);
+
+    /** Whether a name is that of a table, a column or a sampled attribute. */
+    boolean knows(Identifier name);
 
     /** What the steps after any expression mean. */
     default Scalar stepInto(Scalar base, List<PathStep> steps) {

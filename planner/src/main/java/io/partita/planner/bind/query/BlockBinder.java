@@ -25,11 +25,14 @@ import io.partita.planner.model.names.OtherAttributes;
 import io.partita.planner.model.plan.RowNode.SortTerm;
 import io.partita.planner.model.type.ColumnDescription;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One SELECT over any number of tables, with the ORDER BY and LIMIT behind it. */
@@ -44,6 +47,7 @@ final class BlockBinder {
     private final RelationBinder relations;
     private final ScalarTypes types;
     private final Set<FromSource> starred = new LinkedHashSet<>();
+    private final Map<Scalar, Expression> groupedItems = new HashMap<>();
 
     BlockBinder(Binding binding, RelationBinder relations, Select select, @Nullable RelationScope outer) {
         this.binding = binding;
@@ -80,6 +84,7 @@ final class BlockBinder {
         List<SortTerm> order = ofOutputs.bind(query.orderBy());
         List<Scalar> firstOf = ofOutputs.values(select.distinctOn());
         Scalar qualify = select.qualify().map(ofOutputs::condition).orElse(null);
+        scope.rowMaker().ifPresent(call -> checkExpansion(call, order, firstOf));
         relations.note(scope.correlation());
         List<Scalar> outputs = new ArrayList<>(items.stream().map(Item::scalar).toList());
         starred.removeIf(source -> !isOpen
@@ -98,6 +103,20 @@ final class BlockBinder {
         return groups.hasSets() || !scope.isInEveryRow(item.scalar())
                 ? item.column().required(false)
                 : item.column();
+    }
+
+    /** A function among the items makes its rows first. In SQL it does so last, unless the rows are grouped or sorted by it. */
+    private void checkExpansion(Expression.FunctionCall call, List<SortTerm> order, List<Scalar> firstOf) {
+        Scalar element = scope.aggregate(call);
+        boolean picksFirst = !firstOf.isEmpty()
+                && Stream.concat(firstOf.stream(), order.stream().map(SortTerm::value))
+                        .noneMatch(key -> key.has(element::equals));
+        if (!groups.isGrouped() && (picksFirst || !groups.windows().isEmpty())) {
+            throw BindingRefusals.invalid(
+                    call.name().text() + " cannot stand beside " + (picksFirst ? "DISTINCT ON" : GroupBinder.WINDOW)
+                            + "; write it in FROM to make its rows first, or in a query around this one to make them last",
+                    call.position());
+        }
     }
 
     private Scalar.Column otherAttributes(FromSource source) {
@@ -239,18 +258,29 @@ final class BlockBinder {
     /** A number, the alias of an item, or an expression; a column goes before an alias. */
     private Scalar key(Expression key) {
         if (key instanceof NumberLiteral number) {
-            return expressions.bind(
-                    output(OrderBinder.ordinal(number, select.items().size(), "GROUP BY"), key));
+            return keyOfItem(output(OrderBinder.ordinal(number, select.items().size(), "GROUP BY"), key), key);
         }
         if (key instanceof PathExpression path && path.steps().isEmpty()) {
             boolean isColumn = scope.sources().stream()
                     .anyMatch(source -> source.known(path.root()).isPresent());
             Optional<Output> aliased = isColumn ? Optional.empty() : aliased(path.root());
             if (aliased.isPresent()) {
-                return expressions.bind(aliased.get().expression());
+                return keyOfItem(aliased.get().expression(), key);
             }
         }
         return expressions.bind(key);
+    }
+
+    /** Equal items are one key, so a grouping set cannot leave out just one of them. */
+    private Scalar keyOfItem(Expression item, Expression at) {
+        Scalar key = expressions.bind(item);
+        if (!groupedItems.computeIfAbsent(key, first -> item).equals(item)
+                && !select.groupBy().stream().allMatch(Query.GroupKeys.class::isInstance)) {
+            throw BindingRefusals.invalid(
+                    "grouping sets cannot tell two items with the same expression apart; select the two in a derived table, and group its columns",
+                    at.position());
+        }
+        return key;
     }
 
     private Expression output(int index, Expression at) {

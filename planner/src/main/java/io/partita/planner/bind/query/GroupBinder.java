@@ -25,7 +25,9 @@ import io.partita.planner.model.plan.RowNode.SortTerm;
 import io.partita.planner.model.plan.WindowCall;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -114,8 +116,7 @@ final class GroupBinder {
         }
         checkArguments(call, named);
         if (named.function() instanceof AggregateFunction function && OrderedSetBinder.binds(function)) {
-            requireAllowed(Allowed.AGGREGATES, "an aggregate", call);
-            return aggregate(OrderedSetBinder.rewritten(call, function), function);
+            return aggregate(call, function);
         }
         if (call.over().isPresent()) {
             requireAllowed(Allowed.AGGREGATES_AND_WINDOWS, WINDOW, call);
@@ -125,11 +126,7 @@ final class GroupBinder {
             throw BindingRefusals.invalid(
                     call.name().text() + " needs a window: " + call.name().text() + "(…) OVER (…)", call.position());
         }
-        Scalar ofOuter = allowed == Allowed.NOTHING ? scope.aggregateOfOuter(call) : null;
-        if (ofOuter != null) {
-            return ofOuter;
-        }
-        requireAllowed(Allowed.AGGREGATES, "an aggregate", call);
+
         return aggregate(call, (AggregateFunction) named.function());
     }
 
@@ -158,7 +155,7 @@ final class GroupBinder {
         }
     }
 
-    private Scalar aggregate(FunctionCall call, AggregateFunction function) {
+    private AggregateCall call(FunctionCall call, AggregateFunction function) {
         Allowed before = allowed;
         String placeBefore = place;
         allow(Allowed.NOTHING, "the argument of an aggregate");
@@ -175,6 +172,21 @@ final class GroupBinder {
                 call.filter().map(expressions::condition).orElse(null),
                 order);
         allow(before, placeBefore);
+        return bound;
+    }
+
+    /** An aggregate that reads only columns of the queries around belongs to them. */
+    private Scalar aggregate(FunctionCall written, AggregateFunction function) {
+        FunctionCall call = OrderedSetBinder.binds(function) ? OrderedSetBinder.rewritten(written, function) : written;
+        Set<RelationScope.Owner> owners = EnumSet.noneOf(RelationScope.Owner.class);
+        AggregateCall bound = scope.owners(owners, () -> call(call, function));
+        boolean isOwn = owners.isEmpty()
+                || owners.contains(RelationScope.Owner.THIS)
+                || (owners.contains(RelationScope.Owner.EITHER) && allowed != Allowed.NOTHING);
+        if (!isOwn) {
+            return scope.aggregateOfOuter(written);
+        }
+        requireAllowed(Allowed.AGGREGATES, "an aggregate", call);
         if (function == AggregateFunction.GROUPING) {
             requireKeys(call, bound.operands());
         } else if (OrderedSetBinder.binds(function)) {
@@ -193,7 +205,7 @@ final class GroupBinder {
                         scope.field(
                                 bound,
                                 () -> new BoundField.Grouped(keys.size() + column),
-                                type(bound.function(), operands),
+                                type(bound.function(), bound.operands()),
                                 call));
     }
 

@@ -231,6 +231,14 @@ final class LateralBinder {
 
     private ElementSource elements(FunctionCall call) {
         List<Expression> written = call.arguments();
+        if (call.distinct()
+                || call.over().isPresent()
+                || call.filter().isPresent()
+                || !call.withinGroup().isEmpty()) {
+            throw BindingRefusals.invalid(
+                    call.name().text() + " is no aggregate, so it takes no DISTINCT, ORDER BY, FILTER or OVER",
+                    call.position());
+        }
         if (!call.name().text().equalsIgnoreCase(GeneratedSeries.NAME)) {
             if (written.size() != 1) {
                 throw BindingRefusals.invalid("UNNEST takes one list, set or map", call.position());

@@ -3,6 +3,7 @@ package io.partita.planner.bind.query;
 import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Query.Select;
 import io.partita.parser.syntax.Relation.TableReference;
+import io.partita.planner.bind.bound.BoundQuery;
 import io.partita.planner.bind.bound.BoundStatement;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.view.BoundView;
@@ -10,6 +11,7 @@ import io.partita.planner.bind.view.ViewBinder;
 import io.partita.planner.model.catalog.Named;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.expression.Scalar;
 
 /** Queries: which of them are executed, and by which binder. */
 public final class QueryBinder {
@@ -39,10 +41,20 @@ public final class QueryBinder {
         ViewBinder views = new ViewBinder(binding, ViewQueryBinder::bind);
         Named named = views.find(from);
         if (named instanceof SqlTable table) {
-            return new BoundStatement.Queried(new SingleTableBinder(binding, select, from, table).bind(query));
+            return ofItems(query, new SingleTableBinder(binding, select, from, table));
         }
         return views.bind((View) named, from.position(), select.hints()) instanceof BoundView.OfItems view
-                ? new BoundStatement.Queried(new SingleTableBinder(binding, select, from, view).bind(query))
+                ? ofItems(query, new SingleTableBinder(binding, select, from, view))
                 : new RelationBinder(binding).statement(query);
+    }
+
+    /** Items are sorted before their outputs are computed, so an output that is drawn and sorted by takes the longer road. */
+    private BoundStatement ofItems(Query query, SingleTableBinder binder) {
+        BoundQuery bound = binder.bind(query);
+        return bound.output() instanceof BoundQuery.Columns columns
+                        && bound.order().stream().anyMatch(term -> term.value().isVolatile())
+                        && columns.scalars().stream().anyMatch(Scalar::isVolatile)
+                ? new RelationBinder(binding).statement(query)
+                : new BoundStatement.Queried(bound);
     }
 }

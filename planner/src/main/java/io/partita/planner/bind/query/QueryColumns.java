@@ -1,6 +1,7 @@
 package io.partita.planner.bind.query;
 
 import io.partita.parser.syntax.Expression.PathExpression;
+import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Query;
 import io.partita.planner.bind.bound.BoundField;
 import io.partita.planner.bind.bound.BoundRelation;
@@ -102,5 +103,10 @@ final class QueryColumns implements Scope {
     @Override
     public @Nullable String attribute(Scalar scalar) {
         return null;
+    }
+
+    @Override
+    public boolean knows(Identifier name) {
+        return ViewOutputs.find(query.columns(), name).isPresent();
     }
 }

@@ -9,7 +9,6 @@ import io.partita.parser.syntax.Expression.NameStep;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Expression.PathStep;
 import io.partita.parser.syntax.Identifier;
-import io.partita.parser.syntax.Operands;
 import io.partita.planner.bind.bound.BoundField;
 import io.partita.planner.bind.bound.OpenStar;
 import io.partita.planner.bind.context.Binding;
@@ -27,11 +26,14 @@ import io.partita.planner.model.names.UnsampledName.Use;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +55,17 @@ final class RelationScope implements Scope {
     private final Map<FunctionCall, FromSource> madeRows = new HashMap<>();
     private @Nullable GroupBinder groups;
     private @Nullable SubqueryBinder subqueries;
+
+    /** Whose names have been resolved since {@link #owners} began to watch, also for subqueries. */
+    private Set<Owner> resolved = EnumSet.noneOf(Owner.class);
+
+    /** The query that a name belongs to. */
+    enum Owner {
+        THIS,
+        OUTER,
+        /** The query around has the name, but items of a document table of this query may have it too. */
+        EITHER
+    }
 
     /**
      * @param meaning asked for once all sources are complete
@@ -124,6 +137,11 @@ final class RelationScope implements Scope {
     /** Lets the call of a function that makes rows stand for the only column of a source. */
     void makesRows(FunctionCall call, FromSource source) {
         madeRows.put(call, source);
+    }
+
+    /** The call among the items that makes rows, if there is one. */
+    Optional<FunctionCall> rowMaker() {
+        return madeRows.keySet().stream().findFirst();
     }
 
     // ---- fields ----
@@ -243,6 +261,9 @@ final class RelationScope implements Scope {
         if (found == null) {
             found = row(path);
         }
+        if (found != null) {
+            resolved.add(Owner.THIS);
+        }
         return found == null && outer != null ? ofOuter(outer.find(path), path) : found;
     }
 
@@ -264,7 +285,8 @@ final class RelationScope implements Scope {
             Scalar output = table.scope().resolve(path);
             return field(source, table.column(output), path);
         }
-        if (path.steps().isEmpty()) {
+        if (path.steps().isEmpty()
+                || (path.beginsWithArrow() && source.known(path.root()).isPresent())) {
             return null;
         }
         if (!(path.steps().get(0) instanceof NameStep first)) {
@@ -283,7 +305,8 @@ final class RelationScope implements Scope {
             return null;
         }
         Scalar value = OpenStar.attribute(
-                field(source, source.otherAttributes(), path), names.use(star.tables(), name, Use.READ));
+                field(source, source.otherAttributes(), path),
+                from == 0 ? names.use(star.tables(), path, Use.READ) : names.use(star.tables(), name, Use.READ));
         return from == path.steps().size()
                 ? value
                 : PathSteps.stepInto(
@@ -291,7 +314,8 @@ final class RelationScope implements Scope {
     }
 
     /** Whether a name is that of a source, of a column or of a sampled attribute, here or around. */
-    boolean knows(Identifier name) {
+    @Override
+    public boolean knows(Identifier name) {
         return sources.stream()
                         .anyMatch(source ->
                                 source.isNamed(name) || source.sampled(name).isPresent())
@@ -369,6 +393,7 @@ final class RelationScope implements Scope {
                 .map(FromSource.OfTable.class::cast)
                 .toList();
         if (tables.size() == 1) {
+            resolved.add(Owner.THIS);
             FromSource.OfTable table = tables.get(0);
             return field(table, table.column(table.scope().resolve(path)), path);
         }
@@ -379,6 +404,7 @@ final class RelationScope implements Scope {
                 sources.stream().filter(source -> source.star() != null).toList();
         boolean isQualified = sources.stream().anyMatch(source -> source.isNamed(path.root()));
         if (open.size() == 1 && !isQualified) {
+            resolved.add(Owner.THIS);
             return rare(open.get(0), path.root(), path, 0);
         }
         return outer == null ? null : ofOuter(outer.assume(path), path);
@@ -394,6 +420,7 @@ final class RelationScope implements Scope {
     private @Nullable Scalar ofOuter(@Nullable Scalar scalar, PathExpression path) {
         if (scalar instanceof Scalar.Column column && outer != null) {
             correlation = correlation == null ? path : correlation;
+            resolved.add(!isQualifierAround(path) && hasDocumentTable() ? Owner.EITHER : Owner.OUTER);
             return ofOuter(outer, column, path);
         } else if (scalar instanceof Scalar.Call call) {
             List<Scalar> operands = new ArrayList<>();
@@ -415,12 +442,26 @@ final class RelationScope implements Scope {
         return field(meaning, () -> meaning, described, written);
     }
 
-    /** An aggregate of the query around, because nothing that it reads is of this one; or null. */
-    @Nullable
+    private boolean hasDocumentTable() {
+        return sources.stream()
+                .anyMatch(source -> source instanceof FromSource.OfTable table
+                        && !table.scope().table().isSqlTable());
+    }
+
+    /** Binds something, and adds the owners of the names in it to a set. */
+    <T> T owners(Set<Owner> owners, Supplier<T> binder) {
+        Set<Owner> before = resolved;
+        resolved = owners;
+        T bound = binder.get();
+        before.addAll(owners);
+        resolved = before;
+        return bound;
+    }
+
+    /** Binds an aggregate in the query around. */
     Scalar aggregateOfOuter(FunctionCall call) {
-        boolean isOfOuter = call.arguments().stream().anyMatch(argument -> Operands.anyMatch(argument, this::isAround))
-                && call.arguments().stream().noneMatch(argument -> Operands.anyMatch(argument, this::isHere));
-        return outer != null && isOfOuter ? withOuterColumns(outer, outer.aggregate(call), call) : null;
+        RelationScope around = Objects.requireNonNull(outer);
+        return withOuterColumns(around, around.aggregate(call), call);
     }
 
     private Scalar withOuterColumns(RelationScope around, Scalar value, FunctionCall written) {
@@ -432,15 +473,6 @@ final class RelationScope implements Scope {
                             .toList());
         }
         return value instanceof Scalar.Column column ? ofOuter(around, column, written) : value;
-    }
-
-    private boolean isHere(Expression expression) {
-        return expression instanceof PathExpression path
-                && (qualified(path) != null || unqualified(path) != null || row(path) != null);
-    }
-
-    private boolean isAround(Expression expression) {
-        return expression instanceof PathExpression path && outer != null && outer.find(path) != null;
     }
 
     private QueryException ambiguous(PathExpression path, List<FromSource> owners) {

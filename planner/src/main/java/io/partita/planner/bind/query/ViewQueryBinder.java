@@ -56,7 +56,9 @@ public final class ViewQueryBinder {
 
     private static boolean isPlain(BoundQuery query) {
         return query.output() instanceof BoundQuery.AllAttributes
-                || (query.output() instanceof BoundQuery.Columns columns && !columns.distinct());
+                || (query.output() instanceof BoundQuery.Columns columns
+                        && !columns.distinct()
+                        && columns.scalars().stream().noneMatch(Scalar::isVolatile));
     }
 
     private static BoundQuery named(BoundQuery query, List<Identifier> names, Binding binding) {

@@ -1,5 +1,6 @@
 package io.partita.planner.bind.query;
 
+import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.FunctionCall;
 import io.partita.parser.syntax.Expression.Window;
@@ -14,7 +15,9 @@ import io.partita.planner.bind.expression.TimeComparison;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.AggregateFunction;
+import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.RankingFunction;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.WindowFunction;
@@ -28,6 +31,7 @@ import io.partita.planner.model.plan.WindowCall.FrameExclusion;
 import io.partita.planner.model.plan.WindowCall.FrameUnit;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -56,6 +60,14 @@ final class WindowBinder {
         this.scope = scope;
         this.expressions = expressions;
         this.named = named;
+        Set<String> names = new HashSet<>();
+        for (NamedWindow window : named) {
+            if (!names.add(window.name().text())) {
+                throw BindingRefusals.invalid(
+                        "the window " + window.name().text() + " is defined twice; rename one of the two",
+                        window.name().position());
+            }
+        }
     }
 
     Scalar bind(FunctionCall call, AggregateNames.Named function) {
@@ -194,10 +206,23 @@ final class WindowBinder {
         if (unit != FrameUnit.RANGE) {
             throw BindingRefusals.invalid(unit + " counts: its bound is a number, not an interval", written.position());
         }
+        if (interval instanceof Scalar.Constant && isNegative(interval)) {
+            throw new QueryException(
+                    QueryErrorCode.INVALID_VALUE,
+                    "the offset of RANGE is not negative; exchange PRECEDING and FOLLOWING",
+                    written.position());
+        }
         boolean ascending = order.isEmpty() || order.get(0).ascending();
         boolean backwards = (kind == FrameBoundKind.PRECEDING) == ascending;
         return IntervalOperator.SHIFT_TIMESTAMP.of(
                 new Scalar.Column(0), backwards ? IntervalBinder.negated(interval) : interval);
+    }
+
+    private static boolean isNegative(Scalar interval) {
+        return TimeComparison.call(ScalarFunctions.TIME_ORDER, interval, SqlType.INTERVAL)
+                                .evaluate(Row.EMPTY, Arguments.NONE)
+                        instanceof NumberValue length
+                && length.value().signum() < 0;
     }
 
     private static void checkFrame(Window window, Frame frame, List<SortTerm> order) {

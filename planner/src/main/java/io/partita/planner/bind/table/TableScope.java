@@ -84,7 +84,7 @@ public final class TableScope implements Scope {
             return resolve(expression, view);
         }
         List<PathStep> steps = expression.steps();
-        if (isTable(expression.root())) {
+        if (beginsWithTable(expression)) {
             if (!steps.isEmpty() && steps.get(0) instanceof NameStep first) {
                 return new Scalar.Attribute(
                         new Path(attribute(first.name(), use), PathSteps.steps(steps.subList(1, steps.size()))));
@@ -93,7 +93,12 @@ public final class TableScope implements Scope {
                 return new Scalar.WholeItem();
             }
         }
-        return new Scalar.Attribute(new Path(attribute(expression.root(), use), PathSteps.steps(steps)));
+        return new Scalar.Attribute(new Path(names.use(List.of(table), expression, use), PathSteps.steps(steps)));
+    }
+
+    /** Before an arrow, a column hides a table of the same name. */
+    private boolean beginsWithTable(PathExpression path) {
+        return isTable(path.root()) && !(path.beginsWithArrow() && hasColumn(path.root()));
     }
 
     /** Whether a bare name of the table means an attribute. Only a declared column hides an alias. */
@@ -104,7 +109,7 @@ public final class TableScope implements Scope {
     /** A column of the view, what lies in one, or all of them as a map. */
     private Scalar resolve(PathExpression expression, ViewOutputs columns) {
         List<PathStep> steps = expression.steps();
-        if (isTable(expression.root())) {
+        if (beginsWithTable(expression)) {
             if (!steps.isEmpty() && steps.get(0) instanceof NameStep first) {
                 return within(columns.scalars().get(columns.get(first.name())), steps.subList(1, steps.size()));
             } else if (steps.isEmpty()
@@ -124,7 +129,7 @@ public final class TableScope implements Scope {
     /** The column of the view that an expression names as a whole. */
     public Optional<ColumnDescription> viewColumn(PathExpression expression) {
         List<PathStep> steps = expression.steps();
-        boolean isQualified = isTable(expression.root()) && !steps.isEmpty();
+        boolean isQualified = beginsWithTable(expression) && !steps.isEmpty();
         Identifier column = isQualified && steps.get(0) instanceof NameStep first ? first.name() : expression.root();
         boolean isColumn = steps.size() == (isQualified ? 1 : 0);
         return isColumn && view != null && view.find(column).isPresent()
@@ -157,12 +162,15 @@ public final class TableScope implements Scope {
         return table.column(attribute);
     }
 
-    /** Whether a name is that of the table, of a column or of a sampled attribute. */
+    @Override
     public boolean knows(Identifier name) {
-        return isTable(name)
-                || (view == null
-                        ? names.find(table, name).isPresent()
-                        : view.find(name).isPresent());
+        return isTable(name) || hasColumn(name);
+    }
+
+    private boolean hasColumn(Identifier name) {
+        return view == null
+                ? names.find(table, name).isPresent()
+                : view.find(name).isPresent();
     }
 
     @Override

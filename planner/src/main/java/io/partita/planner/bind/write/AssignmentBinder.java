@@ -81,7 +81,9 @@ final class AssignmentBinder {
 
     private void checkDisjoint(List<Assignment> assignments, Path path, Position position) {
         for (Assignment other : assignments) {
-            if (overlap(other.path(), path)) {
+            if (other.path().equals(path)) {
+                throw BindingRefusals.invalid(path + " is assigned twice; keep one of the two", position);
+            } else if (overlap(other.path(), path)) {
                 throw BindingRefusals.invalid(
                         "Two document paths overlap with each other; path one: " + other.path() + ", path two: " + path,
                         position);

@@ -75,6 +75,11 @@ public record SequenceFunction(Kind kind, SqlCatalog catalog) implements ScalarF
     }
 
     @Override
+    public boolean isVolatile() {
+        return kind != Kind.PG_GET_SERIAL_SEQUENCE;
+    }
+
+    @Override
     public SqlType resultType() {
         return kind == Kind.PG_GET_SERIAL_SEQUENCE ? SqlType.STRING : SqlType.BIGINT;
     }

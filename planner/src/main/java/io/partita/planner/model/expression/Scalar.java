@@ -9,6 +9,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.ZonedDateTime;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,23 @@ public sealed interface Scalar {
 
     /** Whether the value depends on arguments alone, so that a key may be made of it. */
     boolean isConstant();
+
+    /** Whether this scalar or one within it passes a test. */
+    default boolean has(Predicate<Scalar> test) {
+        if (this instanceof Call call) {
+            for (Scalar operand : call.operands()) {
+                if (operand.has(test)) {
+                    return true;
+                }
+            }
+        }
+        return test.test(this);
+    }
+
+    /** Whether it draws a new value each time, so that it must not be evaluated twice for one row. */
+    default boolean isVolatile() {
+        return has(part -> part instanceof Call call && call.function().isVolatile());
+    }
 
     /** Whether this is a predicate that is true for the row, not false or unknown. */
     default boolean isTrue(Row row, Arguments arguments) {

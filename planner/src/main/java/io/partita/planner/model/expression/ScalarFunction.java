@@ -24,6 +24,11 @@ public interface ScalarFunction {
         return true;
     }
 
+    /** Whether each call may give a new value within one statement, so that a plan must not repeat it. */
+    default boolean isVolatile() {
+        return false;
+    }
+
     /** Returns the type of every result, or null if the binder has to derive it from the operands. */
     default @Nullable SqlType resultType() {
         return null;

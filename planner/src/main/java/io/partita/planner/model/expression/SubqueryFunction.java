@@ -31,9 +31,7 @@ public record SubqueryFunction(
 
     /** Whether a scalar has a subquery in it. Only the thread of the statement may evaluate it. */
     public static boolean isIn(Scalar scalar) {
-        return scalar instanceof Scalar.Call call
-                && (call.function() instanceof SubqueryFunction
-                        || call.operands().stream().anyMatch(SubqueryFunction::isIn));
+        return scalar.has(part -> part instanceof Scalar.Call call && call.function() instanceof SubqueryFunction);
     }
 
     @Override

@@ -35,13 +35,6 @@ public record RandomValue(boolean isNumber, Supplier<UUID> source) implements Sc
         return OF_NUMBERS.contains(name.toUpperCase(Locale.ROOT));
     }
 
-    /** Whether a scalar has such a value in it, so that it must not be evaluated twice for one row. */
-    public static boolean isIn(Scalar scalar) {
-        return scalar instanceof Scalar.Call call
-                && (call.function() instanceof RandomValue
-                        || call.operands().stream().anyMatch(RandomValue::isIn));
-    }
-
     @Override
     public String symbol() {
         return isNumber ? "RANDOM" : "GEN_RANDOM_UUID";
@@ -55,6 +48,11 @@ public record RandomValue(boolean isNumber, Supplier<UUID> source) implements Sc
     @Override
     public boolean isDeterministic() {
         return false;
+    }
+
+    @Override
+    public boolean isVolatile() {
+        return true;
     }
 
     @Override

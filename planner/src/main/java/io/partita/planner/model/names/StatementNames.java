@@ -1,5 +1,7 @@
 package io.partita.planner.model.names;
 
+import io.partita.parser.syntax.Expression.NameStep;
+import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.model.catalog.Column;
@@ -9,9 +11,11 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.names.UnsampledName.Use;
+import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.type.SqlType;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +38,7 @@ public final class StatementNames {
     private final Map<String, SqlTable> incomplete = new LinkedHashMap<>();
     private final Map<String, SqlTable> undeclared = new LinkedHashMap<>();
     private final Map<MentionKey, Mention> unsampled = new LinkedHashMap<>();
+    private final Set<String> qualifiers = new HashSet<>();
     private BiConsumer<SqlTable, String> listener = (table, attribute) -> {};
 
     private record SampleKey(String table, boolean isWide) {}
@@ -98,6 +103,17 @@ public final class StatementNames {
     /** As {@link #use(List, Identifier, Use)}, for one table. */
     public String use(SqlTable table, Identifier name, Use use) {
         return use(List.of(table), name, use);
+    }
+
+    /** The same for the first name of a path. Before a dot, it may have been meant as a table. */
+    public String use(List<SqlTable> tables, PathExpression path, Use use) {
+        if (!path.steps().isEmpty()
+                && path.steps().get(0) instanceof NameStep first
+                && !first.isSubscript()
+                && !path.beginsWithArrow()) {
+            qualifiers.add(path.root().text());
+        }
+        return use(tables, path.root(), use);
     }
 
     /**
@@ -181,6 +197,17 @@ public final class StatementNames {
                         .toList());
     }
 
+    /** Warns of the attributes that the statement adds to tables that have had only their declared columns. */
+    public List<Warning> additions() {
+        return unsampled.values().stream()
+                .filter(mention -> mention.use() == Use.ASSIGNED)
+                .limit(MOST_REPORTED)
+                .map(this::describe)
+                .filter(name -> name.areAllDeclared() && !name.isSlip())
+                .map(UnsampledName::warning)
+                .toList();
+    }
+
     private UnsampledName describe(Mention mention) {
         String written = mention.name().text();
         List<Column> columns = mention.tables().stream()
@@ -203,7 +230,8 @@ public final class StatementNames {
                 mention.use(),
                 nearest.orElse(null),
                 intended.isPresent(),
-                areAllDeclared);
+                areAllDeclared,
+                qualifiers.contains(written));
     }
 
     private static List<String> names(List<SqlTable> tables) {

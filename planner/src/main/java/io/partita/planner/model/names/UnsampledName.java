@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param nearest the most similar known name, or null
  * @param isSlip whether it is a likely slip of that name
  * @param areAllDeclared whether the tables are SQL tables whose samples have no undeclared attributes
+ * @param isQualifier whether a dot follows it
  */
 public record UnsampledName(
         Identifier name,
@@ -22,7 +23,8 @@ public record UnsampledName(
         Use use,
         @Nullable String nearest,
         boolean isSlip,
-        boolean areAllDeclared) {
+        boolean areAllDeclared,
+        boolean isQualifier) {
     /** What a statement does with a name. A later constant takes precedence over an earlier one. */
     public enum Use {
         REMOVED,
@@ -34,7 +36,7 @@ public record UnsampledName(
 
     /** The same name as a likely slip of an attribute that an item has. */
     public UnsampledName asSlipOf(String attribute) {
-        return new UnsampledName(name, tables, use, attribute, true, areAllDeclared);
+        return new UnsampledName(name, tables, use, attribute, true, areAllDeclared, isQualifier);
     }
 
     /** Whether a write must not change rows if the name is unknown. */
@@ -43,8 +45,12 @@ public record UnsampledName(
     }
 
     public Warning warning() {
+        String cure = use == Use.ASSIGNED && !isSlip
+                ? " Correct the name, or declare it with ALTER TABLE … ADD COLUMN. A table WITH (columns = 'closed') refuses such names."
+                : "";
         return new Warning(
-                Warning.UNKNOWN_NAME, absence() + (use == Use.ASSIGNED ? ", so the statement adds it" : "") + advice());
+                Warning.UNKNOWN_NAME,
+                absence() + (use == Use.ASSIGNED ? ", so the statement adds it" : "") + advice() + cure);
     }
 
     public QueryException refusal() {
@@ -71,11 +77,18 @@ public record UnsampledName(
     }
 
     private String advice() {
+        return spelling()
+                + (isQualifier && (areAllDeclared || !isSlip)
+                        ? " If it is a table, add it to FROM, or write the alias that it has there."
+                        : "");
+    }
+
+    private String spelling() {
         if (isSlip) {
             return "; did you mean \"" + nearest + "\"?";
         }
         return (nearest == null ? "." : "; the nearest name is \"" + nearest + "\".")
-                + (name.quoted() && use == Use.READ ? " Text stands in single quotes." : "")
+                + (name.quoted() && !isQualifier && use == Use.READ ? " Text stands in single quotes." : "")
                 + (nearest != null && begins(name.text(), nearest) ? " Such a name needs double quotes." : "");
     }
 

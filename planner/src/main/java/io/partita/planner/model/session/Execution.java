@@ -295,6 +295,9 @@ public final class Execution extends CallLimit {
         /** A change of a column that a view may read. */
         public static final String VIEW_AFFECTED = "01P17";
 
+        /** A subscript of a list that SQL would count from 1. */
+        public static final String SUBSCRIPT = "01P19";
+
         /** A definition under which rows do not expire, or leave their children behind when they do. */
         public static final String EXPIRY = "01P27";
 

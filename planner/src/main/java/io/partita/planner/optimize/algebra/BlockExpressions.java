@@ -68,6 +68,9 @@ final class BlockExpressions {
     }
 
     private RexNode call(Scalar.Call call, Reach reach) {
+        if (call.function().isVolatile()) {
+            block.tree().planner().commonPlans().noteRandomValue();
+        }
         SqlOperator standard = StandardOperators.of(call);
         if (standard == null) {
             boolean decides = call.function() == ScalarFunctions.CASE || call.function() == ScalarFunctions.COALESCE;

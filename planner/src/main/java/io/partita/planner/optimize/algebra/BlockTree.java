@@ -12,7 +12,6 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.SubqueryFunction;
-import io.partita.planner.model.function.RandomValue;
 import io.partita.planner.model.plan.AggregateCall;
 import io.partita.planner.model.plan.JoinKind;
 import io.partita.planner.model.plan.RowNode.SortTerm;
@@ -351,9 +350,10 @@ final class BlockTree {
             }
         }
         RelNode projected = project(rows, columns);
-        if (block.outputs().stream().anyMatch(RandomValue::isIn)
-                || block.order().stream().map(SortTerm::value).anyMatch(RandomValue::isIn)) {
-            tree.planner().commonPlans().noteRandomValue();
+        boolean isVolatile = block.outputs().stream().anyMatch(Scalar::isVolatile);
+        boolean drawsFirst = (isVolatile && block.distinct())
+                || block.order().stream().map(SortTerm::value).anyMatch(Scalar::isVolatile);
+        if (drawsFirst) {
             projected = new ComputedRel(projected);
         }
         if (block.distinct()) {
@@ -362,7 +362,9 @@ final class BlockTree {
         }
         RelCollation collation = RelCollations.of(collations);
         RelNode sorted = tree.sort(projected, collation, block.bounds());
-        return columns.size() == width ? sorted : first(sorted, width);
+        RelNode outputs = columns.size() == width ? sorted : first(sorted, width);
+        // The numbers of a sequence follow the order of the rows, and only the rows within the limit take one.
+        return isVolatile && !drawsFirst ? new ComputedRel(outputs) : outputs;
     }
 
     private RelNode first(RelNode rows, int width) {

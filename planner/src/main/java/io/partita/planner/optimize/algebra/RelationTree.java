@@ -4,6 +4,7 @@ import io.partita.planner.bind.bound.BoundRelation;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.JoinKind;
 import io.partita.planner.model.plan.RowNode.SortTerm;
+import io.partita.planner.optimize.algebra.node.ComputedRel;
 import io.partita.planner.optimize.algebra.node.ConstantsRel;
 import io.partita.planner.optimize.algebra.node.ItemsRel;
 import io.partita.planner.optimize.algebra.node.PlannedRel;
@@ -61,7 +62,7 @@ final class RelationTree {
         } else if (relation instanceof BoundRelation.Items items) {
             return items(items);
         } else if (relation instanceof BoundRelation.Constants constants) {
-            return new ConstantsRel(cluster, constants.rows(), constants.width());
+            return constants(constants);
         } else if (relation instanceof BoundRelation.Planned planned) {
             return new PlannedRel(cluster, planned.node(), planned.width(), planned.rows());
         } else if (relation instanceof BoundRelation.CommonUse common) {
@@ -74,6 +75,15 @@ final class RelationTree {
             return ordered(ordered, outer);
         }
         throw new IllegalArgumentException("a relation that stands within FROM only: " + relation);
+    }
+
+    private RelNode constants(BoundRelation.Constants constants) {
+        RelNode rows = new ConstantsRel(cluster, constants.rows(), constants.width());
+        if (constants.rows().stream().flatMap(List::stream).noneMatch(Scalar::isVolatile)) {
+            return rows;
+        }
+        planner.commonPlans().noteRandomValue();
+        return new ComputedRel(rows);
     }
 
     /** The columns that are needed of a table, over its hidden document. */

@@ -70,7 +70,6 @@ public final class PartitaDatabaseType extends BaseDatabaseType {
 
     @Override
     public Parser createParser(Configuration configuration, ResourceProvider resources, ParsingContext context) {
-        int lookahead = 2;
-        return new Parser(configuration, context, lookahead) {};
+        return new ScriptParser(configuration, context);
     }
 }

@@ -20,6 +20,8 @@ public final class StatementAssembler {
             Pattern.compile("(?i)\\s*+(?:(exit|quit)|help(?: [\\w ]*+)?)\\s*+;?\\s*+");
     private static final Pattern AFTER_LINE_BREAK = Pattern.compile("(?<=\n)|(?<=\r)(?!\n)");
 
+    private static final Pattern DOLLAR_QUOTE = Pattern.compile("\\$([\\p{L}_][\\p{L}\\p{Nd}_]*+)?\\$");
+
     private final StringBuilder text = new StringBuilder();
     private State state = State.PLAIN;
     private boolean hasContent;
@@ -30,9 +32,17 @@ public final class StatementAssembler {
     /** The unread end of the last part of a line, which may be half of a comment's mark. Null between lines. */
     private @Nullable String unread;
 
+    /** The name that is being read, which may turn out to open a text. Within dollar quotes, their quote. */
+    private final StringBuilder word = new StringBuilder();
+
+    /** How many characters of the closing dollar quote have been read. */
+    private int closed;
+
     private enum State {
         PLAIN,
         TEXT,
+        ESCAPED_TEXT,
+        DOLLAR_TEXT,
         NAME,
         LINE_COMMENT,
         COMMENT
@@ -71,8 +81,9 @@ public final class StatementAssembler {
         if (state == State.LINE_COMMENT) {
             state = State.PLAIN;
         }
+        change('\n', '\0');
         if (text.length() > 0) {
-            String kept = state == State.TEXT || state == State.NAME ? lineBreak : "\n";
+            String kept = state == State.PLAIN || state == State.COMMENT ? "\n" : lineBreak;
             append(kept, 0, kept.length(), steps);
         }
         unread = null;
@@ -143,6 +154,19 @@ public final class StatementAssembler {
                 return begin(character, following);
             }
             case TEXT -> state = character == '\'' ? State.PLAIN : state;
+            case ESCAPED_TEXT -> {
+                if (character == '\\' ? following != '\0' : character == '\'' && following == '\'') {
+                    return 2;
+                }
+                state = character == '\'' ? State.PLAIN : state;
+            }
+            case DOLLAR_TEXT -> {
+                closed = character == word.charAt(closed) ? closed + 1 : character == '$' ? 1 : 0;
+                if (closed == word.length()) {
+                    state = State.PLAIN;
+                    word.setLength(0);
+                }
+            }
             case NAME -> state = character == '"' ? State.PLAIN : state;
             case COMMENT -> {
                 if (character == '*' && following == '/') {
@@ -156,6 +180,13 @@ public final class StatementAssembler {
     }
 
     private int begin(char character, char following) {
+        boolean escapes = word.length() == 1 && Character.toUpperCase(word.charAt(0)) == 'E';
+        if (!Character.isLetterOrDigit(character) && character != '_' && character != '$') {
+            word.setLength(0);
+        } else if (word.length() < MAX_LENGTH) {
+            word.append(character);
+        }
+
         if (character == '-' && following == '-') {
             state = State.LINE_COMMENT;
             return 2;
@@ -166,7 +197,10 @@ public final class StatementAssembler {
         }
         hasContent = hasContent || !Character.isWhitespace(character);
         if (character == '\'') {
-            state = State.TEXT;
+            state = escapes ? State.ESCAPED_TEXT : State.TEXT;
+        } else if (character == '$' && DOLLAR_QUOTE.matcher(word).matches()) {
+            state = State.DOLLAR_TEXT;
+            closed = 0;
         } else if (character == '"') {
             state = State.NAME;
         }
@@ -178,10 +212,11 @@ public final class StatementAssembler {
         return hasContent || state != State.PLAIN;
     }
 
-    /** What an unfinished statement waits for: {@code '}, {@code "}, {@code *}{@code /} or {@code ;}. */
+    /** What an unfinished statement waits for: a quote, {@code *}{@code /} or {@code ;}. */
     public String awaited() {
         return switch (state) {
-            case TEXT -> "'";
+            case TEXT, ESCAPED_TEXT -> "'";
+            case DOLLAR_TEXT -> word.toString();
             case NAME -> "\"";
             case COMMENT -> "*/";
             case PLAIN, LINE_COMMENT -> ";";
@@ -207,6 +242,7 @@ public final class StatementAssembler {
 
     private void clear() {
         text.setLength(0);
+        word.setLength(0);
         state = State.PLAIN;
         hasContent = false;
         isTooLong = false;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.shell.text.ScriptStep.Command;
 import io.partita.shell.text.ScriptStep.Statement;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class StatementAssemblerTest {
@@ -57,5 +58,22 @@ class StatementAssemblerTest {
         StatementAssembler assembler = new StatementAssembler();
         assembler.add(line);
         return assembler;
+    }
+
+    @Test
+    void keepsTextsInDollarQuotesAndWithEscapesWhole() {
+        List<String> statements = List.of(
+                "SELECT $$it's;\r\n-- so$$",
+                "SELECT $a$;$$;$a\n$;$$a$",
+                "SELECT $$$$, a$$b, $id",
+                "SELECT\n$$;$$",
+                "SELECT E'\\';''\\';\\\\'",
+                "SELECT DATE'\\'",
+                "SELECT 1");
+
+        assertThat(StatementAssembler.split(String.join(";", statements)))
+                .map(step -> ((Statement) step).text())
+                .isEqualTo(statements);
+        assertThat(after("SELECT $tag$;").awaited()).isEqualTo("$tag$");
     }
 }

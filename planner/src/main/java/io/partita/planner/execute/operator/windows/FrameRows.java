@@ -2,6 +2,7 @@ package io.partita.planner.execute.operator.windows;
 
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.WindowCall.Frame;
 import io.partita.planner.model.plan.WindowCall.FrameBound;
@@ -97,7 +98,7 @@ final class FrameRows {
     }
 
     private static Edge counted(FrameUnit unit, WindowPartition partition, Scalar offset, boolean preceding) {
-        int rows = WholeNumber.of(offset, partition.arguments(), 0, "the offset of a frame")
+        int rows = WholeNumber.of(offset, Row.EMPTY, partition.arguments(), 0, "the offset of a frame")
                 .orElseThrow(() -> new QueryException(
                         QueryErrorCode.INVALID_VALUE, "the offset of a frame is a number of rows, not NULL"));
         int distance = Math.min(rows, partition.size());

@@ -13,13 +13,14 @@ record FrameValues(WindowCall call, RowSpool operands) implements WindowColumn {
 
     @Override
     public IntFunction<AttributeValue> over(WindowPartition partition) {
-        OptionalInt number = call.function() == RankingFunction.NTH_VALUE
-                ? WholeNumber.of(call.operands().get(1), partition.arguments(), 1, "NTH_VALUE")
-                : OptionalInt.of(1);
+        IntFunction<OptionalInt> numbers = call.function() == RankingFunction.NTH_VALUE
+                ? WholeNumber.ofRows(call.operands().get(1), partition, 1, "NTH_VALUE")
+                : row -> OptionalInt.of(1);
         FrameRows frames = FrameRows.of(call.frame(), partition);
         Candidates candidates = new Candidates(partition, call.operands().get(0), call.ignoreNulls(), operands);
         return row -> {
             frames.moveTo(row);
+            OptionalInt number = numbers.apply(row);
             if (number.isEmpty()) {
                 return NullValue.NULL;
             }

@@ -14,18 +14,16 @@ record Neighbours(WindowCall call, RowSpool operands) implements WindowColumn {
 
     @Override
     public IntFunction<AttributeValue> over(WindowPartition partition) {
-        OptionalInt distance = call.operands().size() < 2
-                ? OptionalInt.of(1)
-                : WholeNumber.of(
-                        call.operands().get(1),
-                        partition.arguments(),
-                        0,
-                        call.function().name());
-        if (distance.isEmpty()) {
-            return row -> NullValue.NULL;
-        }
+        IntFunction<OptionalInt> distances = call.operands().size() < 2
+                ? row -> OptionalInt.of(1)
+                : WholeNumber.ofRows(
+                        call.operands().get(1), partition, 0, call.function().name());
         Candidates candidates = new Candidates(partition, call.operands().get(0), call.ignoreNulls(), operands);
         return row -> {
+            OptionalInt distance = distances.apply(row);
+            if (distance.isEmpty()) {
+                return NullValue.NULL;
+            }
             long place = place(candidates, row, distance.getAsInt());
             return place >= 0 && place < candidates.count() ? candidates.value((int) place) : otherwise(partition, row);
         };

@@ -17,8 +17,9 @@ record Ranks(RankingFunction function, List<Scalar> operands) implements WindowC
 
     @Override
     public IntFunction<AttributeValue> over(WindowPartition partition) {
+        // The first row of a partition says how many buckets it has.
         OptionalInt buckets = function == RankingFunction.NTILE
-                ? WholeNumber.of(operands.get(0), partition.arguments(), 1, "NTILE")
+                ? WholeNumber.of(operands.get(0), partition.row(0), partition.arguments(), 1, "NTILE")
                 : OptionalInt.empty();
         return row -> rank(partition, row, buckets);
     }

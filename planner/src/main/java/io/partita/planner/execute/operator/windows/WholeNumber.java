@@ -11,8 +11,9 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.type.ValueJson;
 import java.math.BigDecimal;
 import java.util.OptionalInt;
+import java.util.function.IntFunction;
 
-/** Constant operands that count rows. */
+/** Operands that count rows. */
 final class WholeNumber {
     private WholeNumber() {}
 
@@ -22,8 +23,8 @@ final class WholeNumber {
      * @param least what it must not be below
      * @throws QueryException INVALID_VALUE if it is, or is no whole number
      */
-    static OptionalInt of(Scalar scalar, Arguments arguments, int least, String where) {
-        AttributeValue value = scalar.evaluate(Row.EMPTY, arguments);
+    static OptionalInt of(Scalar scalar, Row row, Arguments arguments, int least, String where) {
+        AttributeValue value = scalar.evaluate(row, arguments);
         if (value == null || value == NullValue.NULL) {
             return OptionalInt.empty();
         }
@@ -36,5 +37,14 @@ final class WholeNumber {
         throw new QueryException(
                 QueryErrorCode.INVALID_VALUE,
                 where + " takes a whole number of at least " + least + ", not " + ValueJson.of(value));
+    }
+
+    /** The number for each row of a partition. A constant is evaluated once. */
+    static IntFunction<OptionalInt> ofRows(Scalar scalar, WindowPartition partition, int least, String where) {
+        if (!scalar.isConstant()) {
+            return row -> of(scalar, partition.row(row), partition.arguments(), least, where);
+        }
+        OptionalInt number = of(scalar, Row.EMPTY, partition.arguments(), least, where);
+        return row -> number;
     }
 }

@@ -2,6 +2,7 @@ package io.partita.planner.optimize.algebra.decorrelation;
 
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.optimize.algebra.node.ComputedRel;
 import io.partita.planner.optimize.algebra.node.ItemsRel;
 import io.partita.planner.optimize.algebra.rule.StoppablePlanner;
 import org.apache.calcite.plan.RelOptUtil;
@@ -74,6 +75,9 @@ public final class Decorrelation extends RelHomogeneousShuttle {
         } else if (hasTotals(rebuilt.getInput(1))) {
             throw new QueryException(
                     QueryErrorCode.NOT_SUPPORTED_YET, "a join loses totals of no rows in a subquery that reads others");
+        } else if (isComputedOnce(rebuilt.getInput(0))) {
+            throw new QueryException(
+                    QueryErrorCode.NOT_SUPPORTED_YET, "a join would compute the rows around a subquery twice");
         } else if (size(rebuilt) > MOST_NODES) {
             throw new QueryException(QueryErrorCode.NOT_SUPPORTED_YET, "joins of so many subqueries are too large");
         }
@@ -86,6 +90,10 @@ public final class Decorrelation extends RelHomogeneousShuttle {
 
     private static int size(RelNode node) {
         return 1 + node.getInputs().stream().mapToInt(Decorrelation::size).sum();
+    }
+
+    private static boolean isComputedOnce(RelNode node) {
+        return node instanceof ComputedRel || node.getInputs().stream().anyMatch(Decorrelation::isComputedOnce);
     }
 
     private static boolean hasTotals(RelNode node) {

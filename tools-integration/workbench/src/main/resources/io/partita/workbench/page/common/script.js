@@ -1,6 +1,7 @@
 /** Splits SQL into its words and statements, without parsing it. */
 
-const TOKEN = /--[^\n]*|\/\*[^]*?(?:\*\/|$)|'[^']*(?:'|$)|"[^"]*(?:"|$)|[\p{L}\p{N}_$]+|\S/gu;
+const TOKEN =
+  /--[^\n]*|\/\*[^]*?(?:\*\/|$)|(\$(?:[\p{L}_][\p{L}\p{N}_]*)?\$)[^]*?(?:\1|$)|[Ee]'(?:[^'\\]|\\[^]|'')*(?:'|$)|'[^']*(?:'|$)|"[^"]*(?:"|$)|[\p{L}\p{N}_$]+|\S/gu;
 
 /** @typedef {{text: string, start: number, comments: string[]}} ScriptStatement with the lines of comment before it */
 
