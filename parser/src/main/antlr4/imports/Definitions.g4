@@ -22,8 +22,8 @@ dependents
 
 alter
     : ALTER TABLE ifExists? ONLY? identifier alteration (COMMA alteration)*
-    | ALTER SEQUENCE ifExists? identifier numbering
-    | ALTER INDEX ifExists? identifier (RENAME TO identifier | SET LPAREN option (COMMA option)* RPAREN)
+    | ALTER SEQUENCE ifExists? identifier (numbering | RENAME TO identifier)
+    | ALTER (INDEX | VIEW) ifExists? identifier (RENAME TO identifier | SET LPAREN option (COMMA option)* RPAREN)
     | RENAME TABLE identifier TO identifier
     ;
 
@@ -84,7 +84,7 @@ columnDeclaration
 
 columnType
     : ENUM LPAREN STRING (COMMA STRING)* RPAREN
-    | ANY
+    | ANY (LPAREN INTEGER RPAREN)?
     | typeName (LARGE OBJECT)? UNSIGNED?
     ;
 

@@ -2,6 +2,7 @@ package io.partita.parser;
 
 import io.partita.parser.syntax.ConstraintClause;
 import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.Statement.AlterTable;
 import io.partita.parser.syntax.Statement.ColumnDeclaration;
@@ -213,6 +214,14 @@ final class DefinitionFormatter {
         sql.add("CREATE SEQUENCE ").addIf(create.ifNotExists(), "IF NOT EXISTS ");
         sql.name(create.sequence());
         numbering(create.numbering());
+    }
+
+    void rename(String kind, boolean ifExists, Identifier from, Identifier to) {
+        sql.add("ALTER " + kind + " ")
+                .addIf(ifExists, "IF EXISTS ")
+                .name(from)
+                .add(" RENAME TO ")
+                .name(to);
     }
 
     void alterSequence(Statement.AlterSequence alter) {

@@ -101,11 +101,19 @@ final class StatementDispatch {
                         (f, table) -> f.formatters.definitions().createTableAs(table))
                 .on(
                         Statement.RenameIndex.class,
-                        (f, rename) -> f.sql.add("ALTER INDEX ")
-                                .addIf(rename.ifExists(), "IF EXISTS ")
-                                .name(rename.index())
-                                .add(" RENAME TO ")
-                                .name(rename.name()))
+                        (f, rename) -> f.formatters
+                                .definitions()
+                                .rename("INDEX", rename.ifExists(), rename.index(), rename.name()))
+                .on(
+                        Statement.RenameView.class,
+                        (f, rename) -> f.formatters
+                                .definitions()
+                                .rename("VIEW", rename.ifExists(), rename.view(), rename.name()))
+                .on(
+                        Statement.RenameSequence.class,
+                        (f, rename) -> f.formatters
+                                .definitions()
+                                .rename("SEQUENCE", rename.ifExists(), rename.sequence(), rename.name()))
                 .on(Statement.AlterIndex.class, (f, alter) -> {
                     f.sql.add("ALTER INDEX ")
                             .addIf(alter.ifExists(), "IF EXISTS ")

@@ -297,7 +297,7 @@ final class RandomStatements {
                         : dice.chance(50)
                                 ? new Statement.AlterIndex(
                                         dice.chance(30), dice.name(), dice.list(1, 3, this::option), NONE)
-                                : new Statement.RenameIndex(dice.chance(30), dice.name(), dice.name(), NONE);
+                                : rename();
             case 12 -> new Statement.WithoutEffect("SET client_encoding = 'UTF8'", NONE);
             case 0, 1 ->
                 new CreateTable(
@@ -464,5 +464,14 @@ final class RandomStatements {
             case 10 -> new ShowCreateView(dice.name(), NONE);
             default -> new ReleaseSavepoint(dice.name(), NONE);
         };
+    }
+
+    private Statement rename() {
+        if (dice.chance(33)) {
+            return new Statement.RenameIndex(dice.chance(30), dice.name(), dice.name(), NONE);
+        }
+        return dice.chance(50)
+                ? new Statement.RenameView(dice.chance(30), dice.name(), dice.name(), NONE)
+                : new Statement.RenameSequence(dice.chance(30), dice.name(), dice.name(), NONE);
     }
 }

@@ -27,8 +27,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The primary keys, indexes and foreign keys of tables, by the columns that SQL declares. */
 public final class KeyListings {
-    /** The name of a primary key that was declared without one. */
-    private static final String PRIMARY_KEY = "PRIMARY";
 
     private final SqlCatalog catalog;
     private final Function<@Nullable String, Optional<SqlTable>> tables;
@@ -53,7 +51,7 @@ public final class KeyListings {
     private static String keyName(SqlTable table) {
         return table.definition().tags().containsKey(TableTraits.KEY_NAME_TAG)
                 ? TableKeys.keyName(table.definition())
-                : PRIMARY_KEY;
+                : TableKeys.UNNAMED_KEY;
     }
 
     /** The primary key, the unique constraints, and then the other indexes; counts are the store's estimates. */

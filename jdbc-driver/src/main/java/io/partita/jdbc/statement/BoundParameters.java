@@ -70,7 +70,10 @@ public final class BoundParameters {
             // Its local time may be that of a calendar, or one that occurs twice.
             values[index - 1] = AttributeValue.of(StoredTimes.of(moment.toInstant()));
         } else {
-            values[index - 1] = value instanceof StringValue text ? DocumentText.read(text, expected) : value;
+            values[index - 1] = value instanceof StringValue text
+                            && !descriptions.get(index - 1).keepsText()
+                    ? DocumentText.read(text, expected)
+                    : value;
         }
         given[index - 1] = true;
         displaced.clear(index - 1);

@@ -169,7 +169,11 @@ final class DefinitionBuilder {
         boolean ifExists = context.ifExists() != null;
         Identifier name = name(context.identifier(0));
         Position position = source.position(context);
-        if (context.SEQUENCE() != null) {
+        if (context.VIEW() != null) {
+            return new Statement.RenameView(ifExists, name, name(context.identifier(1)), position);
+        } else if (context.SEQUENCE() != null && context.RENAME() != null) {
+            return new Statement.RenameSequence(ifExists, name, name(context.identifier(1)), position);
+        } else if (context.SEQUENCE() != null) {
             return new Statement.AlterSequence(
                     ifExists, name, builders.numberings().numbering(context.numbering(), position), position);
         } else if (context.INDEX() != null) {

@@ -470,12 +470,17 @@ public sealed interface Statement extends Node {
         }
     }
 
+    record RenameView(boolean ifExists, Identifier view, Identifier name, Position position) implements Statement {}
+
     record DropView(boolean ifExists, Identifier view, Position position) implements Statement {}
 
     record CreateSequence(boolean ifNotExists, Identifier sequence, Numbering numbering, Position position)
             implements Statement {}
 
     record AlterSequence(boolean ifExists, Identifier sequence, Numbering numbering, Position position)
+            implements Statement {}
+
+    record RenameSequence(boolean ifExists, Identifier sequence, Identifier name, Position position)
             implements Statement {}
 
     record DropSequence(boolean ifExists, Identifier sequence, Position position) implements Statement {}

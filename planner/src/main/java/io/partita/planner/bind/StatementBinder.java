@@ -73,6 +73,8 @@ public final class StatementBinder {
     private Plan other(Statement statement) {
         if (statement instanceof Statement.CreateView create) {
             return new ViewDefinitionBinder(binding).create(create);
+        } else if (statement instanceof Statement.RenameView rename) {
+            return new ViewDefinitionBinder(binding).rename(rename);
         } else if (statement instanceof Statement.DropView drop) {
             return new ViewDefinitionBinder(binding).drop(drop);
         } else if (statement instanceof Statement.Describe describe

@@ -3,6 +3,7 @@ package io.partita.planner.bind;
 import io.partita.engine.api.CallLimit;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
+import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.Statement.CreateView;
 import io.partita.parser.syntax.Statement.DropView;
 import io.partita.planner.bind.context.Binding;
@@ -28,6 +29,7 @@ import io.partita.planner.model.type.ColumnDescription;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -44,6 +46,11 @@ public final class ViewDefinitionBinder {
 
     /** The plan of CREATE VIEW, once its query has been bound. */
     Plan create(CreateView create) {
+        return create(create, binding.text());
+    }
+
+    /** @param source the text to which the positions of the query refer */
+    private Plan.CreatingView create(CreateView create, String source) {
         Identifier name = create.view();
         if (create.orReplace() && create.ifNotExists()) {
             throw BindingRefusals.invalid(
@@ -61,7 +68,7 @@ public final class ViewDefinitionBinder {
                     name.position());
         }
         Position query = create.query().position();
-        String text = binding.text().substring(query.offset(), query.offset() + query.length());
+        String text = source.substring(query.offset(), query.offset() + query.length());
         if (text.length() > MAX_TEXT) {
             throw invalid(
                     "the query of a view has at most " + MAX_TEXT + " characters, and this one has " + text.length()
@@ -69,7 +76,7 @@ public final class ViewDefinitionBinder {
                     query);
         }
         OpenViews views = OpenViews.none().with(stored);
-        checkNames(create, bound(create, views));
+        checkNames(create, bound(create, source, views));
         List<String> columns = create.columns().stream().map(Identifier::text).toList();
         NameCase nameCase = existing == null ? NameCase.of(name) : existing.nameCase();
         View view = new View(stored, nameCase, columns, text, List.copyOf(views.tables()), Instant.EPOCH);
@@ -78,9 +85,9 @@ public final class ViewDefinitionBinder {
         return new Plan.CreatingView(view, tables, create.orReplace(), create.ifNotExists());
     }
 
-    private BoundView bound(CreateView create, OpenViews views) {
+    private BoundView bound(CreateView create, String source, OpenViews views) {
         Binding inner = new Binding(
-                binding.text(),
+                source,
                 binding.catalog(),
                 binding.options(),
                 new ParameterSlots(),
@@ -111,6 +118,53 @@ public final class ViewDefinitionBinder {
 
     private static QueryException invalid(String message, Position position) {
         return new QueryException(QueryErrorCode.INVALID_DEFINITION, message, position);
+    }
+
+    /** The plan of ALTER VIEW … RENAME TO. It creates the new view first, so that a failure cannot lose the definition. */
+    Plan rename(Statement.RenameView rename) {
+        Map<String, View> views = binding.catalog().views();
+        Named named = names().target(rename.view(), rename.ifExists());
+        Position position = rename.view().position();
+        if (named == null && rename.ifExists()) {
+            return new Plan.Unchanged();
+        }
+        if (!(named instanceof View view)) {
+            throw named == null
+                    ? new QueryException(
+                            QueryErrorCode.UNKNOWN_TABLE,
+                            "there is no view \"" + rename.view().text() + "\"",
+                            position)
+                    : new QueryException(
+                            QueryErrorCode.WRONG_OBJECT,
+                            "\"" + named.name() + "\" is a table; rename it by ALTER TABLE",
+                            position);
+        }
+        // A view that has lost a column must not read another column of that name.
+        new ViewBinder(binding, ViewQueryBinder::bind).bind(view, position, List.of());
+        for (View other : views.values()) {
+            if (!other.name().equals(view.name()) && reads(other, view)) {
+                throw new QueryException(
+                        QueryErrorCode.DEPENDENT_OBJECTS,
+                        "the view \"" + other.name() + "\" reads \"" + view.name()
+                                + "\"; drop it first, and create it again with the new name",
+                        position);
+            }
+        }
+        CreateView copy =
+                new CreateView(false, false, rename.name(), ViewBinder.names(view), ViewBinder.parse(view), position);
+        return new Plan.InOrder(List.of(create(copy, view.query()), new Plan.DroppingView(view.name(), true)));
+    }
+
+    /** A view reads another if binding it within the other makes a cycle. */
+    private boolean reads(View reader, View read) {
+        Binding outer = new Binding("", binding.catalog(), binding.options(), new ParameterSlots(), Literals.FIXED);
+        try {
+            new ViewBinder(outer.within(read, List.of()), ViewQueryBinder::bind).bind(reader, Position.NONE, List.of());
+            return false;
+        } catch (QueryException refused) {
+            CallLimit.current().check();
+            return refused.code() == QueryErrorCode.INVALID_DEFINITION;
+        }
     }
 
     /** The plan of DROP VIEW. */

@@ -78,6 +78,8 @@ final class DefinitionExecutor {
             create(creating);
         } else if (plan instanceof Plan.ChangingSequence changing) {
             change(changing);
+        } else if (plan instanceof Plan.RenamingSequence renaming) {
+            new SequenceRenaming(catalog, renaming).run();
         } else if (plan instanceof Plan.DroppingSequence dropping) {
             drop(dropping);
         } else if (plan instanceof Plan.TruncatingTable truncating) {

@@ -46,4 +46,12 @@ class DbUnitTest extends SharedDatabase {
                     .hasMessageContaining("row=0, col=" + change.substring(0, 4));
         }
     }
+
+    @Test
+    void comparesNumbersThatAreReportedAsNumeric() throws Exception {
+        try (Connection connection = DriverManager.getConnection(NUMERIC_URL)) {
+            Assertion.assertEquals(
+                    DbUnitFixture.orders(), DbUnitFixture.load(connection).createDataSet());
+        }
+    }
 }

@@ -39,10 +39,12 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hibernate.SessionFactory;
+import org.hibernate.annotations.JdbcTypeCode;
 import org.hibernate.annotations.OnDelete;
 import org.hibernate.annotations.OnDeleteAction;
 import org.hibernate.cfg.Configuration;
 import org.hibernate.exception.ConstraintViolationException;
+import org.hibernate.type.SqlTypes;
 import org.junit.jupiter.api.Test;
 
 /** Hibernate without Spring, which knows only the URL. */
@@ -94,12 +96,16 @@ class HibernateTest extends SharedDatabase {
     }
 
     private static SessionFactory start(String schemaAction, Class<?>... more) {
+        return start(URL, schemaAction, more);
+    }
+
+    private static SessionFactory start(String url, String schemaAction, Class<?>... more) {
         Configuration configuration = new Configuration();
         List.of(more).forEach(configuration::addAnnotatedClass);
         return configuration
                 .addAnnotatedClass(Event.class)
                 .addAnnotatedClass(Place.class)
-                .setProperty("jakarta.persistence.jdbc.url", URL)
+                .setProperty("jakarta.persistence.jdbc.url", url)
                 .setProperty("hibernate.hbm2ddl.auto", schemaAction)
                 .setProperty("hibernate.hbm2ddl.halt_on_error", "true")
                 .buildSessionFactory();
@@ -258,5 +264,102 @@ class HibernateTest extends SharedDatabase {
         start("validate", Shelf.class, Book.class).close();
         start("create-drop", Shelf.class, Book.class).close();
         assertThat(tables()).isEmpty();
+    }
+
+    @Entity(name = "Note")
+    static class Note {
+        @Id
+        long id = 1;
+
+        @JdbcTypeCode(SqlTypes.JSON)
+        Map<String, String> labels = Map.of("k", "v");
+
+        @JdbcTypeCode(SqlTypes.JSON)
+        List<Integer> marks = List.of(1, 2);
+
+        @JdbcTypeCode(SqlTypes.JSON)
+        Map<String, String> absent;
+
+        @JdbcTypeCode(SqlTypes.ARRAY)
+        String[] steps = {"first", "second"};
+
+        String[] serialized = {"kept"};
+    }
+
+    @Test
+    void jsonFieldsAndArraysAreDocuments() {
+        try (SessionFactory factory = start("create", Note.class)) {
+            factory.inTransaction(session -> session.persist(new Note()));
+            factory.inTransaction(session -> assertThat(
+                            session.createNativeQuery("SELECT * FROM Note WHERE labels ->> 'k' = 'v'", Note.class)
+                                    .getSingleResult())
+                    .usingRecursiveComparison()
+                    .isEqualTo(new Note()));
+            assertThat(
+                            values(
+                                    factory,
+                                    "select array_get(steps, 1), array_get(steps, 3), array_length(steps), array_get(array(5), 1) from Note"))
+                    .containsExactly("first", null, 2, 5);
+        }
+        assertThat(column("SELECT TYPEOF(labels) || TYPEOF(marks) || TYPEOF(steps) || TYPEOF(serialized) FROM Note"))
+                .containsExactly("MLLB");
+        start("validate", Note.class).close();
+    }
+
+    @Test
+    void aJsonFieldInAClobStaysValidAndCanBeConverted() {
+        start("create", Note.class).close();
+        jdbc.execute("ALTER TABLE Note DROP COLUMN labels");
+        jdbc.execute("ALTER TABLE Note ADD COLUMN labels CLOB");
+        try (SessionFactory factory = start("validate", Note.class)) {
+            factory.inTransaction(session -> session.persist(new Note()));
+            factory.inTransaction(
+                    session -> assertThat(session.find(Note.class, 1).labels).containsEntry("k", "v"));
+        }
+        jdbc.execute("ALTER TABLE Note ALTER COLUMN labels TYPE JSON");
+        assertThat(column("SELECT labels ->> 'k' FROM Note")).containsExactly("v");
+    }
+
+    @Test
+    void computesWithTimesBitsAndLists() {
+        try (SessionFactory factory = start("create")) {
+            Event event = new Event();
+            factory.inTransaction(session -> session.persist(event));
+            assertThat(
+                            values(
+                                    factory,
+                                    "select e.day + 1 day, e.date - 2 month, e.made + 90 second, e.date + e.length, e.time + 1 hour, e.day + 1 week from Event e"))
+                    .containsExactly(
+                            event.day.plusDays(1),
+                            event.date.minusMonths(2),
+                            event.made.plusSeconds(90),
+                            event.date.plusHours(2),
+                            event.time.plusHours(1),
+                            event.day.plusWeeks(1));
+            assertThat(values(
+                            factory,
+                            "select (e.day - {2026-02-01}) by day, e.date - {2026-03-01 09:00:00} from Event e"))
+                    .containsExactly(28L, Duration.ofHours(3));
+            assertThat(values(
+                            factory,
+                            "select bitand(6, e.seats), bitor(8, e.seats), bitxor(1, e.seats), bitnot(0) from Event e"))
+                    .containsExactly(6, 15, 6, -1);
+            assertThat(
+                            values(
+                                    factory,
+                                    "select listagg(t, '-') within group (order by t desc), percentile_disc(0.5) within group (order by t), row_number() over () from Event e join e.tags t"))
+                    .containsExactly("b-a", "a", 1L);
+        }
+    }
+
+    private static Object[] values(SessionFactory factory, String query) {
+        return factory.fromTransaction(
+                session -> session.createQuery(query, Object[].class).getSingleResult());
+    }
+
+    @Test
+    void validatesNumbersThatAreReportedAsNumeric() {
+        start("create").close();
+        start(NUMERIC_URL, "validate").close();
     }
 }

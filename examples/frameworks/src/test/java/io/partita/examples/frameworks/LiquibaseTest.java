@@ -140,4 +140,14 @@ class LiquibaseTest extends SharedDatabase {
             assertThat(column("SHOW SEQUENCES")).isEmpty();
         }
     }
+
+    @Test
+    void renamesAndComments() throws LiquibaseException {
+        command("update").addArgumentValue("changelogFile", "db/renames.yaml").execute();
+
+        assertThat(column("SELECT COUNT(*) FROM all_clients")).containsExactly("0");
+        assertThat(column("SELECT NEXTVAL('client_ids')")).containsExactly("7");
+        assertThat(jdbc.queryForList("SHOW CREATE TABLE clients").toString())
+                .contains("Ada''s buyers", "as invoiced", "from the start");
+    }
 }

@@ -10,6 +10,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 /** The database of all tests, emptied before each. {@code -Dpartita.url} names another one, which loses all its tables. */
 abstract class SharedDatabase {
     static final String URL = System.getProperty("partita.url", "jdbc:partita:mem:frameworks");
+    static final String NUMERIC_URL = URL + (URL.contains("?") ? "&" : "?") + "numberType=numeric";
 
     final JdbcTemplate jdbc = new JdbcTemplate(new DriverManagerDataSource(URL));
 

@@ -49,13 +49,14 @@ final class ConstraintAlterations {
     /** The name that a constraint or a unique index has, or null. */
     @Nullable
     String find(Identifier name) {
-        return NameMatch.of(
+        String found = NameMatch.of(
                         name,
                         Stream.concat(
                                         draft.constraints.stream().map(TableConstraint::name),
                                         hasDeclaredKey() ? Stream.of(draft.keyName()) : Stream.empty())
                                 .toList())
                 .found();
+        return found == null && hasDeclaredKey() && name.text().equals(TableKeys.UNNAMED_KEY) ? draft.keyName() : found;
     }
 
     private boolean hasDeclaredKey() {

@@ -32,6 +32,8 @@ final class SequenceBinder {
                     name,
                     alter.numbering(),
                     binding);
+        } else if (statement instanceof Statement.RenameSequence rename) {
+            return new Plan.RenamingSequence(name(rename.sequence()), rename.ifExists(), name(rename.name()));
         } else if (statement instanceof Statement.DropSequence drop) {
             return new Plan.DroppingSequence(name(drop.sequence()), drop.ifExists());
         }

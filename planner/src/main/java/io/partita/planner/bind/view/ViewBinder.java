@@ -121,7 +121,8 @@ public final class ViewBinder {
         throw new QueryException(QueryErrorCode.SYNTAX, "its definition is no query");
     }
 
-    private static List<Identifier> names(View view) {
+    /** The names that a view lists for its columns; empty if it has those of its query. */
+    public static List<Identifier> names(View view) {
         return view.columns().stream()
                 .map(name -> new Identifier(name, true, Position.NONE))
                 .toList();

@@ -64,6 +64,8 @@ final class PlanOutline {
             return Outline.of("CreateSequence " + creating.sequence().name());
         } else if (plan instanceof Plan.ChangingSequence changing) {
             return Outline.of("AlterSequence " + changing.sequence());
+        } else if (plan instanceof Plan.RenamingSequence renaming) {
+            return Outline.of("RenameSequence " + renaming.sequence());
         } else if (plan instanceof Plan.DroppingSequence dropping) {
             return Outline.of("DropSequence " + dropping.sequence());
         } else if (plan instanceof Plan.TakingNumber taking) {

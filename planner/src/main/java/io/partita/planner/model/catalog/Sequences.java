@@ -15,6 +15,7 @@ import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.ReturnValues;
+import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
@@ -90,9 +91,13 @@ public final class Sequences {
 
     /** Creates a sequence; false if its name is taken. */
     public boolean create(Sequence sequence) {
+        return ask(() -> NamedItems.put(store, SystemTable.SEQUENCES, item(sequence), false));
+    }
+
+    private static Item item(Sequence sequence) {
         Map<String, AttributeValue> item = new HashMap<>(attributes(sequence));
         item.put(NAME, AttributeValue.of(sequence.name()));
-        return ask(() -> NamedItems.put(store, SystemTable.SEQUENCES, Item.of(item), false));
+        return Item.of(item);
     }
 
     /** Creates the sequence of a column, and returns its name. A renamed table keeps its sequence, so the wanted name can be taken. */
@@ -142,13 +147,44 @@ public final class Sequences {
         }
     }
 
-    private boolean updateIfStill(Sequence read, List<Update.Action> actions) {
-        Condition unchanged = new Condition.And(List.of(
+    /** Gives a sequence another name in one transaction, so that no number is given out under both. */
+    public void rename(String name, String newName) {
+        while (true) {
+            Sequence now = take(name, 0, cost -> {});
+            if (find(newName) != null) {
+                throw new QueryException(
+                        QueryErrorCode.DUPLICATE_TABLE, "there is a sequence \"" + newName + "\" already");
+            }
+            try {
+                store.transactWrite(new TransactWriteRequest(
+                        List.of(
+                                new WriteRequest.Delete(TABLE, key(name), WriteOptions.onlyIf(unchanged(now))),
+                                new WriteRequest.Put(
+                                        TABLE,
+                                        item(now.named(newName)),
+                                        WriteOptions.onlyIf(new Condition.NotExists(Path.of(NAME))))),
+                        null));
+                return;
+            } catch (StoreException failure) {
+                if (failure.reasons().stream()
+                        .noneMatch(reason -> reason.failure() != null && NamedItems.isAbsent(reason.failure()))) {
+                    throw QueryException.of(failure);
+                }
+                CallLimit.current().check();
+            }
+        }
+    }
+
+    private static Condition unchanged(Sequence read) {
+        return new Condition.And(List.of(
                 Condition.equal(Path.of(START), AttributeValue.of(read.start())),
                 Condition.equal(Path.of(TAKEN), AttributeValue.of(read.taken()))));
+    }
+
+    private boolean updateIfStill(Sequence read, List<Update.Action> actions) {
         try {
             store.write(new WriteRequest.UpdateItem(
-                    TABLE, key(read.name()), new Update(actions), WriteOptions.onlyIf(unchanged)));
+                    TABLE, key(read.name()), new Update(actions), WriteOptions.onlyIf(unchanged(read))));
             return true;
         } catch (StoreException failure) {
             if (NamedItems.isAbsent(failure)) {

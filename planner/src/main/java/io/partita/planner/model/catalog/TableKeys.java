@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The keys and indexes of a table as SQL declares them, whichever attributes hold them. */
 public final class TableKeys {
+    /** What JDBC metadata calls a primary key that was declared without a name. ALTER TABLE accepts it too. */
+    public static final String UNNAMED_KEY = "PRIMARY";
+
     /** Ends the name of an index of only the first column of an unordered one, which lacks the rows with NULL in a later column. */
     public static final String SIBLING = ".partita";
 

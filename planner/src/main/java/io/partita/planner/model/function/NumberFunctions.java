@@ -1,5 +1,8 @@
 package io.partita.planner.model.function;
 
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arithmetic;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.function.LibraryFunction.Body;
@@ -7,6 +10,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
 import java.util.function.DoubleUnaryOperator;
+import java.util.function.LongBinaryOperator;
 import java.util.function.UnaryOperator;
 
 /** Numbers: exact to 38 digits, except for roots of curves and angles, which are as exact as a double. */
@@ -41,6 +45,13 @@ final class NumberFunctions {
                     "DIV(dividend NUMBER, divisor NUMBER) NUMBER",
                     "the quotient rounded toward zero",
                     Rounding::quotient),
+            bits("BITAND", "the bits that both integers have", (a, b) -> a & b),
+            bits("BITOR", "the bits that either integer has", (a, b) -> a | b),
+            bits("BITXOR", "the bits that just one of the integers has", (a, b) -> a ^ b),
+            exact(
+                    "BITNOT",
+                    "the integer with all bits inverted, in two's complement",
+                    number -> BigDecimal.valueOf(~integer(number))),
             exact("SQRT", "the square root", Roots::squareRoot),
             exact("CBRT", "the cube root", number -> Curves.value("CBRT", number, Math::cbrt)),
             strict(
@@ -85,6 +96,24 @@ final class NumberFunctions {
                 description,
                 in -> Arithmetic.number(function.apply(in.number(0))),
                 aliases);
+    }
+
+    private static NamedFunction bits(String name, String description, LongBinaryOperator operator) {
+        return strict(
+                name + "(number NUMBER, other NUMBER) NUMBER",
+                description,
+                in -> AttributeValue.of(operator.applyAsLong(integer(in.number(0)), integer(in.number(1)))));
+    }
+
+    private static long integer(BigDecimal number) {
+        try {
+            return number.longValueExact();
+        } catch (ArithmeticException unfit) {
+            throw QueryException.of(
+                    QueryErrorCode.NUMBER_OUT_OF_RANGE,
+                    "the functions of bits take integers in the range of BIGINT, not " + number,
+                    unfit);
+        }
     }
 
     private static NamedFunction curve(String name, String description, DoubleUnaryOperator function) {

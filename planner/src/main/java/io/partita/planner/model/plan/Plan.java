@@ -146,6 +146,9 @@ public sealed interface Plan {
     /** ALTER SEQUENCE. */
     record ChangingSequence(String sequence, boolean ifExists, Statement.Numbering options) implements Defining {}
 
+    /** ALTER SEQUENCE … RENAME TO. */
+    record RenamingSequence(String sequence, boolean ifExists, String name) implements Defining {}
+
     /** DROP SEQUENCE. */
     record DroppingSequence(String sequence, boolean ifExists) implements Defining {}
 

@@ -1,7 +1,9 @@
 package io.partita.tools.hibernate;
 
+import jakarta.persistence.TemporalType;
 import java.util.regex.Pattern;
 import org.hibernate.LockOptions;
+import org.hibernate.boot.model.FunctionContributions;
 import org.hibernate.boot.model.TypeContributions;
 import org.hibernate.dialect.DatabaseVersion;
 import org.hibernate.dialect.Dialect;
@@ -22,6 +24,8 @@ import org.hibernate.exception.spi.ViolatedConstraintNameExtractor;
 import org.hibernate.mapping.Table;
 import org.hibernate.metamodel.mapping.EntityMappingType;
 import org.hibernate.metamodel.spi.RuntimeModelCreationContext;
+import org.hibernate.query.sqm.IntervalType;
+import org.hibernate.query.sqm.TemporalUnit;
 import org.hibernate.query.sqm.mutation.internal.inline.InlineMutationStrategy;
 import org.hibernate.query.sqm.mutation.spi.SqmMultiTableInsertStrategy;
 import org.hibernate.query.sqm.mutation.spi.SqmMultiTableMutationStrategy;
@@ -31,6 +35,7 @@ import org.hibernate.sql.ast.spi.SqlAppender;
 import org.hibernate.tool.schema.extract.spi.SequenceInformationExtractor;
 import org.hibernate.tool.schema.spi.Exporter;
 import org.hibernate.type.SqlTypes;
+import org.hibernate.type.descriptor.jdbc.JsonJdbcType;
 import org.hibernate.type.descriptor.jdbc.UUIDJdbcType;
 import org.hibernate.type.descriptor.sql.internal.DdlTypeImpl;
 
@@ -70,6 +75,52 @@ public final class PartitaDialect extends Dialect {
         super.contributeTypes(types, services);
         types.contributeJdbcType(UUIDJdbcType.INSTANCE);
         types.getTypeConfiguration().getDdlTypeRegistry().addDescriptor(new DdlTypeImpl(SqlTypes.UUID, "uuid", this));
+        types.contributeJdbcType(JsonJdbcType.INSTANCE);
+        types.getTypeConfiguration().getDdlTypeRegistry().addDescriptor(new DdlTypeImpl(SqlTypes.JSON, "json", this));
+    }
+
+    /** The driver reports documents as VARCHAR, and release 0.3.0 made a CLOB of a JSON field. */
+    @Override
+    public boolean equivalentTypes(int mapped, int reported) {
+        return ((mapped == SqlTypes.JSON || mapped == SqlTypes.ARRAY) && reported == SqlTypes.VARCHAR)
+                || super.equivalentTypes(mapped, reported);
+    }
+
+    @Override
+    public boolean supportsStandardArrays() {
+        return true;
+    }
+
+    /** Existing tables hold serialized arrays, so a field becomes a list only if it asks for {@link SqlTypes#ARRAY}. */
+    @Override
+    public int getPreferredSqlTypeCodeForArray() {
+        return SqlTypes.VARBINARY;
+    }
+
+    @Override
+    public String getArrayTypeName(String javaElementType, String elementType, Integer maxLength) {
+        return "list";
+    }
+
+    @Override
+    public void initializeFunctionRegistry(FunctionContributions functions) {
+        super.initializeFunctionRegistry(functions);
+        QueryFunctions.register(functions);
+    }
+
+    /** Hibernate counts a duration in nanoseconds, and the smallest unit of the functions is a microsecond. */
+    @Override
+    public String timestampaddPattern(TemporalUnit unit, TemporalType type, IntervalType interval) {
+        return isNanoseconds(unit) ? "date_add(microsecond,div(?2,1000),?3)" : "date_add(?1,?2,?3)";
+    }
+
+    @Override
+    public String timestampdiffPattern(TemporalUnit unit, TemporalType from, TemporalType to) {
+        return isNanoseconds(unit) ? "(timestampdiff(microsecond,?2,?3)*1000)" : "timestampdiff(?1,?2,?3)";
+    }
+
+    private static boolean isNanoseconds(TemporalUnit unit) {
+        return unit == TemporalUnit.NANOSECOND || unit == TemporalUnit.NATIVE;
     }
 
     @Override

@@ -118,6 +118,10 @@ public final class Session {
         }
         ScriptStep.Command command = (ScriptStep.Command) step;
         String[] words = withoutSemicolon(command.text()).split("\\s+", 2);
+        if (words[0].equals("\\restrict") || words[0].equals("\\unrestrict")) {
+            // pg_dump writes these so that psql runs no program that a dump names. This shell has no such command.
+            return true;
+        }
         Optional<ShellCommand> found = ShellCommand.of(words[0]);
         if (found.isEmpty()) {
             return complain(place + "there is no command " + words[0] + ShellCommand.adviceFor(words[0]));
