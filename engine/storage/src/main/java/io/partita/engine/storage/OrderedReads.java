@@ -18,6 +18,14 @@ public interface OrderedReads {
     }
 
     /**
+     * As {@link #range}, for a range with an end, of which the caller may read only a few entries. A state may answer from
+     * memory, and must stay open during the walk.
+     */
+    default OrderedStore.Entries lazyRange(byte[] from, byte[] to, boolean descending) {
+        return range(from, to, descending);
+    }
+
+    /**
      * The entries from one key (inclusive) to another (exclusive), as they were when this was called.
      * Must be closed.
      *

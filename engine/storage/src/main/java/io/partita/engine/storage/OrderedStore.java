@@ -32,6 +32,9 @@ public interface OrderedStore extends OrderedReads, AutoCloseable {
         commit(batch);
     }
 
+    /** Durably marks the store as one that releases before 0.4.0 refuse. The caller does so before its first ordered key. */
+    default void raiseFormat() {}
+
     /** About how many bytes a range takes; cheap, and not exact. */
     long approximateBytes(byte[] from, byte[] to);
 

@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
 public enum RefusalReason {
     /** The request names another schema version than its table has. */
     SCHEMA_CHANGED(Pattern.quote(StoreException.SCHEMA_CHANGED)),
-    UNKNOWN_INDEX("The table does not have the specified index"),
+    /** The table lacks an index, or the order of which a range is read. */
+    UNKNOWN_INDEX("The table does not have the specified index", "The key is not ordered"),
     /** The key of a request has other attributes or types than the key of its table. */
     KEY_MISMATCH("The provided key element does not match the schema"),
     /** A key condition compares a key with a value of another type. */

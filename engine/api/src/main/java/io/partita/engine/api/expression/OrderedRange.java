@@ -2,6 +2,7 @@ package io.partita.engine.api.expression;
 
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.table.KeySchema;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,11 @@ public record OrderedRange(Bound from, Bound to, boolean ascending) {
 
         public Bound {
             values = List.copyOf(values);
+            AttributeType last =
+                    values.isEmpty() ? null : values.get(values.size() - 1).type();
+            if (side == Side.AFTER_PREFIX && last != AttributeType.S && last != AttributeType.B) {
+                throw new IllegalArgumentException("a prefix is a string or binary");
+            }
         }
 
         public static Bound before(List<AttributeValue> values) {
@@ -117,13 +123,22 @@ public record OrderedRange(Bound from, Bound to, boolean ascending) {
     }
 
     /** The first values of both bounds, as far as they are equal. Every entry of the range begins with them. */
-    public List<AttributeValue> commonValues() {
+    private List<AttributeValue> commonValues() {
         int most = Math.min(from.wholeValues(), to.wholeValues());
         int common = 0;
         while (common < most && from.values.get(common).equals(to.values.get(common))) {
             common++;
         }
         return from.values.subList(0, common);
+    }
+
+    /** The item collection of a key that has all entries of the range, or null if there may be several, or NULL. */
+    public @Nullable KeyCondition collection(KeySchema key) {
+        List<AttributeValue> common = commonValues();
+        int count = key.partitions().size();
+        return common.size() < count || common.subList(0, count).contains(AttributeValue.nullValue())
+                ? null
+                : new KeyCondition(common.get(0), common.subList(1, count), null);
     }
 
     /** Whether the entry with these values of all ordering attributes lies within. */

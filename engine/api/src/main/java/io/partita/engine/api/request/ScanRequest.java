@@ -1,6 +1,8 @@
 package io.partita.engine.api.request;
 
+import io.partita.engine.api.expression.KeyCondition;
 import io.partita.engine.api.expression.OrderedRange;
+import io.partita.engine.api.table.KeySchema;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +31,11 @@ public record ScanRequest(
     /** The read of a range. */
     public static ScanRequest of(String table, @Nullable String index, OrderedRange range, ReadOptions options) {
         return new ScanRequest(table, index, 0, 1, options, range);
+    }
+
+    /** The one item collection that it reads of a key, or null. Such a read counts as a Query. */
+    public @Nullable KeyCondition collection(KeySchema key) {
+        return range == null ? null : range.collection(key);
     }
 
     public ScanRequest withTable(String newTable) {

@@ -73,8 +73,7 @@ public record TablePrefix(String text) {
     }
 
     ScanRequest stored(ScanRequest read) {
-        return new ScanRequest(
-                stored(read.table()), read.index(), read.segment(), read.totalSegments(), read.options());
+        return read.withTable(stored(read.table()));
     }
 
     /** A snapshot of all tables stays one, although only those with the prefix can be read in it. */

@@ -93,6 +93,11 @@ public record TableDefinition(
                 name, key, schema.columns(), indexes, all, settings, schema.comment(), schema.rules());
     }
 
+    /** Whether the table or one of its indexes is ordered. */
+    public boolean hasOrderedKeys() {
+        return key.ordered() || indexes.stream().anyMatch(index -> index.key().ordered());
+    }
+
     /** Whether its indexes take empty keys, and keys of any length. */
     public boolean takesAnyIndexKeys() {
         return tags.containsKey(TableSchema.ANY_INDEX_KEYS);

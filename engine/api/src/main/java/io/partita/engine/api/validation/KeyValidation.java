@@ -42,7 +42,7 @@ public final class KeyValidation {
     /** Whether none of the attributes that an index adds to the table's key is missing, empty or too long in the item. */
     public static boolean isWithinLimits(KeySchema schema, KeySchema tableKey, Item item) {
         for (KeyAttribute attribute : schema.attributes()) {
-            AttributeValue value = item.get(attribute.name());
+            AttributeValue value = schema.valueOf(attribute, item);
             int limit = schema.partitions().contains(attribute) ? MAX_PARTITION_KEY_BYTES : MAX_SORT_KEY_BYTES;
             if (!tableKey.contains(attribute.name()) && (value == null || isEmpty(value) || bytes(value) > limit)) {
                 return false;

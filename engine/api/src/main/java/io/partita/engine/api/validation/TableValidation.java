@@ -54,6 +54,7 @@ public final class TableValidation {
     public static void check(TableDefinition table) {
         checkTableName(table.name());
         checkKey(table.key(), 1);
+        checkNullable(table.key(), table.key());
         Set<String> names = new HashSet<>();
         for (IndexDefinition index : table.indexes()) {
             checkIndex(table, index);
@@ -138,6 +139,15 @@ public final class TableValidation {
         }
     }
 
+    private static void checkNullable(KeySchema key, KeySchema tableKey) {
+        for (String name : key.nullable()) {
+            if (!key.ordered() || !key.contains(name) || tableKey.contains(name)) {
+                throw StoreException.validation(INVALID + "The attribute " + name
+                        + " cannot be nullable: only those that an ordered index adds to the key of its table can");
+            }
+        }
+    }
+
     private static StoreException constraint(String value, String member, String constraint) {
         return StoreException.validation("1 validation error detected: Value '" + value + "' at '" + member
                 + "' failed to satisfy constraint: " + constraint);
@@ -146,8 +156,13 @@ public final class TableValidation {
     private static void checkIndex(TableDefinition table, IndexDefinition index) {
         checkIndexName(index.name());
         checkKey(index.key(), index.isGlobal() ? MAX_KEY_PARTS : 1);
+        checkNullable(index.key(), table.key());
         if (index.isGlobal()) {
             return;
+        }
+        if (index.key().ordered()) {
+            throw StoreException.validation(
+                    INVALID + "The local index " + index.name() + " cannot be ordered; make it a global one");
         }
         if (!table.key().hasSort()) {
             throw StoreException.validation(INVALID

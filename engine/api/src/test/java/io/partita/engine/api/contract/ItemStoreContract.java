@@ -25,6 +25,7 @@ public abstract class ItemStoreContract
                 PendingContract,
                 LocalIndexContract,
                 GlobalIndexContract,
+                OrderedContract,
                 CapacityContract,
                 TransactionContract,
                 SnapshotContract,

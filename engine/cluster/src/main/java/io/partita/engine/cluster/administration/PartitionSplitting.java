@@ -6,6 +6,7 @@ import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.catalog.PartitionPlace;
 import io.partita.engine.partitions.command.CatalogCommand.SplitPartition;
+import io.partita.engine.partitions.keyspace.KeyPosition;
 import io.partita.engine.partitions.replicaset.PartitionLoad;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import java.util.Map;
@@ -73,12 +74,12 @@ public final class PartitionSplitting {
             return false;
         }
         found.accept(place, load);
-        Long hash = policy.split(place.partitions(), load);
-        if (hash == null) {
+        KeyPosition at = policy.split(place.partitions(), load);
+        if (at == null) {
             return false;
         }
         split.accept(new SplitPartition(
-                place.table().id(), partition.id(), hash, place.table().version()));
+                place.table().id(), partition.id(), at, place.table().version()));
         return true;
     }
 

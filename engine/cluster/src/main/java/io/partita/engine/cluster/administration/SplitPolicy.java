@@ -1,6 +1,7 @@
 package io.partita.engine.cluster.administration;
 
 import io.partita.engine.partitions.catalog.PartitionMap;
+import io.partita.engine.partitions.keyspace.KeyPosition;
 import io.partita.engine.partitions.replicaset.PartitionLoad;
 import org.jspecify.annotations.Nullable;
 
@@ -30,13 +31,13 @@ public record SplitPolicy(long maxBytes, long maxUnits, int maxPartitions) {
         return new SplitPolicy(maxBytes, units, maxPartitions);
     }
 
-    /** The hash at which the right half of a partition begins, or null if it is not split. */
+    /** The position at which the right half of a partition begins, or null if it is not split. */
     @Nullable
-    Long split(PartitionMap partitions, PartitionLoad load) {
+    KeyPosition split(PartitionMap partitions, PartitionLoad load) {
         if (partitions.partitions().size() >= maxPartitions) {
             return null;
         }
-        Long bySize = load.size().bytes() > maxBytes ? load.split() : null;
+        KeyPosition bySize = load.size().bytes() > maxBytes ? load.split() : null;
         return bySize == null && load.demand().units() > maxUnits
                 ? load.demand().split()
                 : bySize;

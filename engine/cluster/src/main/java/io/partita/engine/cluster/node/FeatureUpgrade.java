@@ -18,8 +18,10 @@ import java.util.List;
 final class FeatureUpgrade {
     private final ClusterView view;
     private final ClusterClient client;
+    private final NodeDirectory directory;
 
-    FeatureUpgrade(ClusterView view, ClusterClient client) {
+    FeatureUpgrade(ClusterView view, ClusterClient client, NodeDirectory directory) {
+        this.directory = directory;
         this.view = view;
         this.client = client;
     }
@@ -27,6 +29,7 @@ final class FeatureUpgrade {
     /** @throws StoreException if a node does not answer; to be tried again */
     void step() {
         ClusterState state = view.state();
+        directory.follow(state.featureLevel());
         boolean isFormed = state.set(ClusterState.METADATA_SET_ID) != null;
         if (state.featureLevel() < FeatureLevel.CURRENT && isFormed && view.leads()) {
             int level = commonLevel(state);

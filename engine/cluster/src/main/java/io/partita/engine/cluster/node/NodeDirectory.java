@@ -5,6 +5,7 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.cluster.environment.NodeDisk;
 import io.partita.engine.cluster.environment.Randomness;
 import io.partita.engine.partitions.metadata.ClusterIdentity;
+import io.partita.engine.partitions.metadata.FeatureLevel;
 import java.nio.file.Path;
 import java.util.Set;
 
@@ -28,9 +29,15 @@ final class NodeDirectory {
     private static final String STARTS = "STARTS";
     private static final String ID = "directory ";
 
+    private static final String FIRST_VERSION = "partita node\nversion 1\n";
+
+    /** That of a node whose cluster may have ordered keys. An older release would take its replicas for damaged. */
+    private static final String RAISED_VERSION = "partita node\nversion 2\n";
+
     private final NodeDisk disk;
     private final Path path;
     private final String id;
+    private boolean isRaised;
 
     private NodeDirectory(NodeDisk disk, String id) {
         this.disk = disk;
@@ -45,7 +52,7 @@ final class NodeDirectory {
      */
     static NodeDirectory open(NodeDisk disk, NodeIdentity identity, Randomness random) {
         Path path = disk.root();
-        String expected = "partita node\nversion 1\ncluster " + identity.cluster() + "\nnode " + identity.name() + "\n";
+        String expected = FIRST_VERSION + "cluster " + identity.cluster() + "\nnode " + identity.name() + "\n";
         String found = disk.read(path.resolve(IDENTITY));
         if (found == null) {
             if (!BEGINNINGS.containsAll(disk.createRoot())) {
@@ -53,7 +60,7 @@ final class NodeDirectory {
             }
             found = expected + ID + random.newId() + "\n";
             disk.write(path.resolve(IDENTITY), found);
-        } else if (!found.startsWith(expected + ID)) {
+        } else if (!found.replace(RAISED_VERSION, FIRST_VERSION).startsWith(expected + ID)) {
             throw foreign(
                     path,
                     "is of another node, cluster or version: its file " + IDENTITY + " says "
@@ -66,6 +73,17 @@ final class NodeDirectory {
         return new StoreException(
                 ErrorCode.FOREIGN_DATA,
                 "The directory " + path + " " + why + ". Name the directory of this node, or an empty one");
+    }
+
+    /** Keeps older releases out, once the cluster has a feature level that they would misread. For one thread. */
+    void follow(int featureLevel) {
+        if (!isRaised && featureLevel >= FeatureLevel.ORDERED_KEYS) {
+            String found = disk.read(path.resolve(IDENTITY));
+            if (found != null && found.startsWith(FIRST_VERSION)) {
+                disk.write(path.resolve(IDENTITY), found.replace(FIRST_VERSION, RAISED_VERSION));
+            }
+            isRaised = true;
+        }
     }
 
     /** Where the key is kept with which this process speaks to others. */

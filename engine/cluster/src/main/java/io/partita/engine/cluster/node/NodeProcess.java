@@ -171,7 +171,8 @@ public final class NodeProcess implements AutoCloseable {
                 failure -> scheduler.report("cluster maintenance", failure));
         begin(
                 new Enrollment(identity, directory, founders, options, view, environment.random(), refusal::complete),
-                keeper);
+                keeper,
+                new FeatureUpgrade(view, client, directory));
         LongSupplier millis = () -> TimeUnit.MICROSECONDS.toMillis(bounded.micros());
         Coordinator coordinator =
                 new Coordinator(sets, clock, environment.random().ids(), view::awaitTransactions);
@@ -312,7 +313,7 @@ public final class NodeProcess implements AutoCloseable {
         }
     }
 
-    private void begin(Enrollment enrollment, ReplicaKeeper keeper) {
+    private void begin(Enrollment enrollment, ReplicaKeeper keeper, FeatureUpgrade upgrade) {
         Heartbeats heartbeats = new Heartbeats(identity.name(), view, client, others, watch, damagedReplicas);
         LeadershipBalance balance = new LeadershipBalance(identity, hosted, view, client);
         opened.add(() -> {
@@ -326,7 +327,7 @@ public final class NodeProcess implements AutoCloseable {
             }
         });
         scheduler.repeat("cluster maintenance", OFTEN, this::administer);
-        scheduler.repeat("raising the feature level", OFTEN, new FeatureUpgrade(view, client)::step);
+        scheduler.repeat("raising the feature level", OFTEN, upgrade::step);
         scheduler.repeat("handing over leadership", SELDOM, balance::step);
         scheduler.repeat("replica maintenance", TENDING, hosted::tend);
         scheduler.repeat("scrubbing", LIFE, scrubbing::step);

@@ -3,6 +3,7 @@ package io.partita.engine.cluster.replicaset;
 import io.partita.engine.api.encoding.ByteReader;
 import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.api.table.TableDescription.Size;
+import io.partita.engine.partitions.keyspace.KeyPosition;
 import io.partita.engine.partitions.replicaset.PartitionLoad;
 import io.partita.engine.partitions.replicaset.PartitionLoad.Demand;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class LoadAnswer {
     private static final int ROOM = 48;
+
+    /** In place of 0x01, if a key follows the hash. */
+    private static final int WITH_KEY = 2;
 
     private LoadAnswer() {}
 
@@ -26,23 +30,27 @@ final class LoadAnswer {
         return writer.toByteArray();
     }
 
-    private static void write(ByteWriter writer, @Nullable Long split) {
-        writer.writeByte(split == null ? 0 : 1);
+    private static void write(ByteWriter writer, @Nullable KeyPosition split) {
+        writer.writeByte(split == null ? 0 : split.hasKey() ? WITH_KEY : 1);
         if (split != null) {
-            writer.writeSigned(split);
+            split.write(writer, split.hasKey());
         }
     }
 
     static PartitionLoad decode(byte[] bytes) {
         ByteReader reader = new ByteReader(bytes, 0, bytes.length, "The load of a partition");
         Size size = new Size(reader.readSignedLong(), reader.readSignedLong());
-        Long split = readSplit(reader);
+        KeyPosition split = readSplit(reader);
         PartitionLoad load = new PartitionLoad(size, split, new Demand(reader.readSignedLong(), readSplit(reader)));
         reader.checkEnd();
         return load;
     }
 
-    private static @Nullable Long readSplit(ByteReader reader) {
-        return reader.readFlag() ? (Long) reader.readSignedLong() : null;
+    private static @Nullable KeyPosition readSplit(ByteReader reader) {
+        int form = reader.readByte();
+        if (form < 0 || form > WITH_KEY) {
+            throw reader.corrupt("a split in it has the form " + form);
+        }
+        return form == 0 ? null : KeyPosition.read(reader, form == WITH_KEY);
     }
 }

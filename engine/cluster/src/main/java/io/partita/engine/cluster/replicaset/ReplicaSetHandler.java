@@ -229,7 +229,7 @@ public final class ReplicaSetHandler implements MessageHandler {
         while (answer.length > answerBytes && page.scannedCount() > 1) {
             PageRequest.Bounds fewer = new PageRequest.Bounds(
                     page.scannedCount() / 2, asked.bounds().bytes());
-            asked = new PageRequest(asked.keyspace(), asked.range(), asked.descending(), asked.evaluation(), fewer);
+            asked = new PageRequest(asked.keyspace(), asked.ranges(), asked.descending(), asked.evaluation(), fewer);
             page = set.read(asked, request.consistent());
             answer = ReadEncoding.encodePage(new AnswerEncoding.Given<>(page));
         }

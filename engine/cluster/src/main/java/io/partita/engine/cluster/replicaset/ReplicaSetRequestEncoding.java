@@ -191,8 +191,7 @@ final class ReplicaSetRequestEncoding {
             }
             case AWAIT_INDEXES -> new AwaitIndexes(replicaSetId, reader.readVariableInt());
             case CATCH_UP_INDEXES ->
-                new CatchUpIndexes(
-                        replicaSetId, reader.readVariableInt(), reader.readList(ReplicaSetRequestEncoding::readRange));
+                new CatchUpIndexes(replicaSetId, reader.readVariableInt(), reader.readList(HashRange::read));
             case STEP_VIEW -> new ReplicaSetRequest.StepView(replicaSetId, ViewStepEncoding.read(reader));
             case IN_VIEW -> new ReplicaSetRequest.InView(reader.readSignedLong(), readOfView(reader));
             case END_TRANSACTIONS -> new ReplicaSetRequest.EndTransactions(replicaSetId, reader.readVariableInt());
@@ -220,18 +219,8 @@ final class ReplicaSetRequestEncoding {
         writer.writeVariable(request.table());
         writer.writeVariable(request.ranges().size());
         for (HashRange range : request.ranges()) {
-            writer.writeSigned(range.first());
-            writer.writeSigned(range.last());
+            range.write(writer);
         }
         return writer.toByteArray();
-    }
-
-    private static HashRange readRange(ByteReader reader) {
-        long first = reader.readSignedLong();
-        long last = reader.readSignedLong();
-        if (Long.compareUnsigned(first, last) > 0) {
-            throw reader.corrupt("a hash range ends before it begins");
-        }
-        return new HashRange(first, last);
     }
 }

@@ -66,6 +66,7 @@ final class ThreadedCluster implements ReplicaSets, AutoCloseable {
             IndexMaintenance maintenance,
             OutgoingMoves moves,
             DemandMeter meter,
+            HeldViews views,
             List<ScheduledExecutorService> background) {
 
         ReplicaSet hindered(ReplicaSets all) {
@@ -75,7 +76,7 @@ final class ThreadedCluster implements ReplicaSets, AutoCloseable {
                     maintenance,
                     meter,
                     new Participants(all, other -> false),
-                    new HeldViews(System::nanoTime, () -> {}),
+                    views,
                     (ranges, turn) -> WritePauses.Pause.NONE);
         }
     }
@@ -120,6 +121,7 @@ final class ThreadedCluster implements ReplicaSets, AutoCloseable {
                     new DemandMeter(
                             System::nanoTime,
                             bound -> ThreadLocalRandom.current().nextInt(bound)),
+                    new HeldViews(System::nanoTime, () -> {}),
                     List.of(background, sending)));
         }
         parts = List.copyOf(opened);

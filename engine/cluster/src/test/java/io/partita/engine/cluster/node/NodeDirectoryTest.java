@@ -8,6 +8,7 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.cluster.environment.LocalDisk;
 import io.partita.engine.cluster.environment.Randomness;
+import io.partita.engine.partitions.metadata.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +36,16 @@ class NodeDirectoryTest {
         assertThat(open("cluster", "a").set(0)).isEqualTo(first.set(0));
         assertThat(refused("cluster", "b").code()).isEqualTo(ErrorCode.FOREIGN_DATA);
         assertThat(refused("other", "a")).hasMessageContaining("cluster cluster, node a");
+    }
+
+    @Test
+    void getsAnotherVersionWhenItsClusterMayHaveOrderedKeys() {
+        NodeDirectory first = open("cluster", "a");
+        first.follow(FeatureLevel.COMMIT_TIMES);
+        assertThat(directory.resolve("NODE")).content().contains("version 1");
+        first.follow(FeatureLevel.ORDERED_KEYS);
+        assertThat(directory.resolve("NODE")).content().contains("version 2");
+        assertThat(open("cluster", "a").id()).isEqualTo(first.id());
     }
 
     @Test

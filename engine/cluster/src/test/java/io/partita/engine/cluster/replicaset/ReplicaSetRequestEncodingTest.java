@@ -20,6 +20,7 @@ import io.partita.engine.consensus.encoding.AnswerEncoding;
 import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.keyspace.Journal;
+import io.partita.engine.partitions.keyspace.KeyPosition;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.keyspace.Keyspace;
@@ -144,7 +145,11 @@ class ReplicaSetRequestEncodingTest {
         assertThat(SizeList.decode(SizeList.encode(sizes))).isEqualTo(sizes);
         for (PartitionLoad load : List.of(
                 new PartitionLoad(new Size(3, 1L << 40), null, Demand.NONE),
-                new PartitionLoad(new Size(-1, -2), Long.MIN_VALUE, new Demand(Long.MAX_VALUE, -1L)))) {
+                new PartitionLoad(
+                        new Size(-1, -2),
+                        KeyPosition.of(Long.MIN_VALUE),
+                        new Demand(Long.MAX_VALUE, KeyPosition.of(-1L))),
+                new PartitionLoad(Size.ZERO, new KeyPosition(0, new byte[] {32, 97}), Demand.NONE))) {
             assertThat(LoadAnswer.decode(LoadAnswer.encode(load))).isEqualTo(load);
         }
     }

@@ -27,6 +27,7 @@ import io.partita.engine.partitions.command.CatalogCommand.SplitPartition;
 import io.partita.engine.partitions.command.CatalogCommand.SwitchTimeToLive;
 import io.partita.engine.partitions.command.CatalogCommand.TruncateTable;
 import io.partita.engine.partitions.command.encoding.Envelope;
+import io.partita.engine.partitions.keyspace.KeyPosition;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,6 +56,10 @@ final class CatalogCommandEncoding {
     private static final int RECORD_FILLED = 29;
     private static final int REPORT_COPIES = 30;
     private static final int SPLIT_PARTITION = 31;
+
+    /** Precedes the kind of a command that needs ordered keys, so that an older replica stops and does not misread it. */
+    private static final int WITH_ORDERED_KEYS = 118;
+
     private static final int KEEP_HISTORY = 119;
     private static final int CREATE_WITH_RECORD = 120;
     private static final int ALTER_TABLE = 121;
@@ -66,11 +71,14 @@ final class CatalogCommandEncoding {
     private CatalogCommandEncoding() {}
 
     static boolean hasKind(int kind) {
-        return (kind >= ADVANCE_MOVE && kind <= SPLIT_PARTITION) || (kind >= KEEP_HISTORY && kind <= AGE_STREAMS);
+        return (kind >= ADVANCE_MOVE && kind <= SPLIT_PARTITION) || (kind >= WITH_ORDERED_KEYS && kind <= AGE_STREAMS);
     }
 
     static ByteWriter write(CatalogCommand command) {
-        ByteWriter writer = Envelope.begin(kind(command), ROOM);
+        ByteWriter writer = Envelope.begin(command.needsOrderedKeys() ? WITH_ORDERED_KEYS : kind(command), ROOM);
+        if (command.needsOrderedKeys()) {
+            writer.writeByte(kind(command));
+        }
         if (command instanceof CreateTable create && create.asRecord()) {
             writer.writeBytes(ItemEncoding.encode(DefinitionEncoding.encodeWithRecord(create.definition())));
             write(writer, create.created());
@@ -131,7 +139,7 @@ final class CatalogCommandEncoding {
         } else if (command instanceof SplitPartition split) {
             writer.writeSigned(split.table());
             writer.writeSigned(split.partition());
-            writer.writeSigned(split.hash());
+            split.at().write(writer, split.at().hasKey());
             writer.writeSigned(split.version());
         } else if (command instanceof AdvanceMove advance) {
             writer.writeSigned(advance.partition());
@@ -203,6 +211,10 @@ final class CatalogCommandEncoding {
     }
 
     static CatalogCommand read(int kind, ByteReader reader) {
+        return kind == WITH_ORDERED_KEYS ? read(reader.readByte(), reader, true) : read(kind, reader, false);
+    }
+
+    private static CatalogCommand read(int kind, ByteReader reader, boolean hasOrderedKeys) {
         return switch (kind) {
             case CREATE_TABLE, PLACE_TABLE ->
                 new CreateTable(
@@ -253,7 +265,7 @@ final class CatalogCommandEncoding {
                 new SplitPartition(
                         reader.readSignedInt(),
                         reader.readSignedInt(),
-                        reader.readSignedLong(),
+                        KeyPosition.read(reader, hasOrderedKeys),
                         reader.readSignedLong());
             default -> throw reader.corrupt("no change of the catalog is of the kind " + kind);
         };

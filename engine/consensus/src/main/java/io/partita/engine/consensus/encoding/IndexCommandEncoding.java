@@ -59,8 +59,7 @@ final class IndexCommandEncoding {
             boolean isTimed = times.stream().anyMatch(time -> time != 0);
             writer = Envelope.begin(isTimed ? APPLY_TIMED_CHANGES : APPLY_CHANGES, capacity);
             write(writer, apply.route());
-            writer.writeSigned(apply.range().first());
-            writer.writeSigned(apply.range().last());
+            apply.range().write(writer);
             write(writer, apply.mutations());
             if (isTimed) {
                 writeSequences(writer, times);
@@ -146,20 +145,11 @@ final class IndexCommandEncoding {
         return corrections;
     }
 
-    private static HashRange readRange(ByteReader reader) {
-        long first = reader.readSignedLong();
-        long last = reader.readSignedLong();
-        if (Long.compareUnsigned(first, last) > 0) {
-            throw reader.corrupt("a range of hashes ends before it begins");
-        }
-        return new HashRange(first, last);
-    }
-
     static IndexCommand read(int kind, ByteReader reader) {
         return switch (kind) {
-            case APPLY_CHANGES -> new ApplyChanges(readRoute(reader), readRange(reader), readMutations(reader));
+            case APPLY_CHANGES -> new ApplyChanges(readRoute(reader), HashRange.read(reader), readMutations(reader));
             case APPLY_TIMED_CHANGES ->
-                new ApplyChanges(readRoute(reader), readRange(reader), readTimedMutations(reader));
+                new ApplyChanges(readRoute(reader), HashRange.read(reader), readTimedMutations(reader));
             case FILL_ENTRIES -> new FillEntries(readRoute(reader), reader.readSignedLong(), readMutations(reader));
             case RECORD_FILL -> new RecordFill(reader.readSignedInt(), reader.readSignedInt(), reader.readBytes());
             case TRIM_CHANGES -> new TrimChanges(reader.readSignedInt(), readSequences(reader));

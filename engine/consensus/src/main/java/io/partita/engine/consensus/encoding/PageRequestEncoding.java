@@ -21,7 +21,7 @@ import java.util.List;
  * <pre>
  * flags        1 byte
  * keyspace     see {@link KeyspaceEncoding}
- * range        length and bytes of its first key, and of the one behind its last
+ * ranges       their number, if there are several; of each, length and bytes of its first key, and of the one behind its last
  * bounds       entries, bytes
  * projection   number of paths, and each
  * filter       condition, if there is one
@@ -36,7 +36,8 @@ final class PageRequestEncoding {
     private static final int HAS_FILTER = 8;
     private static final int FETCHES = 16;
     private static final int REDUCES = 32;
-    private static final int ALL_FLAGS = DESCENDING | COUNT_ONLY | WHOLE | HAS_FILTER | FETCHES | REDUCES;
+    private static final int MERGES = 64;
+    private static final int SKIPS_NULLS = 128;
 
     private PageRequestEncoding() {}
 
@@ -44,8 +45,13 @@ final class PageRequestEncoding {
         Evaluation evaluation = request.evaluation();
         writer.writeByte(flags(request));
         KeyspaceEncoding.write(writer, request.keyspace());
-        writer.writeBytes(request.range().from());
-        writer.writeBytes(request.range().to());
+        if (request.ranges().size() > 1) {
+            writer.writeVariable(request.ranges().size());
+        }
+        for (KeyRange range : request.ranges()) {
+            writer.writeBytes(range.from());
+            writer.writeBytes(range.to());
+        }
         writer.writeSigned(request.bounds().entries());
         writer.writeSigned(request.bounds().bytes());
         PathEncoding.writePaths(writer, evaluation.projection().paths());
@@ -67,18 +73,23 @@ final class PageRequestEncoding {
                 | (evaluation.projection().whole() ? WHOLE : 0)
                 | (evaluation.filter() != null ? HAS_FILTER : 0)
                 | (evaluation.fetchFrom() != null ? FETCHES : 0)
-                | (evaluation.reducer() != null ? REDUCES : 0);
+                | (evaluation.reducer() != null ? REDUCES : 0)
+                | (request.ranges().size() > 1 ? MERGES : 0)
+                | (evaluation.skipsNulls() ? SKIPS_NULLS : 0);
     }
 
     static PageRequest read(ByteReader reader) {
         int flags = reader.readByte();
-        if ((flags & ~ALL_FLAGS) != 0) {
-            throw reader.corrupt("its flags are " + flags);
-        }
+
         Keyspace keyspace = KeyspaceEncoding.read(reader);
-        KeyRange range = new KeyRange(reader.readBytes(), reader.readBytes());
+        List<KeyRange> ranges =
+                (flags & MERGES) == 0 ? List.of(range(reader)) : reader.readList(PageRequestEncoding::range);
         Bounds bounds = new Bounds(reader.readSignedInt(), reader.readSignedLong());
-        return new PageRequest(keyspace, range, (flags & DESCENDING) != 0, evaluation(flags, reader), bounds);
+        return new PageRequest(keyspace, ranges, (flags & DESCENDING) != 0, evaluation(flags, reader), bounds);
+    }
+
+    private static KeyRange range(ByteReader reader) {
+        return new KeyRange(reader.readBytes(), reader.readBytes());
     }
 
     private static Evaluation evaluation(int flags, ByteReader reader) {
@@ -87,6 +98,11 @@ final class PageRequestEncoding {
         Keyspace fetchFrom = (flags & FETCHES) == 0 ? null : KeyspaceEncoding.read(reader);
         Reducer reducer = (flags & REDUCES) == 0 ? null : Reducer.of(reader.readBytes());
         return new Evaluation(
-                filter, new Projection(paths, (flags & WHOLE) != 0), (flags & COUNT_ONLY) != 0, fetchFrom, reducer);
+                filter,
+                new Projection(paths, (flags & WHOLE) != 0),
+                (flags & COUNT_ONLY) != 0,
+                fetchFrom,
+                reducer,
+                (flags & SKIPS_NULLS) != 0);
     }
 }

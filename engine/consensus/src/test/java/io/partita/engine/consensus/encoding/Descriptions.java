@@ -5,6 +5,8 @@ import io.partita.engine.api.item.Item;
 import io.partita.engine.api.reduction.Reducer;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.keyspace.HashRange;
+import io.partita.engine.partitions.keyspace.KeyPosition;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
@@ -20,14 +22,22 @@ import org.jspecify.annotations.Nullable;
 
 /** Records as text that is the same if and only if their content is, arrays included. */
 final class Descriptions {
+    /** Without ordered keys, a record has the text that the files of earlier releases have for it. */
+    private static final Set<String> UNORDERED = Set.of("ordered=false", "nullable={}", "skipsNulls=false");
+
     private Descriptions() {}
 
     static String of(@Nullable Object object) {
-        if (object instanceof KeySchema key && !key.isMultiAttribute()) {
+        if (object instanceof KeySchema key && !key.isMultiAttribute() && !key.ordered()) {
             return "KeySchema[partition=" + of(key.partition()) + ", sort=" + of(key.sort()) + "]";
+        } else if (object instanceof HashRange range
+                && !range.start().hasKey()
+                && !range.storedEnd().hasKey()) {
+            return "HashRange[first=" + range.first() + ", last=" + range.last() + "]";
         } else if (object instanceof Record value) {
             return Arrays.stream(value.getClass().getRecordComponents())
-                    .map(component -> component.getName() + "=" + of(component(value, component)))
+                    .map(component -> member(component.getName(), component(value, component)))
+                    .filter(member -> !UNORDERED.contains(member))
                     .collect(Collectors.joining(", ", value.getClass().getSimpleName() + "[", "]"));
         } else if (object instanceof Keyspace keyspace) {
             return "Keyspace[" + keyspace.space() + ", id=" + keyspace.id() + ", key=" + of(keyspace.key())
@@ -56,6 +66,15 @@ final class Descriptions {
             return '"' + text + '"';
         }
         return String.valueOf(object);
+    }
+
+    private static String member(String name, @Nullable Object value) {
+        if (name.equals("at") && value instanceof KeyPosition position && !position.hasKey()) {
+            return "hash=" + position.hash();
+        } else if (name.equals("ranges") && value instanceof List<?> ranges && ranges.size() == 1) {
+            return "range=" + of(ranges.get(0));
+        }
+        return name + "=" + of(value);
     }
 
     private static String sorted(Collection<?> elements) {

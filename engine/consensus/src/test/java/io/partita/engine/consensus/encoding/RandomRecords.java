@@ -95,8 +95,12 @@ final class RandomRecords {
 
     /** Only endpoints have keys of more attributes. */
     private KeySchema storedKey() {
-        return new KeySchema(
+        KeySchema key = new KeySchema(
                 next(KeySchema.KeyAttribute.class), random.nextInt(3) == 0 ? null : next(KeySchema.KeyAttribute.class));
+        return random.nextBoolean()
+                ? key
+                : key.inOrder(
+                        random.nextBoolean() ? Set.of() : Set.of(key.partition().name()));
     }
 
     private Keyspace keyspace() {

@@ -11,6 +11,7 @@ import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.routing.CapacityUnits;
@@ -23,6 +24,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -53,15 +55,16 @@ final class Admission {
                 : new Claim(accounts.of(table, null, Direction.READ), partitionKey(table, key), estimate, List.of());
     }
 
-    /** @param key null for a scan */
+    /** @param collection of the key that is read; it gives null for a scan */
     @Nullable
-    Claim page(String name, @Nullable String indexName, @Nullable KeyCondition key) {
+    Claim page(String name, @Nullable String indexName, Function<KeySchema, @Nullable KeyCondition> collection) {
         Table table = catalog.catalog().table(name);
         if (table == null) {
             return null;
         }
         Index index = indexName == null ? null : table.index(indexName);
         CapacityAccount account = accounts.of(table, index != null && index.isGlobal() ? index : null, Direction.READ);
+        KeyCondition key = collection.apply(account.keyspace.key());
         return new Claim(
                 account,
                 key == null ? null : account.keyspace.partitionOf(key),

@@ -2,6 +2,7 @@ package io.partita.engine.partitions.capacity;
 
 import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.keyspace.KeyPosition;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +53,7 @@ final class CapacityAccount {
     @Nullable
     UsageReport endRound(long second, @Nullable Table now) {
         UsageMeter.Round round = meter.endRound(second);
-        Map<Long, Double> partitions = throttle != null
+        Map<KeyPosition, Double> partitions = throttle != null
                 ? throttle.endRound()
                 : now == null ? Map.of() : round.byPartition(now.partitionsOf(dimension.index()));
         heat.advance(second);

@@ -64,7 +64,7 @@ final class CapacityAccounts {
                 table,
                 keyspace,
                 dimension,
-                new UsageMeter(context.chance(), seconds()),
+                new UsageMeter(keyspace, context.chance(), seconds()),
                 new PartitionHeat(seconds()),
                 throttle);
     }

@@ -10,11 +10,14 @@ import io.partita.engine.api.capacity.UnitRates;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.CatalogCommand;
+import io.partita.engine.partitions.keyspace.KeyPosition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -160,7 +163,15 @@ final class CapacityControl {
                 .orElse(0);
         Partition widest = Collections.max(
                 table.partitionsOf(index).partitions(), Comparator.comparingLong(CapacityControl::halfWidth));
-        return needed * halfWidth(widest) / Long.MAX_VALUE > 1.001 ? widest : null;
+        // Halving its hashes does not divide a bucket; that splits by its size and its heat.
+        boolean isOrdered = table.definition()
+                .index(index)
+                .map(IndexDefinition::key)
+                .orElse(table.key())
+                .ordered();
+        return (isOrdered ? Math.min(needed, KeySchema.BUCKETS) : needed) * halfWidth(widest) / Long.MAX_VALUE > 1.001
+                ? widest
+                : null;
     }
 
     private static boolean lacksPartitions(Table table, String index) {
@@ -197,16 +208,16 @@ final class CapacityControl {
             if (account != null && account.throttle != null) {
                 account.follow(table);
                 for (Partition hot : account.throttle.hotPartitions()) {
-                    // The replica set names no hash if one key has nearly all requests; no split would help then.
-                    Long hash = hot.relocation() == null
+                    // The replica set names no position if one key has nearly all requests; no split would help then.
+                    KeyPosition at = hot.relocation() == null
                             ? context.sets()
                                     .set(hot.replicaSetId())
                                     .load(hot.id())
                                     .demand()
                                     .split()
                             : null;
-                    if (hash != null) {
-                        return new CatalogCommand.SplitPartition(table.id(), hot.id(), hash, table.version());
+                    if (at != null) {
+                        return new CatalogCommand.SplitPartition(table.id(), hot.id(), at, table.version());
                     }
                 }
             }

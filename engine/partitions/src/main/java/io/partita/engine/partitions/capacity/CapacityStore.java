@@ -116,7 +116,7 @@ public final class CapacityStore extends ForwardingStore {
     @Override
     public Page query(QueryRequest request) {
         return admitted(
-                admission.page(request.table(), request.index(), request.key()),
+                admission.page(request.table(), request.index(), key -> request.key()),
                 () -> store.query(request.withOptions(paced(request.options()))),
                 Page::consumed);
     }
@@ -124,7 +124,7 @@ public final class CapacityStore extends ForwardingStore {
     @Override
     public Page scan(ScanRequest request) {
         return admitted(
-                admission.page(request.table(), request.index(), null),
+                admission.page(request.table(), request.index(), request::collection),
                 () -> store.scan(request.withOptions(paced(request.options()))),
                 Page::consumed);
     }

@@ -6,7 +6,7 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.error.Throttling;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.request.Consumed;
-import io.partita.engine.storage.key.KeyEncoding;
+import io.partita.engine.partitions.keyspace.KeyPosition;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class Claim {
     final CapacityAccount account;
     private final @Nullable AttributeValue key;
-    private final @Nullable Long hash;
+    private final @Nullable KeyPosition at;
     private final double estimate;
     private final List<Claim> indexes;
     private boolean isReserved;
@@ -27,7 +27,7 @@ final class Claim {
     Claim(CapacityAccount account, @Nullable AttributeValue key, double estimate, List<Claim> indexes) {
         this.account = account;
         this.key = key;
-        this.hash = key == null || account.throttle == null ? null : (Long) KeyEncoding.hash(key);
+        this.at = key == null || account.throttle == null ? null : account.keyspace.positionOf(key);
         this.estimate = estimate;
         this.indexes = indexes;
     }
@@ -52,7 +52,7 @@ final class Claim {
         if (account.throttle == null) {
             return null;
         }
-        Throttling refusal = account.throttle.refusal(hash);
+        Throttling refusal = account.throttle.refusal(at);
         if (refusal != null) {
             account.meter.refused(key);
         }
@@ -72,7 +72,7 @@ final class Claim {
 
     private void charge(double units) {
         if (account.throttle != null && units != 0) {
-            account.throttle.charge(hash, units);
+            account.throttle.charge(at, units);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.partita.engine.partitions.capacity;
 
 import io.partita.engine.partitions.catalog.PartitionMap;
+import io.partita.engine.partitions.keyspace.KeyPosition;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -11,8 +12,8 @@ import java.util.Map;
 final class PartitionHeat {
     private static final int SECONDS = 10;
 
-    /** The newest is last. Each has the units of a second, by a hash within their partition. */
-    private final Deque<Map<Long, Double>> seconds = new ArrayDeque<>(List.of(new HashMap<>()));
+    /** The newest is last. Each has the units of a second, by a position within their partition. */
+    private final Deque<Map<KeyPosition, Double>> seconds = new ArrayDeque<>(List.of(new HashMap<>()));
 
     private long second;
 
@@ -21,8 +22,8 @@ final class PartitionHeat {
         this.second = second;
     }
 
-    synchronized void add(Map<Long, Double> units) {
-        units.forEach((hash, amount) -> seconds.getLast().merge(hash, amount, Double::sum));
+    synchronized void add(Map<KeyPosition, Double> units) {
+        units.forEach((at, amount) -> seconds.getLast().merge(at, amount, Double::sum));
     }
 
     synchronized void advance(long now) {
@@ -37,7 +38,7 @@ final class PartitionHeat {
     /** The units a second, by position of the partition. */
     synchronized double[] rates(PartitionMap partitions) {
         double[] rates = new double[partitions.partitions().size()];
-        seconds.forEach(units -> units.forEach((hash, amount) -> rates[partitions.position(hash)] += amount / SECONDS));
+        seconds.forEach(units -> units.forEach((at, amount) -> rates[partitions.position(at)] += amount / SECONDS));
         return rates;
     }
 }

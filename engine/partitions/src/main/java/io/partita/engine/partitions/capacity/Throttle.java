@@ -8,6 +8,7 @@ import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.catalog.PartitionMap;
 import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.keyspace.KeyPosition;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -99,18 +100,18 @@ final class Throttle {
         }
     }
 
-    private int position(@Nullable Long hash) {
-        return hash == null ? TokenBuckets.ANY : partitions.position(hash);
+    private int position(@Nullable KeyPosition at) {
+        return at == null ? TokenBuckets.ANY : partitions.position(at);
     }
 
     /**
      * Why a request is refused now, or null if it is not.
      *
-     * @param hash of its partition key, or null if it may concern any partition
+     * @param at the position of its partition key, or null if it may concern any partition
      */
-    synchronized @Nullable Throttling refusal(@Nullable Long hash) {
+    synchronized @Nullable Throttling refusal(@Nullable KeyPosition at) {
         buckets.refill(nanoTime.getAsLong());
-        int position = position(hash);
+        int position = position(at);
         boolean hasUnits = buckets.balance(position) > 0;
         if (hasUnits && !buckets.isAtLimit(position)) {
             return null;
@@ -138,15 +139,15 @@ final class Throttle {
     }
 
     /** Charges a client of this process. Negative units are a refund. */
-    synchronized void charge(@Nullable Long hash, double units) {
-        add(unreported, position(hash), units);
-        debit(hash, units);
+    synchronized void charge(@Nullable KeyPosition at, double units) {
+        add(unreported, position(at), units);
+        debit(at, units);
     }
 
     /** Charges a client of any node. */
-    synchronized void debit(@Nullable Long hash, double units) {
-        add(inWindow, position(hash), units);
-        buckets.charge(position(hash), units);
+    synchronized void debit(@Nullable KeyPosition at, double units) {
+        add(inWindow, position(at), units);
+        buckets.charge(position(at), units);
     }
 
     /** Before a report is charged, so that an idle node does not take it from a pool that was full long ago. */
@@ -164,12 +165,12 @@ final class Throttle {
         }
     }
 
-    /** Ends a round, and returns what the clients of this process have used in it, by the first hash of the partition. */
-    synchronized Map<Long, Double> endRound() {
-        Map<Long, Double> used = new LinkedHashMap<>();
+    /** Ends a round, and returns what the clients of this process have used in it, by the start of the partition. */
+    synchronized Map<KeyPosition, Double> endRound() {
+        Map<KeyPosition, Double> used = new LinkedHashMap<>();
         for (int i = 0; i < unreported.length; i++) {
             if (unreported[i] != 0) {
-                used.put(partitions.partitions().get(i).range().first(), unreported[i]);
+                used.put(partitions.partitions().get(i).range().start(), unreported[i]);
                 unreported[i] = 0;
             }
         }

@@ -6,7 +6,8 @@ import io.partita.engine.api.item.ItemSize;
 import io.partita.engine.api.validation.KeyValidation;
 import io.partita.engine.api.validation.TableValidation;
 import io.partita.engine.partitions.catalog.PartitionMap;
-import io.partita.engine.storage.key.KeyEncoding;
+import io.partita.engine.partitions.keyspace.KeyPosition;
+import io.partita.engine.partitions.keyspace.Keyspace;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +25,7 @@ final class UsageMeter {
 
     private static final int REPORTED_KEYS = 16;
 
+    private final Keyspace keyspace;
     private final IntUnaryOperator chance;
     private final DoubleAdder units = new DoubleAdder();
     private final DoubleAdder withoutKey = new DoubleAdder();
@@ -31,7 +33,7 @@ final class UsageMeter {
     private final UsageHistory history;
     private volatile int stride = 1;
     private int samples;
-    private Map<Long, Double> sampled = new HashMap<>();
+    private Map<KeyPosition, Double> sampled = new HashMap<>();
     private KeySketch fresh = new KeySketch();
     private KeySketch thisMinute = new KeySketch();
     private KeySketch lastMinute = new KeySketch();
@@ -40,23 +42,28 @@ final class UsageMeter {
     /**
      * What the clients of this process have used in one round.
      *
-     * @param sampled units by the hash of their partition key
+     * @param sampled units by the position of their partition key
      * @param withoutKey the units of requests that may concern any partition
      */
-    record Round(double units, long refusals, List<KeySketch.Use> keys, Map<Long, Double> sampled, double withoutKey) {
+    record Round(
+            double units,
+            long refusals,
+            List<KeySketch.Use> keys,
+            Map<KeyPosition, Double> sampled,
+            double withoutKey) {
 
-        /** The units by the first hash of their partition. The samples tell only how the units of keys are divided. */
-        Map<Long, Double> byPartition(PartitionMap partitions) {
-            Map<Long, Double> divided = new HashMap<>();
+        /** The units by the start of their partition. The samples tell only how the units of keys are divided. */
+        Map<KeyPosition, Double> byPartition(PartitionMap partitions) {
+            Map<KeyPosition, Double> divided = new HashMap<>();
             double scale = (units - withoutKey)
                     / sampled.values().stream().mapToDouble(Double::doubleValue).sum();
-            sampled.forEach((hash, amount) ->
-                    divided.merge(partitions.owner(hash).range().first(), amount * scale, Double::sum));
+            sampled.forEach(
+                    (at, amount) -> divided.merge(partitions.owner(at).range().start(), amount * scale, Double::sum));
             if (withoutKey > 0) {
                 partitions
                         .partitions()
                         .forEach(partition -> divided.merge(
-                                partition.range().first(),
+                                partition.range().start(),
                                 withoutKey / partitions.partitions().size(),
                                 Double::sum));
             }
@@ -65,7 +72,8 @@ final class UsageMeter {
     }
 
     /** @param second since the process started */
-    UsageMeter(IntUnaryOperator chance, long second) {
+    UsageMeter(Keyspace keyspace, IntUnaryOperator chance, long second) {
+        this.keyspace = keyspace;
         this.chance = chance;
         this.history = new UsageHistory(second);
         this.minute = second / 60;
@@ -93,7 +101,7 @@ final class UsageMeter {
             synchronized (this) {
                 fresh.add(key, amount * weight, (long) refused * weight);
                 if (amount > 0) {
-                    sampled.merge(KeyEncoding.hash(key), amount * weight, Double::sum);
+                    sampled.merge(keyspace.positionOf(key), amount * weight, Double::sum);
                 }
                 if (++samples % SAMPLES_A_STRIDE == 0 && stride < Integer.MAX_VALUE / 2) {
                     stride = 2 * stride;
@@ -106,7 +114,7 @@ final class UsageMeter {
     synchronized Round endRound(long second) {
         double spread = withoutKey.sum();
         withoutKey.add(-spread);
-        Map<Long, Double> byHash = sampled;
+        Map<KeyPosition, Double> byPosition = sampled;
         sampled = new HashMap<>();
         double used = units.sum();
         long refused = refusals.sum();
@@ -125,7 +133,7 @@ final class UsageMeter {
             thisMinute = new KeySketch();
             minute = second / 60;
         }
-        return new Round(used, refused, keys.subList(0, Math.min(REPORTED_KEYS, keys.size())), byHash, spread);
+        return new Round(used, refused, keys.subList(0, Math.min(REPORTED_KEYS, keys.size())), byPosition, spread);
     }
 
     /** Adds the use of any node. */

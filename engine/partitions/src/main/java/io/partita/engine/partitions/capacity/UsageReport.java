@@ -4,6 +4,7 @@ import io.partita.engine.api.capacity.Direction;
 import io.partita.engine.api.encoding.ByteReader;
 import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.api.encoding.ValueEncoding;
+import io.partita.engine.partitions.keyspace.KeyPosition;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.Map;
  * has the balance of the whole cluster, a moment late. A lost report admits that much more.
  *
  * @param keyspace the id of the table or global index
- * @param partitions the units of {@code units} by a hash within their partition; estimates if the node does not throttle
+ * @param partitions the units of {@code units} by a position within their partition; estimates if the node does not throttle
  */
 record UsageReport(
         int table,
@@ -22,7 +23,7 @@ record UsageReport(
         Direction direction,
         double units,
         long refusals,
-        Map<Long, Double> partitions,
+        Map<KeyPosition, Double> partitions,
         List<KeySketch.Use> keys) {
 
     /** Units travel in thousandths. */
@@ -31,18 +32,23 @@ record UsageReport(
     /** Reports beyond this size come without their keys. */
     private static final int BYTES_WITH_KEYS = 256 << 10;
 
+    private static final int OF_WRITES = 1;
+    private static final int POSITIONS_WITH_KEYS = 2;
+
     static byte[] encode(List<UsageReport> reports) {
         ByteWriter writer = new ByteWriter(256);
         writer.writeVariable(reports.size());
         for (UsageReport report : reports) {
             writer.writeVariable(report.table);
             writer.writeVariable(report.keyspace);
-            writer.writeByte(report.direction == Direction.WRITE ? 1 : 0);
+            boolean hasKeys = report.partitions.keySet().stream().anyMatch(KeyPosition::hasKey);
+            writer.writeByte(
+                    (report.direction == Direction.WRITE ? OF_WRITES : 0) | (hasKeys ? POSITIONS_WITH_KEYS : 0));
             write(writer, report.units);
             writer.writeVariable(report.refusals);
             writer.writeVariable(report.partitions.size());
-            report.partitions.forEach((hash, units) -> {
-                writer.writeSigned(hash);
+            report.partitions.forEach((at, units) -> {
+                at.write(writer, hasKeys);
                 write(writer, units);
             });
             List<KeySketch.Use> keys = writer.length() < BYTES_WITH_KEYS ? report.keys : List.of();
@@ -65,23 +71,29 @@ record UsageReport(
         ByteReader reader = new ByteReader(bytes, 0, bytes.length, "A report of used capacity");
         List<UsageReport> reports = new ArrayList<>();
         for (int count = reader.readCount(); count > 0; count--) {
+            int table = reader.readVariableInt();
+            int keyspace = reader.readVariableInt();
+            int flags = reader.readByte();
+            if ((flags & ~(OF_WRITES | POSITIONS_WITH_KEYS)) != 0) {
+                throw reader.corrupt("its flags are " + flags);
+            }
             reports.add(new UsageReport(
-                    reader.readVariableInt(),
-                    reader.readVariableInt(),
-                    reader.readFlag() ? Direction.WRITE : Direction.READ,
+                    table,
+                    keyspace,
+                    (flags & OF_WRITES) != 0 ? Direction.WRITE : Direction.READ,
                     reader.readSignedLong() / SCALE,
                     reader.readVariableLong(),
-                    partitions(reader),
+                    partitions(reader, (flags & POSITIONS_WITH_KEYS) != 0),
                     keys(reader)));
         }
         reader.checkEnd();
         return reports;
     }
 
-    private static Map<Long, Double> partitions(ByteReader reader) {
-        Map<Long, Double> partitions = new LinkedHashMap<>();
+    private static Map<KeyPosition, Double> partitions(ByteReader reader, boolean hasKeys) {
+        Map<KeyPosition, Double> partitions = new LinkedHashMap<>();
         for (int count = reader.readCount(); count > 0; count--) {
-            partitions.put(reader.readSignedLong(), reader.readSignedLong() / SCALE);
+            partitions.put(KeyPosition.read(reader, hasKeys), reader.readSignedLong() / SCALE);
         }
         return partitions;
     }

@@ -4,6 +4,7 @@ import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription.Status;
 import io.partita.engine.api.table.TimeToLive;
+import io.partita.engine.partitions.keyspace.KeyPosition;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -137,11 +138,13 @@ public final class Catalog {
             TableDefinition definition, Instant created, int partitionCount, Placement placement, boolean asRecord) {
         int id = counters.nextId();
         IntSupplier set = placement.deal();
-        PartitionMap partitions = PartitionMap.equalParts(id + 1, partitionCount, set);
-        int nextId = id + 1 + partitionCount;
+        PartitionMap partitions = PartitionMap.equalParts(id + 1, definition.key(), partitionCount, set);
+        int nextId = id + 1 + partitions.partitions().size();
         List<Index> indexes = new ArrayList<>();
         for (IndexDefinition index : definition.indexes()) {
-            PartitionMap own = index.isGlobal() ? PartitionMap.equalParts(nextId + 1, partitionCount, set) : partitions;
+            PartitionMap own = index.isGlobal()
+                    ? PartitionMap.equalParts(nextId + 1, index.key(), partitionCount, set)
+                    : partitions;
             Index added = Index.of(nextId, index, Status.ACTIVE, definition.key(), own);
             nextId += idsOf(added);
             indexes.add(added);
@@ -267,7 +270,7 @@ public final class Catalog {
     public Catalog withIndex(Table table, IndexDefinition definition, Placement placement) {
         int id = counters.nextId();
         int count = table.partitions().partitions().size();
-        PartitionMap partitions = PartitionMap.equalParts(id + 1, count, placement.deal());
+        PartitionMap partitions = PartitionMap.equalParts(id + 1, definition.key(), count, placement.deal());
         Index added = Index.of(id, definition, Status.CREATING, table.key(), partitions);
         Counters next = new Counters(counters.nextId() + idsOf(added), counters.version() + 1);
         return with(next, table.with(added, next.version()));
@@ -317,8 +320,8 @@ public final class Catalog {
                         : table.replacing(index.withPartitions(partitions), next.version()));
     }
 
-    /** With a partition in two, of which the right one begins at the hash and has a new id. */
-    public Catalog withSplit(PartitionPlace place, long hash) {
+    /** With a partition in two, of which the right one begins at a position and has a new id. */
+    public Catalog withSplit(PartitionPlace place, KeyPosition at) {
         int rightId = counters.nextId();
         Counters next = new Counters(rightId + 1, counters.version() + 1);
         Table table = place.table();
@@ -327,9 +330,9 @@ public final class Catalog {
         return with(
                 next,
                 index == null
-                        ? table.with(table.partitions().withSplit(partition, hash, rightId), next.version())
+                        ? table.with(table.partitions().withSplit(partition, at, rightId), next.version())
                         : table.replacing(
-                                index.withPartitions(index.partitions().withSplit(partition, hash, rightId)),
+                                index.withPartitions(index.partitions().withSplit(partition, at, rightId)),
                                 next.version()));
     }
 

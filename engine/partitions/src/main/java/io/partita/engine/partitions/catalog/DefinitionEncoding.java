@@ -17,6 +17,7 @@ import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.validation.TableValidation;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,8 @@ public final class DefinitionEncoding {
 
     private static final String INDEXES = "indexes";
     private static final String PARTITION_PARTS = "partitionParts";
+    private static final String ORDERED = "ordered";
+    private static final String NULLABLE = "nullable";
 
     private DefinitionEncoding() {}
 
@@ -174,15 +177,26 @@ public final class DefinitionEncoding {
     }
 
     static AttributeValue encode(KeySchema key) {
-        return list(
-                key.attributes(),
-                attribute -> document(Map.of(
-                        "name", AttributeValue.of(attribute.name()),
-                        "type", AttributeValue.of(attribute.type().name()))));
+        return list(key.attributes(), attribute -> encode(key, attribute));
+    }
+
+    /** Older releases pass over the two marks. From an archive or another region, they then build a table that is not ordered. */
+    private static AttributeValue encode(KeySchema key, KeyAttribute attribute) {
+        Map<String, AttributeValue> entries = new HashMap<>();
+        entries.put("name", AttributeValue.of(attribute.name()));
+        entries.put("type", AttributeValue.of(attribute.type().name()));
+        if (key.ordered()) {
+            entries.put(ORDERED, AttributeValue.of(true));
+        }
+        if (key.nullable().contains(attribute.name())) {
+            entries.put(NULLABLE, AttributeValue.of(true));
+        }
+        return document(entries);
     }
 
     static KeySchema decodeKey(StoredMap document) {
-        List<KeyAttribute> attributes = document.documents("key").stream()
+        List<StoredMap> stored = document.documents("key");
+        List<KeyAttribute> attributes = stored.stream()
                 .map(attribute ->
                         new KeyAttribute(attribute.text("name"), AttributeType.valueOf(attribute.text("type"))))
                 .toList();
@@ -192,7 +206,14 @@ public final class DefinitionEncoding {
                 || attributes.size() > (document.has(PARTITION_PARTS) ? 2 * TableValidation.MAX_KEY_PARTS : 2)) {
             throw new IllegalArgumentException("a key of " + attributes.size() + " attributes");
         }
-        return new KeySchema(attributes.subList(0, parts), attributes.subList(parts, attributes.size()));
+        return new KeySchema(
+                attributes.subList(0, parts),
+                attributes.subList(parts, attributes.size()),
+                stored.get(0).has(ORDERED),
+                stored.stream()
+                        .filter(attribute -> attribute.has(NULLABLE))
+                        .map(attribute -> attribute.text("name"))
+                        .collect(Collectors.toSet()));
     }
 
     private static AttributeValue encode(ColumnDefinition column) {

@@ -75,8 +75,6 @@ final class KeyspacePlaces {
             return null;
         }
         Part part = parts.get(position);
-        return part.covers(storageKey[0])
-                ? part.places().get(part.partitions().position(Keyspace.hashOf(storageKey)))
-                : null;
+        return part.covers(storageKey[0]) ? part.places().get(part.partitions().position(storageKey)) : null;
     }
 }

@@ -1,6 +1,7 @@
 package io.partita.engine.partitions.catalog;
 
 import io.partita.engine.partitions.keyspace.HashRange;
+import io.partita.engine.partitions.keyspace.KeyPosition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,12 +60,12 @@ public record Partition(
     }
 
     /** Its left half. */
-    Partition until(long last) {
-        return new Partition(id, new HashRange(range.first(), last), replicaSetId, lineage, null);
+    Partition until(KeyPosition end) {
+        return new Partition(id, new HashRange(range.start(), end), replicaSetId, lineage, null);
     }
 
     /** Its right half, in the same set. */
-    Partition from(long first, int rightId) {
-        return new Partition(rightId, new HashRange(first, range.last()), replicaSetId, lineage, null);
+    Partition from(KeyPosition start, int rightId) {
+        return new Partition(rightId, new HashRange(start, range.end()), replicaSetId, lineage, null);
     }
 }

@@ -1,6 +1,9 @@
 package io.partita.engine.partitions.catalog;
 
+import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.partitions.keyspace.HashRange;
+import io.partita.engine.partitions.keyspace.KeyPosition;
+import io.partita.engine.partitions.keyspace.Space;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -15,26 +18,29 @@ import java.util.stream.Collectors;
  */
 public record PartitionMap(List<Partition> partitions) {
 
+    private static final byte[] ANY_KEYSPACE = Space.ITEMS.prefix(0);
+
     public PartitionMap {
         partitions = List.copyOf(partitions);
-        long next = 0;
+        KeyPosition next = KeyPosition.of(0);
         for (Partition partition : partitions) {
-            if (partition.range().first() != next) {
+            if (!partition.range().start().equals(next)) {
                 throw new IllegalArgumentException("the partitions do not lie one behind another: " + partitions);
             }
-            next = partition.range().last() + 1;
+            next = partition.range().end();
         }
-        if (next != 0 || partitions.isEmpty()) {
+        if (next != null) {
             throw new IllegalArgumentException("the partitions do not own all hashes: " + partitions);
         }
     }
 
     /**
-     * Ranges of equal size, with ids counted up from the first.
+     * Ranges of equal size, with ids counted up from the first. An ordered key gets at most one for each bucket.
      *
      * @param set gives the set that hosts one partition after the other
      */
-    static PartitionMap equalParts(int firstId, int count, IntSupplier set) {
+    static PartitionMap equalParts(int firstId, KeySchema key, int wanted, IntSupplier set) {
+        int count = key.ordered() ? Math.min(wanted, KeySchema.BUCKETS) : wanted;
         List<Partition> parts = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             parts.add(new Partition(firstId + i, HashRange.part(i, count), set.getAsInt()));
@@ -75,13 +81,13 @@ public record PartitionMap(List<Partition> partitions) {
                 .toList());
     }
 
-    /** With a partition in two: from the hash on its range belongs to a new one in the same set. */
-    PartitionMap withSplit(int partition, long hash, int rightId) {
+    /** With a partition in two: from a position on its range belongs to a new one in the same set. */
+    PartitionMap withSplit(int partition, KeyPosition at, int rightId) {
         List<Partition> parts = new ArrayList<>();
         for (Partition each : partitions) {
             if (each.id() == partition) {
-                parts.add(each.until(hash - 1));
-                parts.add(each.from(hash, rightId));
+                parts.add(each.until(at));
+                parts.add(each.from(at, rightId));
             } else {
                 parts.add(each);
             }
@@ -105,18 +111,28 @@ public record PartitionMap(List<Partition> partitions) {
         return past;
     }
 
-    /** The partition that owns the hash. */
-    public Partition owner(long hash) {
-        return partitions.get(position(hash));
+    /** The partition that owns a position. */
+    public Partition owner(KeyPosition position) {
+        return partitions.get(position(position));
     }
 
-    /** Where in the list the partition stands that owns the hash. */
-    public int position(long hash) {
+    /** The partition that owns a storage key. */
+    public Partition owner(byte[] storageKey) {
+        return partitions.get(position(storageKey));
+    }
+
+    /** Where in the list the partition stands that owns a position. */
+    public int position(KeyPosition position) {
+        return position(position.in(ANY_KEYSPACE));
+    }
+
+    /** Where in the list the partition stands that owns a storage key. */
+    public int position(byte[] storageKey) {
         int low = 0;
         int high = partitions.size() - 1;
         while (low < high) {
             int middle = (low + high + 1) >>> 1;
-            if (Long.compareUnsigned(partitions.get(middle).range().first(), hash) <= 0) {
+            if (!partitions.get(middle).range().start().isAfter(storageKey)) {
                 low = middle;
             } else {
                 high = middle - 1;

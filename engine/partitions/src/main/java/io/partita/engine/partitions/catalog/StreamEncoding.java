@@ -3,7 +3,6 @@ package io.partita.engine.partitions.catalog;
 import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.table.StreamView;
-import io.partita.engine.partitions.keyspace.HashRange;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,15 +22,15 @@ final class StreamEncoding {
     }
 
     private static AttributeValue encode(StreamShard shard) {
-        return DefinitionEncoding.document(Map.of(
+        Map<String, AttributeValue> document = new TreeMap<>(Map.of(
                 "number", AttributeValue.of(shard.number()),
                 "parent", AttributeValue.of(shard.parent()),
                 "partition", AttributeValue.of(shard.partition()),
-                "first", AttributeValue.of(shard.range().first()),
-                "last", AttributeValue.of(shard.range().last()),
                 "set", AttributeValue.of(shard.replicaSetId()),
                 "closedVersion", AttributeValue.of(shard.closedVersion()),
                 "closed", AttributeValue.of(shard.closedMillis())));
+        TableEncoding.write(shard.range(), document);
+        return AttributeValue.of(document);
     }
 
     static TableStream decode(StoredMap document) {
@@ -51,7 +50,7 @@ final class StreamEncoding {
                 shard.integer("number"),
                 shard.integer("parent"),
                 shard.integer("partition"),
-                new HashRange(shard.number("first"), shard.number("last")),
+                TableEncoding.readRange(shard),
                 shard.integer("set"),
                 shard.number("closedVersion"),
                 shard.number("closed"));

@@ -11,6 +11,7 @@ import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription.Status;
 import io.partita.engine.api.table.TimeToLive;
 import io.partita.engine.partitions.keyspace.HashRange;
+import io.partita.engine.partitions.keyspace.KeyPosition;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -35,7 +36,7 @@ public final class TableEncoding {
         document.put("version", AttributeValue.of(table.version()));
         document.put("created", AttributeValue.of(table.created().toString()));
         DefinitionEncoding.write(table.definition(), table.schemaRecord(), document);
-        document.put("partitions", encode(table.partitions()));
+        document.put(partitionsMember(table.key()), encode(table.partitions()));
         document.put("indexes", DefinitionEncoding.list(table.indexes(), TableEncoding::encode));
         if (!table.timeToLive().equals(TimeToLive.NONE)) {
             document.put(TIME_TO_LIVE, encode(table.timeToLive()));
@@ -83,7 +84,7 @@ public final class TableEncoding {
                 document.has(TIME_TO_LIVE) ? decodeTimeToLive(document.document(TIME_TO_LIVE)) : TimeToLive.NONE,
                 document.has(RECOVERY) ? decodeRecovery(document.document(RECOVERY)) : RecoveryPeriod.NONE);
 
-        PartitionMap partitions = decodePartitions(document);
+        PartitionMap partitions = decodePartitions(document, key);
         return new Table(
                 document.integer("id"),
                 definition,
@@ -116,8 +117,7 @@ public final class TableEncoding {
     private static Map<String, AttributeValue> encode(Partition partition) {
         Map<String, AttributeValue> document = new TreeMap<>();
         document.put("id", AttributeValue.of(partition.id()));
-        document.put("first", AttributeValue.of(partition.range().first()));
-        document.put("last", AttributeValue.of(partition.range().last()));
+        write(partition.range(), document);
         document.put("set", AttributeValue.of(partition.replicaSetId()));
         if (partition.lineage() != partition.id()) {
             document.put("lineage", AttributeValue.of(partition.lineage()));
@@ -135,11 +135,39 @@ public final class TableEncoding {
         return document;
     }
 
-    private static PartitionMap decodePartitions(StoredMap document) {
-        return new PartitionMap(document.documents("partitions").stream()
+    /** Adds a range to a document. */
+    static void write(HashRange range, Map<String, AttributeValue> document) {
+        write("first", range.start(), document);
+        write("last", range.storedEnd(), document);
+    }
+
+    private static void write(String name, KeyPosition position, Map<String, AttributeValue> document) {
+        document.put(name, AttributeValue.of(position.hash()));
+        if (position.hasKey()) {
+            document.put(name + "Key", AttributeValue.of(position.key()));
+        }
+    }
+
+    static HashRange readRange(StoredMap document) {
+        return HashRange.stored(readPosition("first", document), readPosition("last", document));
+    }
+
+    private static KeyPosition readPosition(String name, StoredMap document) {
+        return document.entries().get(name + "Key") instanceof AttributeValue.BinaryValue key
+                ? new KeyPosition(document.number(name), key.bytes())
+                : KeyPosition.of(document.number(name));
+    }
+
+    /** An older release would look for the items of an ordered key in the wrong places, so it must not find their partitions. */
+    private static String partitionsMember(KeySchema key) {
+        return key.ordered() ? "orderedPartitions" : "partitions";
+    }
+
+    private static PartitionMap decodePartitions(StoredMap document, KeySchema key) {
+        return new PartitionMap(document.documents(partitionsMember(key)).stream()
                 .map(partition -> new Partition(
                         partition.integer("id"),
-                        new HashRange(partition.number("first"), partition.number("last")),
+                        readRange(partition),
                         // Before there were several, partitions did not say it.
                         partition.has("set") ? partition.integer("set") : 0,
                         partition.integer(partition.has("lineage") ? "lineage" : "id"),
@@ -158,7 +186,7 @@ public final class TableEncoding {
         document.put("status", AttributeValue.of(index.status().name()));
         DefinitionEncoding.write(index.definition(), document);
         if (index.isGlobal()) {
-            document.put("partitions", encode(index.partitions()));
+            document.put(partitionsMember(index.definition().key()), encode(index.partitions()));
         }
         return AttributeValue.of(document);
     }
@@ -170,6 +198,6 @@ public final class TableEncoding {
                 definition,
                 Status.valueOf(document.text("status")),
                 tableKey,
-                definition.isGlobal() ? decodePartitions(document) : tablePartitions);
+                definition.isGlobal() ? decodePartitions(document, definition.key()) : tablePartitions);
     }
 }

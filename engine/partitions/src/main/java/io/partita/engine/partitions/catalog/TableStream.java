@@ -49,8 +49,7 @@ public record TableStream(
     }
 
     public ShardKeys keys(StreamShard shard) {
-        return new ShardKeys(
-                shard.partition(), created.toEpochMilli(), shard.range().last());
+        return ShardKeys.of(shard.partition(), created.toEpochMilli(), shard.range());
     }
 
     /** Whether this is the stream that a table has on. */
@@ -89,7 +88,7 @@ public record TableStream(
         int number = shards.isEmpty() ? 0 : shards.get(shards.size() - 1).number();
         for (Partition partition : unserved.values()) {
             int parent = parents.stream()
-                    .filter(shard -> shard.range().contains(partition.range().first()))
+                    .filter(shard -> shard.range().contains(partition.range().start()))
                     .mapToInt(StreamShard::number)
                     .findFirst()
                     .orElse(0);

@@ -4,6 +4,7 @@ import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.partitions.catalog.Placement;
 import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.keyspace.KeyPosition;
 import java.time.Instant;
 
 /** A change of the catalog. */
@@ -119,13 +120,27 @@ public sealed interface CatalogCommand extends Command {
 
     /**
      * Splits a partition of a table or of one of its global indexes, within its replica set. The left half keeps the
-     * id. The right half begins at the hash and gets a new id. Nothing happens if the partition has been split there
+     * id. The right half begins at the position and gets a new id. Nothing happens if the partition has been split there
      * already. Refused if the table has changed since the caller read it, or the partition is moving.
      *
-     * @param hash unsigned; after the first hash of the partition and not after its last
+     * @param at within the partition, after its start
      * @param version of the table as the caller read it
      */
-    record SplitPartition(int table, int partition, long hash, long version) implements CatalogCommand {}
+    record SplitPartition(int table, int partition, KeyPosition at, long version) implements CatalogCommand {
+
+        /** A split before all keys of a hash. */
+        public SplitPartition(int table, int partition, long hash, long version) {
+            this(table, partition, KeyPosition.of(hash), version);
+        }
+    }
+
+    /** Whether it creates an ordered key, or splits one of its buckets. Releases before 0.4.0 must not apply it. */
+    default boolean needsOrderedKeys() {
+        return (this instanceof CreateTable create && create.definition().hasOrderedKeys())
+                || (this instanceof CreateIndex index
+                        && index.definition().key().ordered())
+                || (this instanceof SplitPartition split && split.at().hasKey());
+    }
 
     /**
      * Gives a replica set other than the metadata set a new copy of a table. From now on the set hosts the partitions

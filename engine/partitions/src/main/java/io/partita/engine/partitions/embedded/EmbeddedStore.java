@@ -271,6 +271,9 @@ public final class EmbeddedStore implements CatalogChanges {
 
     @Override
     public void make(CatalogCommand change) {
+        if (change.needsOrderedKeys()) {
+            ordered.raiseFormat();
+        }
         callers.apply(change);
         upkeep.forEach(loop -> loop.wakeAfter(Duration.ZERO));
     }

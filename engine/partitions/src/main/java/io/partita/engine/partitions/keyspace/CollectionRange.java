@@ -15,7 +15,7 @@ public final class CollectionRange {
         this.collection = collection;
     }
 
-    /** The values in the condition must have the types of the keyspace's key. */
+    /** The values in the condition must have the types of the keyspace's key. The range ends before a NULL in the next attribute. */
     public static KeyRange of(Keyspace keyspace, KeyCondition condition) {
         KeyBuffer prefix = keyspace.begin(Objects.requireNonNull(keyspace.partitionOf(condition)));
         for (int i = keyspace.key().partitions().size() - 1;
@@ -23,7 +23,12 @@ public final class CollectionRange {
                 i++) {
             KeyEncoding.append(prefix, condition.further().get(i));
         }
-        return new CollectionRange(prefix.toByteArray()).matching(condition.sort());
+        KeyRange range = new CollectionRange(prefix.toByteArray()).matching(condition.sort());
+        if (keyspace.key().nullable().isEmpty()) {
+            return range;
+        }
+        KeyEncoding.appendNullable(prefix, AttributeValue.nullValue());
+        return range.intersection(new KeyRange(range.from(), prefix.toByteArray()));
     }
 
     private KeyRange matching(KeyCondition.@Nullable SortCondition sort) {

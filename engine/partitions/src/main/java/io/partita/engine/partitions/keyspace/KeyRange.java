@@ -35,6 +35,13 @@ public record KeyRange(byte[] from, byte[] to) {
                 && Arrays.equals(from, 0, Keyspace.KEY_AT, to, 0, Keyspace.KEY_AT);
     }
 
+    /** The keys that both have. */
+    public KeyRange intersection(KeyRange other) {
+        return new KeyRange(
+                Arrays.compareUnsigned(from, other.from) >= 0 ? from : other.from,
+                Arrays.compareUnsigned(to, other.to) <= 0 ? to : other.to);
+    }
+
     /** What lies behind the key in the direction of reading. */
     public KeyRange behind(byte[] key, boolean descending) {
         if (descending) {

@@ -1,6 +1,7 @@
 package io.partita.engine.partitions.keyspace;
 
 import io.partita.engine.api.expression.KeyCondition;
+import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
@@ -11,7 +12,6 @@ import io.partita.engine.storage.key.KeyEncoding;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,10 +23,14 @@ import org.jspecify.annotations.Nullable;
  * The entries of a table or of an index, ordered by the hash of their partition key, the partition key, and the
  * attributes behind it. A table's entries are its items; an index's entries are projected items, and the table's
  * key at the end of theirs tells apart items that are alike in the index's key. Immutable.
+ *
+ * <p>An ordered keyspace keeps only the top bits of the hash. So it is a few buckets, each sorted by key.
  */
 public final class Keyspace {
     private static final int ID_AT = 1;
-    private static final int HASH_AT = ID_AT + Integer.BYTES;
+    static final int HASH_AT = ID_AT + Integer.BYTES;
+    private static final int BUCKET_SHIFT = Long.SIZE - Integer.numberOfTrailingZeros(KeySchema.BUCKETS);
+    private static final long BUCKET_MASK = -1L << BUCKET_SHIFT;
     private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
@@ -65,13 +69,9 @@ public final class Keyspace {
 
     /** The keyspace of an index: its own key, then what is not yet there of the table's. */
     public static Keyspace ofIndex(Space space, int index, KeySchema key, KeySchema tableKey) {
-        List<KeyAttribute> attributes = new ArrayList<>(key.attributes());
-        for (KeyAttribute attribute : tableKey.attributes()) {
-            if (!key.contains(attribute.name())) {
-                attributes.add(attribute);
-            }
-        }
-        return new Keyspace(space, index, key, attributes);
+        // The entries of a local index have the hashes of their items.
+        boolean followsTable = space == Space.LOCAL_INDEX && tableKey.ordered();
+        return new Keyspace(space, index, followsTable ? key.inOrder() : key, key.orderOf(tableKey));
     }
 
     /** What kind of entries these are. */
@@ -106,22 +106,48 @@ public final class Keyspace {
 
     /**
      * The storage key of an item here, or null if the item has no place here, because one of the attributes is
-     * absent or of another type.
+     * of another type, or is absent and not nullable.
      */
     public byte @Nullable [] keyOf(Item item) {
         AttributeValue partition = partitionOf(item);
         if (partition == null) {
-            return null;
+            return key.nullable().isEmpty() ? null : keyWithoutPartition(item);
         }
         KeyBuffer buffer = begin(partition);
-        for (int i = key.partitions().size(); i < attributes.size(); i++) {
-            AttributeValue value = valueOf(item, attributes.get(i));
-            if (value == null) {
-                return null;
-            }
-            KeyEncoding.append(buffer, value);
+        return append(buffer, item, key.partitions().size()) ? buffer.toByteArray() : null;
+    }
+
+    /** Entries with NULL in their partition key are no collection. There may be many, so the whole key spreads them. */
+    private byte @Nullable [] keyWithoutPartition(Item item) {
+        KeyBuffer buffer = space.begin(id).writeLong(0);
+        if (!append(buffer, item, 0)) {
+            return null;
         }
+        KeyEncoding.setHash(buffer, HASH_AT, BUCKET_MASK);
         return buffer.toByteArray();
+    }
+
+    /** Appends the attributes from one on, and returns whether the item has them all. */
+    private boolean append(KeyBuffer buffer, Item item, int first) {
+        for (int i = first; i < attributes.size(); i++) {
+            AttributeValue value = key.valueOf(attributes.get(i), item);
+            if (value == null) {
+                return false;
+            }
+            KeyEncoding.appendNullable(buffer, value);
+        }
+        return true;
+    }
+
+    /** Whether an entry has NULL in its key. */
+    public boolean hasNull(Item entry) {
+        for (String name : key.nullable()) {
+            AttributeValue value = entry.get(name);
+            if (value == null || value.type() == AttributeType.NULL) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The partition key value of an item, a list if it has several attributes; null if the item has none here. */
@@ -158,14 +184,53 @@ public final class Keyspace {
     /** What begins the storage keys of one partition key value. */
     public KeyBuffer begin(AttributeValue partition) {
         KeyBuffer buffer = space.begin(id);
-        KeyEncoding.appendWithHash(buffer, partition);
+        KeyEncoding.appendWithHash(buffer, partition, key.ordered() ? BUCKET_MASK : -1);
         return buffer;
+    }
+
+    /** The hash of the entries in one bucket of an ordered keyspace. */
+    static long hashOfBucket(int bucket) {
+        return (long) bucket << BUCKET_SHIFT;
+    }
+
+    /** Where the collection of a partition key value begins. */
+    public KeyPosition positionOf(AttributeValue partition) {
+        return key.ordered() ? positionOf(begin(partition).toByteArray()) : KeyPosition.of(KeyEncoding.hash(partition));
+    }
+
+    /** The last position at which a partition can begin and still have a storage key, or the beginning of one. */
+    public KeyPosition positionOf(byte[] storageKey) {
+        int end = KEY_AT;
+        for (int i = 0; key.ordered() && i < key.partitions().size() && end < storageKey.length; i++) {
+            end = KeyEncoding.isNull(storageKey, end) ? storageKey.length : KeyEncoding.endOf(storageKey, end);
+        }
+        return new KeyPosition(hashOf(storageKey), Arrays.copyOfRange(storageKey, KEY_AT, end));
+    }
+
+    /** The position with which all keys of a range begin, as those of one collection do; or null if there is none. */
+    public @Nullable KeyPosition collectionOf(KeyRange range) {
+        if (!range.isOfOneHash()) {
+            return null;
+        }
+        KeyPosition position = positionOf(range.from());
+        return Arrays.compareUnsigned(range.to(), KeyBuffer.behindPrefix(position.in(range.from()))) <= 0
+                ? position
+                : null;
+    }
+
+    /** The entries that begin with a position. */
+    public KeyRange under(KeyPosition position) {
+        return KeyRange.ofPrefix(position.in(space.prefix(id)));
+    }
+
+    /** Whether a partition can begin at a position, which then cuts no collection. */
+    public boolean maySplitAt(KeyPosition position) {
+        return positionOf(position.in(space.prefix(id))).equals(position);
     }
 
     /** The entries whose hash lies in the range. */
     public KeyRange range(HashRange hashes) {
-        byte[] last = space.begin(id).writeLong(hashes.last()).toByteArray();
-        return new KeyRange(space.begin(id).writeLong(hashes.first()).toByteArray(), KeyBuffer.behindPrefix(last));
+        return hashes.keys(space, id);
     }
 
     /** All entries. */
@@ -177,7 +242,7 @@ public final class Keyspace {
     public Item keyAttributes(Item entry) {
         Map<String, AttributeValue> values = new LinkedHashMap<>();
         for (KeyAttribute attribute : attributes) {
-            AttributeValue value = entry.get(attribute.name());
+            AttributeValue value = key.valueOf(attribute, entry);
             if (value == null) {
                 throw new IllegalStateException("an entry without its key attribute " + attribute.name());
             }
@@ -194,12 +259,5 @@ public final class Keyspace {
     /** The hash in a storage key of any keyspace. */
     public static long hashOf(byte[] storageKey) {
         return (long) LONGS.get(storageKey, HASH_AT);
-    }
-
-    /** The first key with another hash in the keyspace of a storage key. */
-    public static byte[] withHash(byte[] storageKey, long hash) {
-        byte[] key = Arrays.copyOf(storageKey, KEY_AT);
-        LONGS.set(key, HASH_AT, hash);
-        return key;
     }
 }

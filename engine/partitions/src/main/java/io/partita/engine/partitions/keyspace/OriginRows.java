@@ -35,7 +35,7 @@ public final class OriginRows {
         KeySchema key = new KeySchema(
                 new KeyAttribute(PARTITION, items.key().partition().type()),
                 sort == null ? null : new KeyAttribute(SORT, sort.type()));
-        return Keyspace.of(Space.ORIGINS, items.id(), key, key.attributes());
+        return Keyspace.of(Space.ORIGINS, items.id(), items.key().ordered() ? key.inOrder() : key, key.attributes());
     }
 
     /** The storage key of the row for an item. */

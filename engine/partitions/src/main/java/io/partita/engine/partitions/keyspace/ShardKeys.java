@@ -2,6 +2,8 @@ package io.partita.engine.partitions.keyspace;
 
 import io.partita.engine.api.encoding.ByteReader;
 import io.partita.engine.api.encoding.ByteWriter;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.storage.key.KeyEncoding;
 import java.nio.ByteBuffer;
 
 /**
@@ -9,9 +11,19 @@ import java.nio.ByteBuffer;
  * and a move changes the id of the partition. So both begin a new shard, and a replica set needs no list of shards.
  *
  * @param createdMillis of the stream
+ * @param lastHash of the partition; if that ends within a bucket, a digest of its end
  */
 public record ShardKeys(int partition, long createdMillis, long lastHash) {
     public static final KeyRange ALL = KeyRange.ofPrefix(new byte[] {(byte) Space.SHARDS.code()});
+
+    /** The shard of a partition while it has a range. */
+    public static ShardKeys of(int partition, long createdMillis, HashRange range) {
+        KeyPosition end = range.storedEnd();
+        return new ShardKeys(
+                partition,
+                createdMillis,
+                end.hasKey() ? end.hash() ^ KeyEncoding.hash(AttributeValue.of(end.key())) : end.hash());
+    }
 
     /** The shard of a storage key. */
     public static ShardKeys of(byte[] key) {

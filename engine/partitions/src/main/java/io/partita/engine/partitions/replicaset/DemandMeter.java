@@ -8,7 +8,6 @@ import io.partita.engine.partitions.command.IndexCommand.Mutation;
 import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.command.TransactionCommand;
 import io.partita.engine.partitions.keyspace.KeyRange;
-import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.replicaset.PartitionLoad.Demand;
 import java.util.List;
@@ -16,7 +15,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntUnaryOperator;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /** Measures what is asked for of each partition that a replica hosts. Safe for any number of threads, none of which waits. */
 public final class DemandMeter {
@@ -45,23 +43,21 @@ public final class DemandMeter {
     }
 
     void read(Replica replica, byte[] storageKey, int bytes, boolean consistent) {
-        PartitionMeter meter = meter(replica, storageKey);
-        if (meter != null) {
-            meter.count(readUnits(bytes, consistent), Keyspace.hashOf(storageKey));
-        }
+        count(replica, storageKey, readUnits(bytes, consistent));
     }
 
     /** A range of one partition key says where requests go to, a larger one does not. */
     void read(Replica replica, KeyRange range, long bytes, boolean consistent) {
-        PartitionMeter meter = range.isEmpty() ? null : meter(replica, range.from());
-        if (meter == null) {
+        PartitionPlace place = range.isEmpty() ? null : replica.catalog().place(range.from());
+        if (place == null) {
             return;
         }
         long units = readUnits(bytes, consistent);
         if (range.isOfOneHash()) {
-            meter.count(units, Keyspace.hashOf(range.from()));
+            meter(replica, place.partition())
+                    .count(units, () -> place.keyspace().collectionOf(range));
         } else {
-            meter.count(units);
+            meter(replica, place.partition()).count(units);
         }
     }
 
@@ -88,19 +84,19 @@ public final class DemandMeter {
     }
 
     private void write(Replica replica, byte[] storageKey, int bytes) {
-        PartitionMeter meter = meter(replica, storageKey);
-        if (meter != null) {
-            long units = Math.max(1, (bytes + WRITE_UNIT_BYTES - 1) / WRITE_UNIT_BYTES);
-            meter.count(units * PartitionMeter.WRITE, Keyspace.hashOf(storageKey));
+        long units = Math.max(1, (bytes + WRITE_UNIT_BYTES - 1) / WRITE_UNIT_BYTES);
+        count(replica, storageKey, units * PartitionMeter.WRITE);
+    }
+
+    private void count(Replica replica, byte[] storageKey, long units) {
+        PartitionPlace place = replica.catalog().place(storageKey);
+        if (place != null) {
+            meter(replica, place.partition())
+                    .count(units, () -> place.keyspace().positionOf(storageKey));
         }
     }
 
-    private @Nullable PartitionMeter meter(Replica replica, byte[] storageKey) {
-        PartitionPlace place = replica.catalog().place(storageKey);
-        if (place == null) {
-            return null;
-        }
-        Partition partition = place.partition();
+    private PartitionMeter meter(Replica replica, Partition partition) {
         PartitionMeter meter = partitions.get(partition.id());
         if (meter != null && meter.measures(partition)) {
             return meter;

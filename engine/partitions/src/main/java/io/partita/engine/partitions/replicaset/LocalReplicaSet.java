@@ -14,6 +14,7 @@ import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.command.TransactionCommand;
 import io.partita.engine.partitions.keyspace.HashRange;
+import io.partita.engine.partitions.keyspace.KeyPosition;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.keyspace.Keyspace;
@@ -260,13 +261,16 @@ public final class LocalReplicaSet implements ReplicaSet {
                         request.evaluation().fetchFrom() == null,
                         reader -> reader.read(request))
                 : replica.get().reader().read(request);
-        check(replica.get().hosts(request.range()));
+        Replica now = replica.get();
+        request.ranges().forEach(range -> check(now.hosts(range)));
         return measured(request, page, consistent);
     }
 
     private PartialPage measured(PageRequest request, PartialPage page, boolean consistent) {
         if (meter != null) {
-            meter.read(replica.get(), request.range(), page.bytes(), consistent);
+            for (KeyRange range : request.ranges()) {
+                meter.read(replica.get(), range, page.bytes() / request.ranges().size(), consistent);
+            }
         }
         return page;
     }
@@ -278,11 +282,11 @@ public final class LocalReplicaSet implements ReplicaSet {
                 ? null
                 : replica.get().catalog().place(range.from());
         if (place == null) {
-            return KeyRanges.of(List.of(range));
+            return KeyRanges.of(request.ranges());
         }
-        long hash = Keyspace.hashOf(range.from());
-        return KeyRanges.of(List.of(
-                range, place.table().items().range(range.isOfOneHash() ? new HashRange(hash, hash) : HashRange.ALL)));
+        Keyspace items = place.table().items();
+        KeyPosition collection = items.collectionOf(range);
+        return KeyRanges.of(List.of(range, collection == null ? items.range(HashRange.ALL) : items.under(collection)));
     }
 
     @Override
@@ -321,8 +325,7 @@ public final class LocalReplicaSet implements ReplicaSet {
 
             @Override
             public PartialPage read(PageRequest request, boolean consistent) {
-                return measured(
-                        request, views.read(id, List.of(request.range()), reader -> reader.read(request)), consistent);
+                return measured(request, views.read(id, request.ranges(), reader -> reader.read(request)), consistent);
             }
 
             @Override

@@ -2,15 +2,19 @@ package io.partita.engine.partitions.replicaset;
 
 import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.keyspace.HashRange;
+import io.partita.engine.partitions.keyspace.KeyPosition;
 import io.partita.engine.partitions.replicaset.PartitionLoad.Demand;
-import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntUnaryOperator;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Measures what is asked for of one partition, and keeps the hashes of some of the latest requests. */
+/** Measures what is asked for of one partition, and keeps the positions of some of the latest requests. */
 final class PartitionMeter {
     /** What requests count, in parts of a write unit. */
     static final int WRITE = 6;
@@ -24,6 +28,9 @@ final class PartitionMeter {
     /** Of so many requests one is kept in a place, so that those in all places are of the last few thousand. */
     private static final int REQUESTS_A_PLACE = 4_096;
 
+    /** After so many samples, hardly any earlier one is left. */
+    private static final int RENEWED = 4 * SAMPLES;
+
     /** Of samples, in each half. */
     private static final double LEAST_SHARE = 0.25;
 
@@ -31,8 +38,15 @@ final class PartitionMeter {
     private final IntUnaryOperator chance;
     private final LongAdder parts = new LongAdder();
 
-    /** Zero where there is none yet. */
-    private final AtomicLongArray samples = new AtomicLongArray(SAMPLES);
+    /** Null where there is none yet. */
+    private final AtomicReferenceArray<@Nullable KeyPosition> samples = new AtomicReferenceArray<>(SAMPLES);
+
+    private final LongAdder sampled = new LongAdder();
+
+    /** A key that divided earlier requests within a bucket, and how many had been sampled by then. */
+    private @Nullable KeyPosition candidate;
+
+    private long candidateSampled;
 
     private double rate;
     private long lookedAt;
@@ -52,11 +66,14 @@ final class PartitionMeter {
         parts.add(units);
     }
 
-    void count(long units, long hash) {
+    /** @param position asked only of a sampled request; it gives null if the request concerns many keys */
+    void count(long units, Supplier<@Nullable KeyPosition> position) {
         parts.add(units);
         int place = chance.applyAsInt(REQUESTS_A_PLACE);
-        if (place < SAMPLES) {
-            samples.setOpaque(place, hash);
+        KeyPosition sample = place < SAMPLES ? position.get() : null;
+        if (sample != null) {
+            samples.setRelease(place, sample);
+            sampled.increment();
         }
     }
 
@@ -71,35 +88,49 @@ final class PartitionMeter {
         return new Demand((long) (rate / WRITE), split());
     }
 
-    private @Nullable Long split() {
-        long[] sorted = new long[SAMPLES];
-        int count = 0;
-        for (int i = 0; i < SAMPLES; i++) {
-            long sample = samples.getOpaque(i);
-            if (sample != 0) {
-                // As signed numbers in the order of the unsigned hashes.
-                sorted[count++] = sample ^ Long.MIN_VALUE;
-            }
-        }
-        if (count < SAMPLES / 2) {
+    private @Nullable KeyPosition split() {
+        List<KeyPosition> sorted = IntStream.range(0, SAMPLES)
+                .mapToObj(samples::getAcquire)
+                .filter(Objects::nonNull)
+                .sorted()
+                .toList();
+        if (sorted.size() < SAMPLES / 2) {
             return null;
         }
-        Arrays.sort(sorted, 0, count);
-        long median = sorted[count / 2];
-        int before = count / 2;
-        while (before > 0 && sorted[before - 1] == median) {
-            before--;
-        }
-        int behind = count / 2;
-        while (behind < count && sorted[behind] == median) {
-            behind++;
-        }
-        // All requests for one hash stay together, on the side where that leaves more for the smaller half.
-        boolean rightOfIt = Math.min(behind, count - behind) > Math.min(before, count - before);
-        int left = rightOfIt ? behind : before;
-        if (Math.min(left, count - left) < LEAST_SHARE * count) {
+        KeyPosition byHash = middle(
+                sorted.stream().map(sample -> KeyPosition.of(sample.hash())).toList());
+        return byHash == null ? withinBucket(sorted) : byHash;
+    }
+
+    /** Rising keys would all go to the right half of any split. So a key counts only if it also divides later requests. */
+    private @Nullable KeyPosition withinBucket(List<KeyPosition> sorted) {
+        KeyPosition earlier = candidate;
+        if (earlier != null && sampled.sum() - candidateSampled < RENEWED) {
             return null;
+        } else if (earlier != null
+                && isFair(
+                        sorted.stream()
+                                .filter(sample -> sample.compareTo(earlier) < 0)
+                                .count(),
+                        sorted.size())) {
+            return earlier;
         }
-        return sorted[left] ^ Long.MIN_VALUE;
+        candidate = middle(sorted);
+        candidateSampled = sampled.sum();
+        return null;
+    }
+
+    private static @Nullable KeyPosition middle(List<KeyPosition> sorted) {
+        int count = sorted.size();
+        KeyPosition median = sorted.get(count / 2);
+        int before = sorted.indexOf(median);
+        int behind = sorted.lastIndexOf(median) + 1;
+        // All requests for one position stay together, on the side where that leaves more for the smaller half.
+        int left = Math.min(behind, count - behind) > Math.min(before, count - before) ? behind : before;
+        return isFair(left, count) ? sorted.get(left) : null;
+    }
+
+    private static boolean isFair(long left, int count) {
+        return Math.min(left, count - left) >= LEAST_SHARE * count;
     }
 }

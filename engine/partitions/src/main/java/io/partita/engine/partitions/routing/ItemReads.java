@@ -13,7 +13,6 @@ import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.validation.KeyValidation;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.keyspace.KeyRange;
-import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import io.partita.engine.partitions.replicaset.SetReads;
 import java.util.ArrayList;
@@ -80,7 +79,7 @@ final class ItemReads {
     }
 
     private static int replicaSetId(Table table, byte[] storageKey) {
-        return table.partitions().owner(Keyspace.hashOf(storageKey)).replicaSetId();
+        return table.partitions().owner(storageKey).replicaSetId();
     }
 
     BatchGetResponse batchGet(BatchGetRequest request) {

@@ -19,6 +19,7 @@ import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.command.UpkeepCommand;
 import io.partita.engine.partitions.keyspace.HashRange;
+import io.partita.engine.partitions.keyspace.KeyPosition;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.keyspace.Origin;
@@ -28,7 +29,6 @@ import io.partita.engine.partitions.partition.pages.PartialPage;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
-import io.partita.engine.storage.key.KeyEncoding;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -80,7 +80,7 @@ public final class ItemStates {
         return elements.stream()
                 .collect(Collectors.groupingBy(
                         element -> partitions
-                                .owner(KeyEncoding.hash(key.apply(element).partition()))
+                                .owner(table.items().keyOf(key.apply(element)))
                                 .replicaSetId(),
                         TreeMap::new,
                         Collectors.toList()));
@@ -219,7 +219,7 @@ public final class ItemStates {
                 .map(attribute -> Path.of(attribute.name()))
                 .toList());
         return tables.following(() -> {
-            Partition partition = current(table).partitions().owner(Keyspace.hashOf(first));
+            Partition partition = current(table).partitions().owner(first);
             KeyRange range =
                     new KeyRange(first, keyspace.range(partition.range()).to());
             PartialPage page = sets.set(partition.replicaSetId())
@@ -231,10 +231,10 @@ public final class ItemStates {
                                     new PageRequest.Evaluation(filter, projection, false, null),
                                     PAGE),
                             true);
-            long last = partition.range().last();
+            KeyPosition end = partition.range().end();
             byte[] next = page.lastKey() != null
                     ? range.behind(keyspace.keyOf(page.lastKey()), false).from()
-                    : last == -1 ? null : Keyspace.withHash(first, last + 1);
+                    : end == null ? null : end.in(first);
             return new KeyPage(page.items().stream().map(keyspace.key()::keyOf).toList(), next);
         });
     }

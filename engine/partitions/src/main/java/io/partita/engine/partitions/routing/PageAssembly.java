@@ -29,7 +29,8 @@ final class PageAssembly {
     private double fetchUnits;
     private @Nullable Item lastKey;
 
-    PageAssembly(ReadTarget target, ReadOptions options) {
+    /** @param skipsNulls whether the ranges may have entries with NULL in their key, which the page must not show */
+    PageAssembly(ReadTarget target, ReadOptions options, boolean skipsNulls) {
         this.target = target;
         this.consistent = options.consistent();
         Reduction reduction = options.countOnly() ? null : options.reduction();
@@ -39,19 +40,25 @@ final class PageAssembly {
                 options.projection(),
                 options.countOnly(),
                 target.fetchFrom(options),
-                reduction == null ? null : reduction.reducer());
+                reduction == null ? null : reduction.reducer(),
+                skipsNulls);
         this.entriesLeft = options.limit() == 0 ? Integer.MAX_VALUE : options.limit();
     }
 
     /** What to ask the next partition for. */
     PageRequest next(KeyRange range, boolean descending) {
+        return next(List.of(range), descending);
+    }
+
+    /** What to ask for the merge of some buckets. */
+    PageRequest next(List<KeyRange> ranges, boolean descending) {
         for (; evaluation.reducer() != null && measured < items.size(); measured++) {
             resultBytes += items.get(measured).sizeBytes();
         }
         // One more entry gives a page with large results the key at which it ends.
         int entries = resultBytes < PageRequest.Bounds.PAGE_BYTES ? entriesLeft : 1;
         return new PageRequest(
-                target.keyspace(), range, descending, evaluation, new PageRequest.Bounds(entries, mostBytes - bytes));
+                target.keyspace(), ranges, descending, evaluation, new PageRequest.Bounds(entries, mostBytes - bytes));
     }
 
     void add(PartialPage part) {

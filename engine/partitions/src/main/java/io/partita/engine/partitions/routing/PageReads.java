@@ -2,6 +2,7 @@ package io.partita.engine.partitions.routing;
 
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.KeyCondition;
+import io.partita.engine.api.expression.OrderedRange;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
@@ -10,14 +11,14 @@ import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.keyspace.BucketRanges;
 import io.partita.engine.partitions.keyspace.CollectionRange;
 import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.keyspace.KeyRange;
-import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import io.partita.engine.partitions.replicaset.SetReads;
-import io.partita.engine.storage.key.KeyEncoding;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -27,7 +28,7 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Query and Scan: one page each, from one partition or from several one after the other. */
+/** Query and Scan: one page each, from one partition or from several one after the other. A range merges buckets. */
 final class PageReads {
 
     private static final int MAX_SEGMENTS = 1_000_000;
@@ -78,9 +79,13 @@ final class PageReads {
             range = range.behind(StartKey.ofQuery(target, condition, startKey), !request.ascending());
         }
         boolean strong = prepare(target, options);
-        PageAssembly page = assembly(target, options);
+        // The range has no NULL in the given attributes, nor in the one after them.
+        PageAssembly page = assembly(
+                target, options, target.hasNullsFrom(condition.further().size() + 2));
         Partition partition = target.partitions()
-                .owner(KeyEncoding.hash(Objects.requireNonNull(target.keyspace().partitionOf(condition))));
+                .owner(target.keyspace()
+                        .begin(Objects.requireNonNull(target.keyspace().partitionOf(condition)))
+                        .toByteArray());
         page.add(sets.apply(partition.replicaSetId()).read(page.next(range, !request.ascending()), strong));
         return page.finished();
     }
@@ -93,9 +98,15 @@ final class PageReads {
                         request.withOptions(request.options().in(snapshot)),
                         sets));
         Snapshot snapshot = request.options().snapshot();
-        return Snapshot.OF_REQUEST.equals(snapshot)
+        return Snapshot.OF_REQUEST.equals(snapshot) && !isOfOneCollection(request)
                 ? briefly(request.table(), request.index(), reading)
                 : reading.apply(snapshot);
+    }
+
+    /** One replica has all of an item collection of a table, and reads it from one state. */
+    private boolean isOfOneCollection(ScanRequest request) {
+        return request.index() == null
+                && request.collection(tables.table(request.table()).key()) != null;
     }
 
     Page scan(Table table, Cut cut, @Nullable Item startKey) {
@@ -109,24 +120,52 @@ final class PageReads {
         ReadTarget target = ReadTarget.of(table.get(), request.index());
         ReadOptions options = request.options();
         target.check(options);
+        if (request.range() != null) {
+            return rangeOnce(target, request.range(), options, sets);
+        }
         HashRange segment = HashRange.part(request.segment(), request.totalSegments());
         byte[] start =
                 options.startKey() == null ? null : StartKey.ofScan(target, request, segment, options.startKey());
         if (start != null) {
-            segment = new HashRange(Keyspace.hashOf(start), segment.last());
+            segment = new HashRange(target.keyspace().positionOf(start), segment.end());
         }
         boolean strong = prepare(target, options);
-        PageAssembly page = assembly(target, options);
+        PageAssembly page = assembly(target, options, target.hasNullsFrom(1));
         for (Partition partition : target.partitions().partitions()) {
-            HashRange hashes = partition.range().intersection(segment);
-            if (hashes != null) {
-                KeyRange range = target.keyspace().range(hashes);
+            for (KeyRange range : scanned(target, partition.range().intersection(segment))) {
                 PageRequest next = page.next(start == null ? range : range.behind(start, false), false);
                 page.add(sets.apply(partition.replicaSetId()).read(next, strong));
                 if (page.isFull()) {
-                    break;
+                    return page.finished();
                 }
             }
+        }
+        return page.finished();
+    }
+
+    /** The keys of some hashes, without the entries that begin with NULL, which lie at the end of each bucket. */
+    private static List<KeyRange> scanned(ReadTarget target, @Nullable HashRange hashes) {
+        if (hashes == null) {
+            return List.of();
+        }
+        KeyRange all = target.keyspace().range(hashes);
+        return target.hasNullsFrom(0)
+                ? BucketRanges.of(target.keyspace(), OrderedRange.notNull(List.of()), null).stream()
+                        .map(all::intersection)
+                        .filter(range -> !range.isEmpty())
+                        .toList()
+                : List.of(all);
+    }
+
+    private Page rangeOnce(ReadTarget target, OrderedRange range, ReadOptions options, IntFunction<SetReads> sets) {
+        QueryCheck.check(target, range);
+        byte[] start = options.startKey() == null ? null : StartKey.storageKey(target, options.startKey());
+        List<KeyRange> buckets = BucketRanges.of(target.keyspace(), range, start);
+        PageAssembly page = assembly(target, options, false);
+        if (!buckets.isEmpty()) {
+            page.add(new BucketReads(
+                            target.partitions(), sets, prepare(target, options), page.next(buckets, !range.ascending()))
+                    .page());
         }
         return page.finished();
     }
@@ -150,8 +189,12 @@ final class PageReads {
         ReadTarget target = ReadTarget.of(tables.table(table), index);
 
         target.check(options);
+        if (target.hasNullsFrom(0)) {
+            // The sizes of partitions include the entries that a scan passes over.
+            return OptionalLong.empty();
+        }
         boolean strong = prepare(target, options);
-        PageAssembly all = new PageAssembly(target, options);
+        PageAssembly all = new PageAssembly(target, options, false);
         long count = 0;
         for (Partition partition : target.partitions().partitions()) {
             KeyRange range = target.keyspace().range(partition.range());
@@ -165,12 +208,13 @@ final class PageReads {
     }
 
     /** A global index costs the same units however it is read. */
-    private PageAssembly assembly(ReadTarget target, ReadOptions options) {
+    private PageAssembly assembly(ReadTarget target, ReadOptions options, boolean skipsNulls) {
         return new PageAssembly(
                 target,
                 options.withFilter(tables.understood(options.filter()))
                         .reducedBy(tables.understood(options.reduction()))
-                        .withConsistent(options.consistent() && !target.isGlobalIndex()));
+                        .withConsistent(options.consistent() && !target.isGlobalIndex()),
+                skipsNulls);
     }
 
     /**
@@ -205,6 +249,8 @@ final class PageReads {
         } else if (request.segment() >= total) {
             throw StoreException.validation("The Segment parameter is zero-based and must be less than parameter"
                     + " TotalSegments: Segment: " + request.segment() + " is not less than TotalSegments: " + total);
+        } else if (total > 1 && request.range() != null) {
+            throw StoreException.validation("A range is read in order, so it has no segments");
         }
     }
 }

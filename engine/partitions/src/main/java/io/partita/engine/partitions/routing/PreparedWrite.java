@@ -15,7 +15,6 @@ import io.partita.engine.api.validation.KeyValidation;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.command.Result;
-import io.partita.engine.partitions.keyspace.Keyspace;
 import org.jspecify.annotations.Nullable;
 
 /** A write that has been checked, with the command that does it. What it costs to make is not paid in the log. */
@@ -23,7 +22,7 @@ record PreparedWrite(Table table, WriteRequest request, ItemCommand command) {
 
     /** The replica set that hosts the item. */
     int replicaSetId() {
-        return table.partitions().owner(Keyspace.hashOf(command.storageKey())).replicaSetId();
+        return table.partitions().owner(command.storageKey()).replicaSetId();
     }
 
     /** @throws StoreException VALIDATION if the request breaks a rule of the data model or of the table */

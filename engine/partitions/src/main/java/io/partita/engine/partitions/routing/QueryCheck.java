@@ -2,6 +2,7 @@ package io.partita.engine.partitions.routing;
 
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.KeyCondition;
+import io.partita.engine.api.expression.OrderedRange;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.PrimaryKey;
@@ -47,6 +48,28 @@ final class QueryCheck {
         if (sort instanceof KeyCondition.BeginsWith && attribute.type() == AttributeType.N) {
             throw StoreException.validation("Invalid KeyConditionExpression: Incorrect operand type for operator or"
                     + " function; operator or function: begins_with, operand type: N");
+        }
+    }
+
+    /** @throws StoreException VALIDATION if the key has no order, or the bounds do not fit it */
+    static void check(ReadTarget target, OrderedRange range) {
+        if (!target.key().ordered()) {
+            throw StoreException.validation("The key is not ordered, so no range of " + target.keyspaceName()
+                    + " can be read; scan it, or make it ordered");
+        }
+        check(target.keyspace().attributes(), range.from().values());
+        check(target.keyspace().attributes(), range.to().values());
+    }
+
+    private static void check(List<KeyAttribute> attributes, List<AttributeValue> bound) {
+        if (bound.size() > attributes.size()) {
+            throw StoreException.validation(
+                    "A bound has " + bound.size() + " values, and the key has only " + attributes.size());
+        }
+        for (int i = 0; i < bound.size(); i++) {
+            if (bound.get(i).type() != AttributeType.NULL) {
+                checkType(attributes.get(i), bound.get(i));
+            }
         }
     }
 

@@ -2,14 +2,18 @@ package io.partita.engine.partitions.routing;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.expression.KeyCondition;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.RangeReads;
 import io.partita.engine.api.request.ReadOptions;
+import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.transaction.ReadGuards;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -49,10 +53,20 @@ final class RangeValidation {
         SnapshotId unused = SnapshotId.decode(reads.snapshot());
         SetRanges ranges = new SetRanges();
         Set<String> whole = new TreeSet<>();
-        reads.scans().forEach(scan -> whole.add(scan.table()));
-        for (QueryRequest query : reads.queries()) {
+        List<QueryRequest> queries = new ArrayList<>(reads.queries());
+        for (ScanRequest scan : reads.scans()) {
+            KeyCondition collection = scan.index() != null
+                    ? null
+                    : scan.collection(tables.table(scan.table()).key());
+            if (collection == null) {
+                whole.add(scan.table());
+            } else {
+                queries.add(new QueryRequest(scan.table(), null, collection, true, scan.options()));
+            }
+        }
+        for (QueryRequest query : queries) {
             ReadTarget target = ReadTarget.of(tables.table(query.table()), query.index());
-            if (target.isGlobalIndex() || reads.queries().size() > MOST_RANGES) {
+            if (target.isGlobalIndex() || queries.size() > MOST_RANGES) {
                 whole.add(query.table());
             } else {
                 QueryCheck.check(target, query.key());

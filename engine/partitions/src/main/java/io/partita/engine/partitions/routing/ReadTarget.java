@@ -8,6 +8,7 @@ import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.table.IndexProjection;
+import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.PartitionMap;
@@ -30,6 +31,22 @@ record ReadTarget(Table table, @Nullable Index index) {
 
     boolean isGlobalIndex() {
         return index != null && index.isGlobal();
+    }
+
+    /** The key as it was declared. */
+    KeySchema key() {
+        return index == null ? table.key() : index.definition().key();
+    }
+
+    /** Whether an attribute of the key may be NULL, from one position on. */
+    boolean hasNullsFrom(int position) {
+        KeySchema key = key();
+        for (int i = position; key.attribute(i) != null; i++) {
+            if (key.nullable().contains(key.attribute(i).name())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     boolean takesAnyKeys() {
@@ -125,7 +142,7 @@ record ReadTarget(Table table, @Nullable Index index) {
                 || table.key().contains(attribute);
     }
 
-    private String keyspaceName() {
+    String keyspaceName() {
         return index == null ? table.name() : index.name();
     }
 }

@@ -282,7 +282,9 @@ public final class RoutedStore implements ItemStore {
                 TransactionLimit.PARTITA,
                 true,
                 coordinator.isAlone() ? Snapshot.Support.LOCAL : Snapshot.Support.DISTRIBUTED,
-                true);
+                true,
+                false,
+                tables.hasOrderedKeys());
     }
 
     @Override

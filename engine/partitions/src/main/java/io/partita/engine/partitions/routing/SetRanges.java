@@ -19,14 +19,16 @@ final class SetRanges {
     /** Adds all of a table or index. Neighbouring partitions of one set become one range. */
     void addAll(Keyspace keyspace, PartitionMap map) {
         List<Partition> partitions = map.partitions();
-        long first = 0;
+        int first = 0;
         for (int i = 0; i < partitions.size(); i++) {
             Partition partition = partitions.get(i);
             if (i + 1 == partitions.size() || partitions.get(i + 1).replicaSetId() != partition.replicaSetId()) {
                 add(
                         partition.replicaSetId(),
-                        keyspace.range(new HashRange(first, partition.range().last())));
-                first = partition.range().last() + 1;
+                        keyspace.range(new HashRange(
+                                partitions.get(first).range().start(),
+                                partition.range().end())));
+                first = i + 1;
             }
         }
     }
@@ -34,7 +36,7 @@ final class SetRanges {
     /** Adds a range of one partition key. */
     void add(PartitionMap map, KeyRange range) {
         if (!range.isEmpty()) {
-            add(map.owner(Keyspace.hashOf(range.from())).replicaSetId(), range);
+            add(map.owner(range.from()).replicaSetId(), range);
         }
     }
 

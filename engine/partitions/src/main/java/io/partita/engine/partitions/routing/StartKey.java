@@ -36,7 +36,9 @@ final class StartKey {
             }
         } else {
             AttributeValue sortValue = startKey.get(sort.name());
-            if (sortValue == null || !condition.sort().test(sortValue)) {
+            if (sortValue == null
+                    || sortValue.type() != sort.type()
+                    || !condition.sort().test(sortValue)) {
                 throw StoreException.validation("The provided starting key does not match the range key predicate");
             } else if (!samePartition) {
                 throw StoreException.validation("The query can return at most one row and cannot be restarted");
@@ -48,7 +50,7 @@ final class StartKey {
     /** The storage key of a scan's start key. */
     static byte[] ofScan(ReadTarget target, ScanRequest request, HashRange segment, Item startKey) {
         byte[] storageKey = storageKey(target, startKey);
-        if (!segment.contains(Keyspace.hashOf(storageKey))) {
+        if (!segment.contains(storageKey)) {
             throw StoreException.validation(INVALID + ": Invalid ExclusiveStartKey. "
                     + "Please use ExclusiveStartKey with correct Segment. TotalSegments: " + request.totalSegments()
                     + " Segment: " + request.segment());
@@ -56,9 +58,11 @@ final class StartKey {
         return storageKey;
     }
 
-    private static byte[] storageKey(ReadTarget target, Item startKey) {
+    /** The storage key of any start key. */
+    static byte[] storageKey(ReadTarget target, Item startKey) {
         Keyspace keyspace = target.keyspace();
-        if (startKey.attributes().size() != keyspace.attributes().size()) {
+        if (startKey.attributes().size() != keyspace.attributes().size()
+                || !startKey.attributes().keySet().containsAll(keyspace.key().nullable())) {
             throw StoreException.validation(INVALID);
         }
         checkTableKey(target.table().key(), startKey);

@@ -9,6 +9,7 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.stream.StreamId;
 import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.Replication;
 import io.partita.engine.api.table.ResourcePolicy;
 import io.partita.engine.api.table.SchemaAttempts;
@@ -28,6 +29,7 @@ import io.partita.engine.partitions.catalog.Placement;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.catalog.TableStream;
 import io.partita.engine.partitions.command.CatalogCommand;
+import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import java.time.Instant;
@@ -88,6 +90,7 @@ public final class TableControl {
                 declared.settings().capacity().targets(),
                 declared.settings().policies());
         declared.indexes().forEach(this::checkFeatures);
+        checkFeatures(declared.key());
         TableDefinition scaled = declared.withSettings(declared.settings()
                 .withStream(StreamSettings.NONE)
                 .withReplication(replication)
@@ -250,7 +253,21 @@ public final class TableControl {
         }
     }
 
+    /** Whether all nodes know ordered keys. */
+    boolean hasOrderedKeys() {
+        return catalog.featureLevel() >= FeatureLevel.ORDERED_KEYS;
+    }
+
+    private void checkFeatures(KeySchema key) {
+        if (key.ordered() && !hasOrderedKeys()) {
+            throw new StoreException(
+                    ErrorCode.NOT_SUPPORTED,
+                    "Ordered tables and indexes need feature level 4; upgrade all nodes of the cluster");
+        }
+    }
+
     private void checkFeatures(IndexDefinition index) {
+        checkFeatures(index.key());
         if (index.key().isMultiAttribute()) {
             requireCommitTimes("An index with several partition or sort key attributes needs");
         }

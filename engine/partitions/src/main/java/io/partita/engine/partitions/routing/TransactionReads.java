@@ -16,7 +16,6 @@ import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.command.Result.ReadTogether;
 import io.partita.engine.partitions.command.TransactionCommand.ReadItems;
-import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import java.nio.ByteBuffer;
@@ -73,8 +72,7 @@ final class TransactionReads {
                 throw StoreException.validation(RefusalTexts.ITEM_TWICE);
             }
             storageKeys.add(storageKey);
-            int replicaSetId =
-                    table.partitions().owner(Keyspace.hashOf(storageKey)).replicaSetId();
+            int replicaSetId = table.partitions().owner(storageKey).replicaSetId();
             byReplicaSet.computeIfAbsent(replicaSetId, id -> new ArrayList<>()).add(i);
         }
         if (storageKeys.size() < reads.size()) {

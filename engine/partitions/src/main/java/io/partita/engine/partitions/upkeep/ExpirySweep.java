@@ -7,7 +7,6 @@ import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.UpkeepCommand;
 import io.partita.engine.partitions.keyspace.KeyRange;
-import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import io.partita.engine.storage.OrderedStore;
@@ -116,7 +115,7 @@ public final class ExpirySweep {
         }
 
         private boolean mayDelete(Table table, byte[] key) {
-            Partition partition = table.partitions().owner(Keyspace.hashOf(key));
+            Partition partition = table.partitions().owner(key);
             return partition.isServedBy(replica.replicaSetId())
                     && replica.changes().backlog(partition.id()) < MOST_BACKLOG;
         }

@@ -24,6 +24,7 @@ import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.PartitionMap;
 import io.partita.engine.partitions.catalog.Placement;
 import io.partita.engine.partitions.command.CatalogCommand;
+import io.partita.engine.partitions.keyspace.KeyPosition;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.partition.transactions.LedgerState;
 import io.partita.engine.partitions.replicaset.Decisions;
@@ -147,7 +148,8 @@ final class CapacityBench implements AutoCloseable {
     List<String> keysIn(int position, int count) {
         return IntStream.iterate(0, i -> i + 1)
                 .mapToObj(i -> "k" + i)
-                .filter(key -> partitions().position(KeyEncoding.hash(AttributeValue.of(key))) == position)
+                .filter(key ->
+                        partitions().position(KeyPosition.of(KeyEncoding.hash(AttributeValue.of(key)))) == position)
                 .limit(count)
                 .toList();
     }

@@ -49,16 +49,16 @@ final class CatalogPlaceTest {
         Set<Integer> partitions = new HashSet<>();
         for (int i = 0; i < 200; i++) {
             byte[] key = Objects.requireNonNull(table.items().keyOf(item(i)));
-            Partition owner = table.partitions().owner(Keyspace.hashOf(key));
+            Partition owner = table.partitions().owner(key);
             partitions.add(owner.id());
             PartitionPlace place = new PartitionPlace(owner, table, null);
             assertThat(catalog.place(key)).isEqualTo(place);
-            assertThat(catalog.place(CollectionKey.of(table.id(), AttributeValue.of("p" + i))))
+            assertThat(catalog.place(CollectionKey.of(table.items(), AttributeValue.of("p" + i))))
                     .isEqualTo(place);
             byte[] localKey = Objects.requireNonNull(local.keyspace().keyOf(item(i)));
             assertThat(catalog.place(localKey)).isEqualTo(place);
             byte[] globalKey = Objects.requireNonNull(global.keyspace().keyOf(item(i)));
-            Partition globalOwner = global.partitions().owner(Keyspace.hashOf(globalKey));
+            Partition globalOwner = global.partitions().owner(globalKey);
             partitions.add(globalOwner.id());
             assertThat(catalog.place(globalKey)).isEqualTo(new PartitionPlace(globalOwner, table, global));
         }

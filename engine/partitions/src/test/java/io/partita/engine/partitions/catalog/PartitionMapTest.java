@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.partita.engine.api.contract.Samples;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.partitions.keyspace.HashRange;
+import io.partita.engine.partitions.keyspace.KeyPosition;
 import io.partita.tck.fixtures.Seeds;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,7 +28,8 @@ final class PartitionMapTest {
             return random.nextInt(3) > 0 ? catalog.withMoved(place, relocation) : catalog.withoutRelocation(place);
         } else if (random.nextInt(3) == 0) {
             HashRange range = place.partition().range();
-            return catalog.withSplit(place, range.first() + Long.divideUnsigned(range.last() - range.first(), 2) + 1);
+            return catalog.withSplit(
+                    place, KeyPosition.of(range.first() + Long.divideUnsigned(range.last() - range.first(), 2) + 1));
         }
         return catalog.withRelocation(place, 1 + random.nextInt(5));
     }

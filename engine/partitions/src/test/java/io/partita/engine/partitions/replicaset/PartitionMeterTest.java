@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.keyspace.HashRange;
+import io.partita.engine.partitions.keyspace.KeyPosition;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntToLongFunction;
@@ -26,7 +31,8 @@ final class PartitionMeterTest {
     private void pass(PartitionMeter meter, int seconds, int writes, IntToLongFunction hash) {
         for (int i = 0; i < seconds; i++) {
             for (int j = 0; j < writes; j++) {
-                meter.count(PartitionMeter.WRITE, hash.applyAsLong(j * STEP % WRITES));
+                KeyPosition position = KeyPosition.of(hash.applyAsLong(j * STEP % WRITES));
+                meter.count(PartitionMeter.WRITE, () -> position);
             }
             now += TimeUnit.SECONDS.toNanos(1);
             // Whoever else looks changes nothing.
@@ -74,9 +80,9 @@ final class PartitionMeterTest {
         assertThat(share(meter.demand(now).split())).isBetween(0.03, 0.1);
     }
 
-    private static double share(@Nullable Long hash) {
-        assertThat(hash).isNotNull();
-        return (hash >>> 1) / (double) Long.MAX_VALUE;
+    private static double share(@Nullable KeyPosition split) {
+        assertThat(split).isNotNull();
+        return (split.hash() >>> 1) / (double) Long.MAX_VALUE;
     }
 
     @Test
@@ -86,6 +92,28 @@ final class PartitionMeterTest {
         assertThat(meter.demand(now).split()).isNull();
         pass(meter, 10, WRITES, number -> number % 10 == 0 ? spread(number) : 42);
         assertThat(meter.demand(now).split()).isNull();
+    }
+
+    @Test
+    void aBucketIsSplitUnlessItsKeysRise() {
+        assertThat(splitsOfBucket(number -> number * STEP % WRITES)).isNotEmpty();
+        assertThat(splitsOfBucket(number -> number)).isEmpty();
+    }
+
+    private List<KeyPosition> splitsOfBucket(IntToLongFunction key) {
+        PartitionMeter meter = meter();
+        List<KeyPosition> splits = new ArrayList<>();
+        for (int i = 0; i < 50 * WRITES; i++) {
+            long number = key.applyAsLong(i);
+            meter.count(
+                    PartitionMeter.WRITE,
+                    () -> new KeyPosition(
+                            0, ByteBuffer.allocate(Long.BYTES).putLong(number).array()));
+            if (i % WRITES == 0) {
+                Optional.ofNullable(meter.demand(now).split()).ifPresent(splits::add);
+            }
+        }
+        return splits;
     }
 
     @Test

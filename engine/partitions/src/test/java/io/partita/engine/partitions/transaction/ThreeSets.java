@@ -14,7 +14,6 @@ import io.partita.engine.partitions.catalog.Placement;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.command.Command;
-import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.partition.changes.ChangeLog;
@@ -121,7 +120,7 @@ final class ThreeSets {
     }
 
     Partition partition(String key) {
-        return table.partitions().owner(Keyspace.hashOf(table.items().keyOf(Samples.key(key, 0))));
+        return table.partitions().owner(table.items().keyOf(Samples.key(key, 0)));
     }
 
     String keyIn(int replicaSetId) {

@@ -5,7 +5,6 @@ import io.partita.engine.api.request.Page;
 import io.partita.engine.remote.http.HttpAnswer;
 import io.partita.engine.remote.http.HttpPool;
 import io.partita.engine.remote.http.RequestHead;
-import io.partita.engine.remote.value.RequestJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -45,7 +44,7 @@ record DirectClient(HttpPool pool, URI address, RequestSigner signer) {
     }
 
     private byte[] signed(String operation, DynamoDbRequest request) {
-        byte[] body = RequestJson.of(request);
+        byte[] body = OtherTarget.bodyOf(request);
         SortedMap<String, String> headers = new TreeMap<>();
         headers.put("host", RequestHead.host(address));
         headers.put("x-amz-target", OtherTarget.of(operation, request));

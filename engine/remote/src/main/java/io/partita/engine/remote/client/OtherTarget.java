@@ -1,6 +1,7 @@
 package io.partita.engine.remote.client;
 
 import io.partita.engine.api.request.Snapshot;
+import io.partita.engine.remote.value.RequestJson;
 import java.io.ByteArrayInputStream;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -62,17 +63,32 @@ public final class OtherTarget implements ExecutionInterceptor {
 
     /** One of Partita's own operations with another body. */
     public static Consumer<AwsRequestOverrideConfiguration.Builder> own(String operation, byte[] body) {
-        return own(operation).andThen(call -> call.putExecutionAttribute(BODY, body));
+        return own(operation).andThen(withBody(body));
+    }
+
+    /** Sends a request with another body. */
+    public static Consumer<AwsRequestOverrideConfiguration.Builder> withBody(byte[] body) {
+        return call -> call.putExecutionAttribute(BODY, body);
+    }
+
+    /** The body with which a request is sent. */
+    public static byte[] bodyOf(DynamoDbRequest request) {
+        return request.overrideConfiguration()
+                .map(options -> options.executionAttributes().getAttribute(BODY))
+                .orElseGet(() -> RequestJson.of(request));
     }
 
     @Override
     public SdkHttpRequest modifyHttpRequest(Context.ModifyHttpRequest context, ExecutionAttributes attributes) {
         String target = attributes.getAttribute(TARGET);
-        if (target == null) {
+        byte[] body = attributes.getAttribute(BODY);
+        if (target == null && body == null) {
             return context.httpRequest();
         }
-        SdkHttpRequest.Builder request = context.httpRequest().toBuilder().putHeader("X-Amz-Target", target);
-        byte[] body = attributes.getAttribute(BODY);
+        SdkHttpRequest.Builder request = context.httpRequest().toBuilder();
+        if (target != null) {
+            request.putHeader("X-Amz-Target", target);
+        }
         return body == null
                 ? request.build()
                 : request.putHeader("Content-Length", String.valueOf(body.length))

@@ -7,6 +7,7 @@ import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.reduction.Reduction;
 import io.partita.engine.api.request.Consumed;
+import io.partita.engine.api.request.OrderEncoding;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.RangeReads;
@@ -39,6 +40,8 @@ import software.amazon.awssdk.services.dynamodb.model.Select;
 
 /** Query and Scan, a page for each call. Safe to share between threads. */
 public final class RemotePageReads {
+    private static final String READ_RANGE = "ReadRange";
+
     private final Nodes nodes;
     private final KnownKeys knownKeys;
     private final EndpointProbe probe;
@@ -120,21 +123,28 @@ public final class RemotePageReads {
         ReadOptions options = request.options();
         boolean whole = request.segment() == 0 && request.totalSegments() == 1;
         ExpressionWriter expressions = new ExpressionWriter();
-        return software.amazon.awssdk.services.dynamodb.model.ScanRequest.builder()
-                .tableName(request.table())
-                .indexName(request.index())
-                .segment(whole ? null : request.segment())
-                .totalSegments(whole ? null : request.totalSegments())
-                .filterExpression(expressions.filter(options.filter()))
-                .projectionExpression(expressions.projection(projection(options)))
-                .expressionAttributeNames(expressions.names())
-                .expressionAttributeValues(expressions.values())
-                .select(select(request.table(), request.index(), options))
-                .consistentRead(options.consistent())
-                .limit(limit(options))
-                .exclusiveStartKey(startKey(options))
-                .returnConsumedCapacity(capacity(request.index()))
-                .overrideConfiguration(target("Scan", request.table(), request.index(), options))
+        software.amazon.awssdk.services.dynamodb.model.ScanRequest.Builder wire =
+                software.amazon.awssdk.services.dynamodb.model.ScanRequest.builder()
+                        .tableName(request.table())
+                        .indexName(request.index())
+                        .segment(whole ? null : request.segment())
+                        .totalSegments(whole ? null : request.totalSegments())
+                        .filterExpression(expressions.filter(options.filter()))
+                        .projectionExpression(expressions.projection(projection(options)))
+                        .expressionAttributeNames(expressions.names())
+                        .expressionAttributeValues(expressions.values())
+                        .select(select(request.table(), request.index(), options))
+                        .consistentRead(options.consistent())
+                        .limit(limit(options))
+                        .exclusiveStartKey(startKey(options))
+                        .returnConsumedCapacity(capacity(request.index()));
+        if (request.range() == null) {
+            return wire.overrideConfiguration(target("Scan", request.table(), request.index(), options))
+                    .build();
+        }
+        byte[] body = RequestJson.with(
+                wire.build(), OrderEncoding.RANGE_MEMBER, Item.of(OrderEncoding.encode(request.range())));
+        return wire.overrideConfiguration(OtherTarget.own(READ_RANGE, body).andThen(headers(options)))
                 .build();
     }
 
@@ -144,7 +154,9 @@ public final class RemotePageReads {
                         reads.queries().stream()
                                 .filter(query -> !ExpressionWriter.matchesNothing(query.key()))
                                 .map(query -> RequestJson.of("Query", wire(query, knownKeys.of(query.table())))),
-                        reads.scans().stream().map(scan -> RequestJson.of("Scan", wire(scan))))
+                        reads.scans().stream()
+                                .map(scan -> RequestJson.of(
+                                        scan.range() == null ? "Scan" : READ_RANGE, OtherTarget.bodyOf(wire(scan)))))
                 .toList();
     }
 
@@ -165,9 +177,8 @@ public final class RemotePageReads {
         }
     }
 
-    /** Asks for encoded pages. Partita's own Query and Scan read a global index consistently. */
-    private AwsRequestOverrideConfiguration target(
-            String operation, String table, @Nullable String index, ReadOptions options) {
+    /** Asks for encoded pages, in the snapshot and with the reduction of the options. */
+    private Consumer<AwsRequestOverrideConfiguration.Builder> headers(ReadOptions options) {
         Consumer<AwsRequestOverrideConfiguration.Builder> plain = OtherTarget.in(options.snapshot())
                 .andThen(call -> call.putHeader(EncodedPage.HEADER, EncodedPage.FORM));
         Reduction reduction = options.reduction();
@@ -175,6 +186,13 @@ public final class RemotePageReads {
         if (reduction != null && probe.get().reductions() && !ExpressionWriter.isTooLong(options.projection())) {
             plain = plain.andThen(call -> call.putHeader(Reduction.HEADER, reduction.text()));
         }
+        return plain;
+    }
+
+    /** Partita's own Query and Scan read a global index consistently. */
+    private AwsRequestOverrideConfiguration target(
+            String operation, String table, @Nullable String index, ReadOptions options) {
+        Consumer<AwsRequestOverrideConfiguration.Builder> plain = headers(options);
         if (index == null
                 || !options.consistent()
                 || !probe.get().consistentIndexes()

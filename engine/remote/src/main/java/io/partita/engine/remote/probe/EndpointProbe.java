@@ -34,6 +34,9 @@ public final class EndpointProbe implements Supplier<Capabilities> {
     private final Nodes nodes;
     private volatile @Nullable Findings known;
 
+    /** Whether a node of this release has said that its cluster has no ordered keys yet. */
+    private volatile boolean awaitsUpgrade;
+
     private record Findings(Product product, Capabilities capabilities) {}
 
     public EndpointProbe(Nodes nodes) {
@@ -66,6 +69,13 @@ public final class EndpointProbe implements Supplier<Capabilities> {
      */
     public boolean isPartita() {
         return findings().product() == Product.PARTITA;
+    }
+
+    /** Asks again while the endpoint is a cluster whose feature level is about to rise, as it does right after its founding. */
+    public void noticeUpgrade() {
+        if (awaitsUpgrade) {
+            known = new Findings(Product.PARTITA, extended(get()));
+        }
     }
 
     private Findings findings() {
@@ -112,6 +122,7 @@ public final class EndpointProbe implements Supplier<Capabilities> {
         try {
             TransactionLimit limit = new TransactionLimit(
                     Integer.parseInt(answer.get("TransactionItems")), Long.parseLong(answer.get("TransactionBytes")));
+            awaitsUpgrade = "false".equals(answer.get("OrderedKeys"));
             return plain.extended(
                             limit,
                             Boolean.parseBoolean(answer.get("ConsistentIndexes")),
@@ -120,7 +131,8 @@ public final class EndpointProbe implements Supplier<Capabilities> {
                                     .findAny()
                                     .orElse(Snapshot.Support.NONE),
                             Boolean.parseBoolean(answer.get("Reductions")))
-                    .withSpacedExpiryChanges(Boolean.parseBoolean(answer.get("SpacedExpiryChanges")));
+                    .withSpacedExpiryChanges(Boolean.parseBoolean(answer.get("SpacedExpiryChanges")))
+                    .withOrderedKeys(Boolean.parseBoolean(answer.get("OrderedKeys")));
         } catch (NumberFormatException unanswered) {
             return plain;
         }

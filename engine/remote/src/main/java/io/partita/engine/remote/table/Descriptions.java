@@ -5,6 +5,7 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.region.RegionReplica;
+import io.partita.engine.api.request.OrderEncoding;
 import io.partita.engine.api.stream.StreamId;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.IndexDefinition.Scope;
@@ -48,7 +49,8 @@ public final class Descriptions {
     /** @throws StoreException INTERNAL if the endpoint describes what cannot be */
     static TableDescription of(
             software.amazon.awssdk.services.dynamodb.model.TableDescription wire, TableDeclarations declarations) {
-        TableDefinition definition = definition(wire).with(declarations.schema(), declarations.otherTags());
+        TableDefinition definition = OrderEncoding.withKeys(definition(wire), declarations.order())
+                .with(declarations.schema(), declarations.otherTags());
         Map<String, IndexDescription> indexes = new HashMap<>();
         for (LocalSecondaryIndexDescription index : wire.localSecondaryIndexes()) {
             indexes.put(

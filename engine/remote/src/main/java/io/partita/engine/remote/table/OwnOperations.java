@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code Partita_20261101.RenameTable}: {@code {"SourceTableName": "t", "TargetTableName": "u"}}; answers as
  *       RestoreTableToPointInTime does, with the TableDescription of the table under its new name.
  *   <li>{@code Partita_20261101.DescribeSchema}: {@code {"TableName": "t"}}; answers as GetItem does, with the attributes
- *       {@code schema}, {@code version}, {@code tags}, and {@code fault} if the record is damaged.
+ *       {@code schema}, {@code version}, {@code tags}, {@code order} if a key is ordered, and {@code fault} if the record is damaged.
  *   <li>{@code Partita_20261101.AlterSchema}: as PutItem, with the attributes {@code schema}, {@code version} and {@code name}.
  * </ul>
  */
@@ -98,7 +98,8 @@ final class OwnOperations {
             return new TableDeclarations(
                     SchemaEncoding.decode(item.get("schema")),
                     SchemaTags.others(tags),
-                    new SchemaStatus(version, true, fault, new ServerFence(nodes, table, version)));
+                    new SchemaStatus(version, true, fault, new ServerFence(nodes, table, version)),
+                    item.get("order") instanceof MapValue order ? order.entries() : Map.of());
         } catch (StoreException newer) {
             // Without the version, this driver cannot overwrite what it has not understood.
             return new TableDeclarations(

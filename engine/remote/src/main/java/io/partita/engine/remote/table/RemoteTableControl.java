@@ -95,6 +95,9 @@ public final class RemoteTableControl {
         String name = definition.name();
         TableSchema schema = definition.schema();
         TableValidation.check(schema);
+        if (definition.hasOrderedKeys()) {
+            requireOrderedKeys();
+        }
         Map<Dimension, ScalingTarget> targets = definition.settings().capacity().targets();
         if (!targets.isEmpty()) {
             capacity.requireScaling();
@@ -128,7 +131,9 @@ public final class RemoteTableControl {
                 schemas.copyToTags(describe(nodes, name));
             }
             targets.forEach((dimension, target) -> capacity.scale(new TableUpdate.Scale(name, dimension, target)));
-            return all.isEmpty() && keeper == Keeper.TAGS ? describeKeys(name) : describe(name);
+            return all.isEmpty() && keeper == Keeper.TAGS && !definition.hasOrderedKeys()
+                    ? describeKeys(name)
+                    : describe(name);
         });
     }
 
@@ -178,6 +183,7 @@ public final class RemoteTableControl {
     }
 
     public TableDescription describe(String table) {
+        capabilities.noticeUpgrade();
         RecentSchemas.Moment asked = recent.now();
         // The record comes first: with a version that is older than the keys, a write is refused and planned again.
         TableDeclarations inCatalog = inCatalog(table);
@@ -305,6 +311,9 @@ public final class RemoteTableControl {
         if (!add.index().isGlobal()) {
             throw StoreException.validation("A local index is made with its table; only global ones can be added: "
                     + add.index().name());
+        }
+        if (add.index().key().ordered()) {
+            requireOrderedKeys();
         }
         TableDefinition now = Descriptions.definition(describe(nodes, add.table()));
         send(TableRequests.addIndex(now, add));
@@ -461,6 +470,17 @@ public final class RemoteTableControl {
 
     private boolean keepsTags() {
         return capabilities.get().declaredColumns();
+    }
+
+    /** Any other endpoint would pass over the member that asks for an order. */
+    private void requireOrderedKeys() {
+        capabilities.noticeUpgrade();
+        if (!capabilities.get().orderedKeys()) {
+            throw new StoreException(
+                    ErrorCode.NOT_SUPPORTED,
+                    capabilities.get().endpoint()
+                            + " has no ordered tables and indexes here; connect to a Partita server or cluster that runs release 0.4.0 on all nodes");
+        }
     }
 
     private void checkTableChanges(String ability) {

@@ -2,6 +2,8 @@ package io.partita.engine.remote.table;
 
 import io.partita.engine.api.billing.CapacityRules;
 import io.partita.engine.api.capacity.Dimension;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.OrderEncoding;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.IndexProjection;
@@ -11,15 +13,19 @@ import io.partita.engine.api.table.ResourcePolicy;
 import io.partita.engine.api.table.StreamView;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSettings;
+import io.partita.engine.remote.client.OtherTarget;
+import io.partita.engine.remote.value.RequestJson;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
 import software.amazon.awssdk.services.dynamodb.model.AttributeDefinition;
 import software.amazon.awssdk.services.dynamodb.model.BillingMode;
 import software.amazon.awssdk.services.dynamodb.model.CreateGlobalSecondaryIndexAction;
 import software.amazon.awssdk.services.dynamodb.model.CreateTableRequest;
+import software.amazon.awssdk.services.dynamodb.model.DynamoDbRequest;
 import software.amazon.awssdk.services.dynamodb.model.GlobalSecondaryIndex;
 import software.amazon.awssdk.services.dynamodb.model.GlobalSecondaryIndexUpdate;
 import software.amazon.awssdk.services.dynamodb.model.KeySchemaElement;
@@ -73,7 +79,15 @@ final class TableRequests {
         if (settings.stream().isOn()) {
             request.streamSpecification(wire(settings.stream().view()));
         }
-        return request.build();
+        return request.overrideConfiguration(order(request.build(), definition)).build();
+    }
+
+    /** Adds to a request which keys of a table are ordered; null if none is. */
+    private static @Nullable AwsRequestOverrideConfiguration order(DynamoDbRequest request, TableDefinition table) {
+        return table.hasOrderedKeys()
+                ? OtherTarget.built(OtherTarget.withBody(
+                        RequestJson.with(request, OrderEncoding.KEYS_MEMBER, Item.of(OrderEncoding.keys(table)))))
+                : null;
     }
 
     static UpdateTableRequest switchStream(TableUpdate.SwitchStream change) {
@@ -106,11 +120,12 @@ final class TableRequests {
                 .onDemandThroughput(global.onDemandThroughput())
                 .warmThroughput(global.warmThroughput())
                 .build();
-        return UpdateTableRequest.builder()
+        UpdateTableRequest.Builder request = UpdateTableRequest.builder()
                 .tableName(definition.name())
                 .attributeDefinitions(attributes.values())
                 .globalSecondaryIndexUpdates(
-                        GlobalSecondaryIndexUpdate.builder().create(create).build())
+                        GlobalSecondaryIndexUpdate.builder().create(create).build());
+        return request.overrideConfiguration(order(request.build(), definition.withIndexes(List.of(index))))
                 .build();
     }
 

@@ -1,5 +1,7 @@
 package io.partita.engine.remote.value;
 
+import io.partita.engine.api.item.Item;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import software.amazon.awssdk.core.SdkBytes;
@@ -22,6 +24,12 @@ public final class RequestJson {
         return json.writeEndObject().getBytes();
     }
 
+    /** The same of a request that is JSON already. */
+    public static byte[] of(String name, byte[] request) {
+        return ("{\"" + name + "\":" + new String(request, StandardCharsets.UTF_8) + "}")
+                .getBytes(StandardCharsets.UTF_8);
+    }
+
     /** The structure alone. */
     public static byte[] of(SdkPojo structure) {
         JsonWriter json = JsonWriter.create();
@@ -29,8 +37,22 @@ public final class RequestJson {
         return json.getBytes();
     }
 
+    /** The structure with a member that the SDK does not know. */
+    public static byte[] with(SdkPojo structure, String member, Item document) {
+        JsonWriter json = JsonWriter.create();
+        json.writeStartObject().writeFieldName(member);
+        write(json, WireValues.of(document));
+        writeMembers(json, structure);
+        return json.writeEndObject().getBytes();
+    }
+
     private static void writeStructure(JsonWriter json, SdkPojo structure) {
         json.writeStartObject();
+        writeMembers(json, structure);
+        json.writeEndObject();
+    }
+
+    private static void writeMembers(JsonWriter json, SdkPojo structure) {
         for (SdkField<?> field : structure.sdkFields()) {
             Object value = field.getValueOrDefault(structure);
             if (value != null && !isLeftOut(value)) {
@@ -38,7 +60,6 @@ public final class RequestJson {
                 write(json, value);
             }
         }
-        json.writeEndObject();
     }
 
     /** What the SDK shows in place of a list or map that nobody has set. */
@@ -73,6 +94,8 @@ public final class RequestJson {
             json.writeValue(bytes.asByteBuffer());
         } else if (value instanceof Integer number) {
             json.writeValue(number.intValue());
+        } else if (value instanceof Long number) {
+            json.writeValue(number.longValue());
         } else {
             json.writeValue((Boolean) value);
         }

@@ -11,6 +11,7 @@ import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.policy.Action;
 import io.partita.engine.server.table.TableStates;
 import io.partita.engine.server.wire.Parameters;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The tables that items are in, for callers who may use them so. */
@@ -35,6 +36,22 @@ final class AuthorizedTables {
      */
     TableDefinition open(Call call, Operation operation, String table, @Nullable String index, Facts.Telling telling) {
         return open(call, Action.of(operation.name()), table, index, false, telling);
+    }
+
+    /** The same for an operation whose action depends on the definition, which is null if there is no such table. */
+    TableDefinition openAs(
+            Call call,
+            Function<@Nullable TableDefinition, Action> action,
+            String table,
+            @Nullable String index,
+            Facts.Telling telling) {
+        TableDefinition definition = definition(call, table);
+        return checked(
+                call,
+                new TableUse(action.apply(definition), resources.of(table, index), definition, telling),
+                definition,
+                index,
+                false);
     }
 
     /** The definition of the table of a write. */
@@ -68,12 +85,21 @@ final class AuthorizedTables {
             Facts.Telling telling) {
         TableDefinition definition = definition(call, table);
         TableUse use = new TableUse(action, resources.of(table, index), definition, telling);
+        return checked(call, use, definition, index, showsItemOnFailure);
+    }
+
+    private TableDefinition checked(
+            Call call,
+            TableUse use,
+            @Nullable TableDefinition definition,
+            @Nullable String index,
+            boolean showsItemOnFailure) {
         call.permission().check(use, showsItemOnFailure);
         if (definition == null) {
             throw ServiceException.notFound();
         }
         call.permission().checkIndexKey(use, definition.indexKeyNames(index));
-        states.checkUsable(table);
+        states.checkUsable(definition.name());
         return definition;
     }
 

@@ -25,6 +25,7 @@ import io.partita.engine.server.wire.Structure;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,10 +41,11 @@ final class CommitItems implements Operation {
 
     private static final Member<Parameters> QUERY = Member.of("Query", QueryOperation.REQUEST.unchecked());
     private static final Member<Parameters> SCAN = Member.of("Scan", ScanOperation.REQUEST.unchecked());
+    private static final Member<Parameters> RANGE = Member.of("ReadRange", ScanOperation.RANGE_REQUEST.unchecked());
 
     /** The pages that the transaction has read in its snapshot; only in the last part. */
     private static final Member<List<Parameters>> READS =
-            Member.of("Reads", ListShape.of(Structure.element("PageRead", QUERY, SCAN)));
+            Member.of("Reads", ListShape.of(Structure.element("PageRead", QUERY, SCAN, RANGE)));
 
     private static final Member<String> SNAPSHOT = Member.of("Snapshot", Shapes.TEXT);
 
@@ -65,13 +67,15 @@ final class CommitItems implements Operation {
     private final TransactWriteItems parts;
     private final QueryOperation query;
     private final ScanOperation scan;
+    private final ScanOperation range;
     private final Uploads uploads;
 
     CommitItems(ItemStore store, AuthorizedTables tables, Uploads uploads) {
         this.store = store;
         this.parts = new TransactWriteItems(store, tables);
         this.query = new QueryOperation(store, tables, true);
-        this.scan = new ScanOperation(store, tables, true);
+        this.scan = new ScanOperation(store, tables, ScanOperation.Form.OWN);
+        this.range = new ScanOperation(store, tables, ScanOperation.Form.RANGE);
         this.uploads = uploads;
     }
 
@@ -114,10 +118,12 @@ final class CommitItems implements Operation {
         List<QueryRequest> queries = new ArrayList<>();
         List<ScanRequest> scans = new ArrayList<>();
         for (Parameters page : pages) {
-            if (page.has(QUERY) == page.has(SCAN)) {
-                throw ServiceException.validation("A read is either a Query or a Scan");
+            if (Stream.of(QUERY, SCAN, RANGE).filter(page::has).count() != 1) {
+                throw ServiceException.validation("A read is either a Query or a Scan or a ReadRange");
             } else if (page.has(QUERY)) {
                 queries.add(query.check(call.part(page.require(QUERY))).read());
+            } else if (page.has(RANGE)) {
+                scans.add(range.check(call.part(page.require(RANGE))).read());
             } else {
                 scans.add(scan.check(call.part(page.require(SCAN))).read());
             }

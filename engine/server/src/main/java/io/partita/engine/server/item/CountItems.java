@@ -29,7 +29,7 @@ final class CountItems implements Operation {
     CountItems(ItemStore store, AuthorizedTables tables) {
         this.store = store;
         this.tables = tables;
-        this.scan = new ScanOperation(store, tables, true);
+        this.scan = new ScanOperation(store, tables, ScanOperation.Form.OWN);
     }
 
     @Override

@@ -46,6 +46,8 @@ final class DescribeExtensions implements Operation {
                 capabilities.snapshots().name(),
                 "Reductions",
                 String.valueOf(capabilities.reductions()),
+                "OrderedKeys",
+                String.valueOf(capabilities.orderedKeys()),
                 "SpacedExpiryChanges",
                 String.valueOf(spacesExpiryChanges || capabilities.spacesExpiryChanges())));
     }

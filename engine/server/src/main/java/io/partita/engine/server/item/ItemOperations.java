@@ -21,7 +21,7 @@ public final class ItemOperations {
                 new BatchGetItem(store, tables),
                 new BatchWriteItem(store, tables),
                 new QueryOperation(store, tables, false),
-                new ScanOperation(store, tables, false)));
+                new ScanOperation(store, tables, ScanOperation.Form.PUBLIC)));
         if (store.capabilities().transactions()) {
             operations.add(new TransactGetItems(store, tables));
             operations.add(new TransactWriteItems(store, tables));
@@ -41,6 +41,7 @@ public final class ItemOperations {
                 new CountItems(store, tables),
                 new CommitItems(store, tables, uploads),
                 new QueryOperation(store, tables, true),
-                new ScanOperation(store, tables, true));
+                new ScanOperation(store, tables, ScanOperation.Form.OWN),
+                new ScanOperation(store, tables, ScanOperation.Form.RANGE));
     }
 }

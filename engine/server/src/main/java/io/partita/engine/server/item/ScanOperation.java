@@ -19,8 +19,10 @@ import static io.partita.engine.server.item.ItemMembers.VALUES;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.expression.Condition;
+import io.partita.engine.api.expression.OrderedRange;
 import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.OrderEncoding;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.table.KeySchema;
@@ -30,13 +32,15 @@ import io.partita.engine.server.call.Answer;
 import io.partita.engine.server.call.Call;
 import io.partita.engine.server.call.Operation;
 import io.partita.engine.server.error.ServiceException;
+import io.partita.engine.server.wire.Attributes;
+import io.partita.engine.server.wire.AttributesShape;
+import io.partita.engine.server.wire.Member;
 import io.partita.engine.server.wire.Parameters;
 import io.partita.engine.server.wire.Structure;
 import java.io.IOException;
 import java.util.List;
-import java.util.Set;
 
-/** Reads one page of a table or index, or of a segment of it. */
+/** Reads one page of a table or index, or of a segment of it. As Partita's own ReadRange, it reads a range of an ordered key. */
 final class ScanOperation implements Operation {
     static final Structure REQUEST = Structure.of(
             "ScanInput",
@@ -57,20 +61,34 @@ final class ScanOperation implements Operation {
             VALUES,
             NAMES);
 
+    private static final Member<Attributes> RANGE =
+            Member.of(OrderEncoding.RANGE_MEMBER, AttributesShape.MEMBER).required();
+
+    static final Structure RANGE_REQUEST = REQUEST.with("ReadRangeInput", RANGE);
+
+    /** The operations that this class answers. */
+    enum Form {
+        /** Scan as the protocol has it. */
+        PUBLIC,
+        /** Partita's own Scan, which allows ConsistentRead on a global index. */
+        OWN,
+        /** The same with a range. It has a name of its own, because an older server would pass over the member. */
+        RANGE
+    }
+
     private final ItemStore store;
     private final AuthorizedTables tables;
-    private final boolean consistentIndexes;
+    private final Form form;
 
-    /** @param consistentIndexes whether ConsistentRead is allowed on a global index, which is Partita's extension */
-    ScanOperation(ItemStore store, AuthorizedTables tables, boolean consistentIndexes) {
-        this.consistentIndexes = consistentIndexes;
+    ScanOperation(ItemStore store, AuthorizedTables tables, Form form) {
+        this.form = form;
         this.store = store;
         this.tables = tables;
     }
 
     @Override
     public String name() {
-        return "Scan";
+        return form == Form.RANGE ? "ReadRange" : "Scan";
     }
 
     @Override
@@ -87,7 +105,10 @@ final class ScanOperation implements Operation {
 
     /** Checks a request, and asks the caller's policy about it. */
     CheckedPage<ScanRequest> check(Call call) throws IOException {
-        Parameters request = call.read(REQUEST);
+        Parameters request = call.read(form == Form.RANGE ? RANGE_REQUEST : REQUEST);
+        OrderedRange range = form == Form.RANGE
+                ? OrderEncoding.decodeRange(request.require(RANGE).checked())
+                : null;
         ExpressionParameters expressions = ExpressionParameters.of(
                 request, List.of(PROJECTION, FILTER), List.of(ATTRIBUTES_TO_GET, SCAN_FILTER, CONDITIONAL_OPERATOR));
         Projection olderProjection = expressions.older().projection();
@@ -99,23 +120,26 @@ final class ScanOperation implements Operation {
         expressions.finish();
         Selection selection = Selection.of(request, projection, text -> text);
         String index = request.get(INDEX_NAME);
-        TableDefinition table = tables.open(
+        ScanAccess access = new ScanAccess(index, range);
+        TableDefinition table = tables.openAs(
                 call,
-                this,
+                access::action,
                 request.require(TABLE_NAME),
                 index,
-                (definition, facts) -> facts.attributes(expressions.attributes(Set.of()))
+                (definition, facts) -> access.leadingKey(definition, facts)
+                        .attributes(expressions.attributes(access.attributes(definition)))
                         .select(request)
                         .returnValues(request)
                         .returnConsumedCapacity(request));
         KeySchema schema = QueryOperation.schema(table, index);
         if (index == null) {
             StartKeys.checkOfTableScan(startKey, schema);
-        } else {
+        } else if (range == null) {
+            // The store checks the start of a range. A cache node does not know which attributes may be NULL.
             StartKeys.check(startKey, table, schema);
         }
         KeyPaths.check(table, projection, filter);
-        if (!consistentIndexes) {
+        if (form == Form.PUBLIC) {
             Selection.refuseConsistentIndex(request, table);
         }
         ReadOptions options = selection
@@ -126,7 +150,8 @@ final class ScanOperation implements Operation {
                 index,
                 request.get(SEGMENT, 0L).intValue(),
                 request.get(TOTAL_SEGMENTS, 1L).intValue(),
-                options);
+                options,
+                range);
         return new CheckedPage<>(request, table, scan, PageAnswer.Items.of(selection, call));
     }
 

@@ -49,7 +49,7 @@ final class StartKeys {
             AttributeValue value = startKey.get(attribute.name());
             if (value == null) {
                 throw ServiceException.validation(INVALID);
-            } else if (value.type() != attribute.type()) {
+            } else if (read.valueOf(attribute, startKey) == null) {
                 throw Keys.mismatch();
             }
         }

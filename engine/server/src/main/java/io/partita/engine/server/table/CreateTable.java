@@ -51,6 +51,7 @@ final class CreateTable implements Operation {
             TableMembers.ON_DEMAND,
             TableMembers.WARM,
             POLICY,
+            TableMembers.ORDER,
             Member.unsupported("VectorIndexes"),
             Member.unsupported("GlobalTableSourceArn"),
             Member.unsupported("GlobalTableSettingsReplicationMode"));
@@ -73,7 +74,8 @@ final class CreateTable implements Operation {
     @Override
     public Answer answer(Call call) throws IOException {
         Parameters request = call.read(REQUEST);
-        TableDefinition definition = Declaration.table(request, request.require(DEFINITIONS));
+        TableDefinition definition =
+                Declaration.ordered(Declaration.table(request, request.require(DEFINITIONS)), request);
         checkSupported(request.get(ENCRYPTION));
         call.permission().require(name(), resources.table(definition.name()));
         String policy = request.get(POLICY);

@@ -4,6 +4,7 @@ import io.partita.engine.api.billing.CapacityRules;
 import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.capacity.ServiceQuotas;
 import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.request.OrderEncoding;
 import io.partita.engine.api.table.ColumnTags;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.IndexDefinition.Scope;
@@ -16,6 +17,7 @@ import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.api.table.TableSettings.Throughput;
 import io.partita.engine.server.error.ServiceException;
+import io.partita.engine.server.wire.Attributes;
 import io.partita.engine.server.wire.Parameters;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -69,6 +71,12 @@ final class Declaration {
                 name, key, ColumnTags.in(tags), indexes, ColumnTags.without(tags), settings(request));
         return table.withSettings(CapacityRules.initial(
                 table, DeclaredCapacity.ofAll(request).withBilling(request.has(TableMembers.THROUGHPUT))));
+    }
+
+    /** A table with those keys ordered that a request names. */
+    static TableDefinition ordered(TableDefinition table, Parameters request) {
+        Attributes order = request.get(TableMembers.ORDER);
+        return order == null ? table : OrderEncoding.withKeys(table, order.checked());
     }
 
     private static void checkBilling(Parameters request) {

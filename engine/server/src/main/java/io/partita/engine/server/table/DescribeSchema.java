@@ -7,6 +7,7 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.OrderEncoding;
 import io.partita.engine.api.stream.StreamTags;
 import io.partita.engine.api.table.SchemaEncoding;
 import io.partita.engine.api.table.TableDescription;
@@ -22,7 +23,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Reports the schema record of a table with its version, and the other tags, in the shape of an answer to GetItem. The
+ * Reports the schema record of a table with its version, the other tags and the ordered keys, in the shape of an answer to GetItem. The
  * protocol does not know it. Tags show the same, so the caller needs the right to list them.
  */
 final class DescribeSchema implements Operation {
@@ -54,6 +55,9 @@ final class DescribeSchema implements Operation {
         item.put("schema", SchemaEncoding.encode(table.definition().schema()));
         item.put("version", AttributeValue.of(table.schemaStatus().version()));
         item.put("tags", AttributeValue.of(tags));
+        if (table.definition().hasOrderedKeys()) {
+            item.put("order", AttributeValue.of(OrderEncoding.keys(table.definition())));
+        }
         String fault = table.schemaStatus().fault();
         if (fault != null) {
             item.put("fault", AttributeValue.of(fault));

@@ -1,6 +1,9 @@
 package io.partita.engine.server.table;
 
+import io.partita.engine.api.request.OrderEncoding;
 import io.partita.engine.api.validation.TableValidation;
+import io.partita.engine.server.wire.Attributes;
+import io.partita.engine.server.wire.AttributesShape;
 import io.partita.engine.server.wire.Constraint;
 import io.partita.engine.server.wire.ListShape;
 import io.partita.engine.server.wire.Member;
@@ -132,6 +135,9 @@ final class TableMembers {
             Member.of("Value", Shapes.TEXT).notNull().with(Constraint.maxLength(256));
     static final Member<List<Parameters>> TAGS =
             Member.of("Tags", ListShape.of(Structure.element("Tag", TAG_KEY, TAG_VALUE)));
+
+    /** Only Partita's driver sends it. */
+    static final Member<Attributes> ORDER = Member.of(OrderEncoding.KEYS_MEMBER, AttributesShape.MEMBER);
 
     private TableMembers() {}
 

@@ -21,6 +21,7 @@ import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.StreamView;
+import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.api.table.TableSettings.Throughput;
@@ -55,6 +56,7 @@ final class UpdateTable implements Operation {
             DELETION_PROTECTED,
             TableMembers.ON_DEMAND,
             TableMembers.WARM,
+            TableMembers.ORDER,
             ReplicaUpdates.UPDATES,
             ReplicaUpdates.CONSISTENCY,
             Member.unsupported("GlobalTableWitnessUpdates"),
@@ -229,7 +231,8 @@ final class UpdateTable implements Operation {
         Declaration declaration = new Declaration(request.get(ATTRIBUTE_DEFINITIONS, List.of()));
         IndexDefinition index = declaration.index(created, IndexDefinition.Scope.GLOBAL);
         declaration.checkUnchanged(now.definition(), index.key());
-        return new TableUpdate.AddIndex(now.name(), index, DeclaredCapacity.of(created, name));
+        TableDefinition ordered = Declaration.ordered(now.definition().withIndexes(List.of(index)), request);
+        return new TableUpdate.AddIndex(now.name(), ordered.indexes().get(0), DeclaredCapacity.of(created, name));
     }
 
     private static void requireIndex(TableDescription now, String index) {

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ObjIntConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A request, or a structure in one: its members in the order in which they are checked. Unknown members are skipped. */
@@ -38,6 +39,14 @@ public final class Structure implements Shape<Parameters> {
     /** A structure that is an element of a list or map, whose type errors have other words. */
     public static Structure element(String type, Member<?>... members) {
         return new Structure(type, Beginning.OF_ELEMENT, List.of(members));
+    }
+
+    /** A request with the members of this one, and one more. */
+    public Structure with(String otherType, Member<?> added) {
+        return new Structure(
+                otherType,
+                refusal,
+                Stream.concat(members.stream(), Stream.of(added)).toList());
     }
 
     String name() {

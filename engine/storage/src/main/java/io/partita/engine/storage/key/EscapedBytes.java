@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
  */
 final class EscapedBytes {
     private static final byte ESCAPED_ZERO = (byte) 0xff;
-    private static final byte END = 0x01;
+    static final byte END = 0x01;
 
     private EscapedBytes() {}
 

@@ -2,6 +2,7 @@ package io.partita.engine.storage.key;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.BinaryValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
@@ -19,6 +20,7 @@ import java.nio.ByteBuffer;
  * 0x10 0x11 0x12   a negative number, zero, a positive number: see {@link NumberKey}
  * 0x20             a string: its UTF-8 bytes, each 0x00 written as 0x00 0xff, then 0x00 0x01
  * 0x30             a binary, written like a string
+ * 0x40             NULL, which only the entries of ordered indexes have
  * </pre>
  *
  * <p>This is what lies on disks: it can be added to, and never changed.
@@ -26,6 +28,7 @@ import java.nio.ByteBuffer;
 public final class KeyEncoding {
     static final int STRING = 0x20;
     static final int BINARY = 0x30;
+    private static final int NULL = 0x40;
 
     private KeyEncoding() {}
 
@@ -42,6 +45,40 @@ public final class KeyEncoding {
             appendPrefix(buffer, value);
             EscapedBytes.appendEnd(buffer);
         }
+    }
+
+    /** As {@link #append}, for a value that may be NULL. */
+    public static void appendNullable(KeyBuffer buffer, AttributeValue value) {
+        if (value.type() == AttributeType.NULL) {
+            buffer.writeByte(NULL);
+        } else {
+            append(buffer, value);
+        }
+    }
+
+    /** Whether the value that begins at an index is NULL. */
+    public static boolean isNull(byte[] key, int at) {
+        return key[at] == NULL;
+    }
+
+    /** The index after the value that begins at an index. It is the length of the bytes if they have no whole value there. */
+    public static int endOf(byte[] key, int at) {
+        int type = key[at];
+        if (type == NumberKey.ZERO || type == NULL) {
+            return at + 1;
+        }
+        // The exponent of a number may be any byte, and the end of a string takes two.
+        for (int i = at + 2; i < key.length; i++) {
+            boolean isEnd = switch (type) {
+                case NumberKey.NEGATIVE -> key[i] == (byte) 0xff;
+                case NumberKey.POSITIVE -> key[i] == 0;
+                default -> key[i - 1] == 0 && key[i] == EscapedBytes.END;
+            };
+            if (isEnd) {
+                return i + 1;
+            }
+        }
+        return key.length;
     }
 
     /**
@@ -94,12 +131,21 @@ public final class KeyEncoding {
 
     /** Appends the {@link #hash} of a partition key value in eight bytes, and behind it the value. */
     public static void appendWithHash(KeyBuffer buffer, AttributeValue partition) {
+        appendWithHash(buffer, partition, -1);
+    }
+
+    /** The same with only some bits of the hash. */
+    public static void appendWithHash(KeyBuffer buffer, AttributeValue partition, long mask) {
         int start = buffer.length();
         buffer.writeLong(0);
         appendParts(buffer, partition);
-        int end = buffer.length();
-        long hash = XxHash64.hash(buffer.array(), start + Long.BYTES, end - start - Long.BYTES);
-        buffer.setLong(start, hash);
+        setHash(buffer, start, mask);
+    }
+
+    /** Fills eight bytes that have been written with some bits of the hash of all that follows them. */
+    public static void setHash(KeyBuffer buffer, int at, long mask) {
+        int start = at + Long.BYTES;
+        buffer.setLong(at, XxHash64.hash(buffer.array(), start, buffer.length() - start) & mask);
     }
 
     private static void appendParts(KeyBuffer buffer, AttributeValue partition) {

@@ -48,6 +48,23 @@ final class CachedRun {
         this.bytes = OVERHEAD_BYTES + from.length + to.length + all.capacity() + valueBytes;
     }
 
+    /** One run of two, of which the second begins where the first ends. */
+    CachedRun(CachedRun first, CachedRun second) {
+        int count = first.values.length;
+        this.from = first.from;
+        this.to = second.to;
+        this.since = Math.max(first.since, second.since);
+        this.values = Arrays.copyOf(first.values, count + second.values.length);
+        System.arraycopy(second.values, 0, values, count, second.values.length);
+        this.keys = Arrays.copyOf(first.keys, first.keys.length + second.keys.length);
+        System.arraycopy(second.keys, 0, keys, first.keys.length, second.keys.length);
+        this.keyStarts = Arrays.copyOf(first.keyStarts, values.length + 1);
+        for (int i = 1; i < second.keyStarts.length; i++) {
+            keyStarts[count + i] = first.keys.length + second.keyStarts[i];
+        }
+        this.bytes = first.bytes + second.bytes - OVERHEAD_BYTES - 2L * first.to.length;
+    }
+
     long bytes() {
         return bytes;
     }

@@ -69,9 +69,8 @@ final class DataDirectory implements AutoCloseable {
             try {
                 // Again, because it may have been another's turn in between.
                 if (!checkIsOurs(path, kind)
-                        || !Files.readString(path.resolve(FORMAT), StandardCharsets.ISO_8859_1)
-                                .contains(kind.version())) {
-                    writeFormat(path, kind);
+                        || !(hasVersion(path, kind.version()) || hasVersion(path, kind.raised()))) {
+                    writeFormat(path, kind.version());
                 }
                 OwnerAccess.create(path.resolve(DATA));
                 syncNames(path);
@@ -130,7 +129,7 @@ final class DataDirectory implements AutoCloseable {
         }
         if (lines.size() < 2 || !kind.reads(lines.get(1))) {
             throw foreign("The data directory " + path + " has the format '" + String.join(", ", lines)
-                    + "', and this program reads only '" + kind.version()
+                    + "', and this program reads only up to '" + kind.raised()
                     + "' here. Open it with the program that wrote it.");
         }
         return true;
@@ -146,8 +145,25 @@ final class DataDirectory implements AutoCloseable {
         }
     }
 
+    private static boolean hasVersion(Path path, String version) throws IOException {
+        return Files.readString(path.resolve(FORMAT), StandardCharsets.ISO_8859_1)
+                .contains(version);
+    }
+
+    /** See {@link io.partita.engine.storage.OrderedStore#raiseFormat}. */
+    void raiseFormat() {
+        try {
+            if (!isReadOnly() && !hasVersion(path, kind.raised())) {
+                writeFormat(path, kind.raised());
+                OwnerAccess.closeFiles(path);
+            }
+        } catch (IOException e) {
+            throw RocksFailure.ofFiles(path, e);
+        }
+    }
+
     /** All of it or nothing, also when the power goes. */
-    private static void writeFormat(Path path, StoreKind kind) throws IOException {
+    private static void writeFormat(Path path, String version) throws IOException {
         syncParents(path);
         Path unfinished = path.resolve(NEW_FORMAT);
         try (FileChannel file = FileChannel.open(
@@ -155,7 +171,7 @@ final class DataDirectory implements AutoCloseable {
                 StandardOpenOption.CREATE,
                 StandardOpenOption.TRUNCATE_EXISTING,
                 StandardOpenOption.WRITE)) {
-            ByteBuffer text = StandardCharsets.ISO_8859_1.encode(MAGIC + "\n" + kind.version() + "\n");
+            ByteBuffer text = StandardCharsets.ISO_8859_1.encode(MAGIC + "\n" + version + "\n");
             while (text.hasRemaining()) {
                 file.write(text);
             }
@@ -216,7 +232,7 @@ final class DataDirectory implements AutoCloseable {
                 sync(restored);
             }
             syncNames(data);
-            writeFormat(target, StoreKind.UNLOGGED);
+            writeFormat(target, StoreKind.UNLOGGED.version());
         } catch (IOException e) {
             throw RocksFailure.ofFiles(target, e);
         }

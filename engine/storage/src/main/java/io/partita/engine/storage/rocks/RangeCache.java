@@ -67,7 +67,20 @@ final class RangeCache {
             Map.Entry<byte[], CachedRun> before = runs.floorEntry(key);
             run = before == null ? null : before.getValue();
         }
-        if (run == null || !run.reaches(key) || run.since > state) {
+        return run == null || !run.reaches(key) ? null : use(run, state);
+    }
+
+    /** The run that holds what comes right before a key and shows the state of a reader, or null. */
+    @Nullable
+    CachedRun findBefore(byte[] key, long state) {
+        Map.Entry<byte[], CachedRun> before = runs.lowerEntry(key);
+        return before == null || Arrays.compareUnsigned(before.getValue().to, key) < 0
+                ? null
+                : use(before.getValue(), state);
+    }
+
+    private @Nullable CachedRun use(CachedRun run, long state) {
+        if (run.since > state) {
             return null;
         }
         run.usedAt = clock.get();
@@ -77,6 +90,12 @@ final class RangeCache {
     /** Where the next run after a key begins, or null. */
     byte @Nullable [] nextRun(byte[] key) {
         return runs.higherKey(key);
+    }
+
+    /** Where the last run ends that begins before a key, or null. */
+    byte @Nullable [] previousEnd(byte[] key) {
+        Map.Entry<byte[], CachedRun> before = runs.lowerEntry(key);
+        return before == null ? null : before.getValue().to;
     }
 
     /** Takes note of bytes that a long walk has read, from here or from the database. */
@@ -101,15 +120,46 @@ final class RangeCache {
     }
 
     synchronized void offer(CachedRun run) {
-        Map.Entry<byte[], CachedRun> last = runs.lowerEntry(run.to);
-        if (bytes + run.bytes() <= maxBytes
-                && (last == null || !last.getValue().reaches(run.from))
-                && isUnchanged(run)) {
-            run.usedAt = clock.get();
-            runs.put(run.from, run);
-            byFirstKey.put(new RowKey(run.from), run);
-            bytes += run.bytes();
+        if (takes(run)) {
+            add(run);
         }
+    }
+
+    /** Offers a short run, which becomes one with its neighbours as long as they stay small. */
+    synchronized void offerPiece(CachedRun piece) {
+        if (!takes(piece)) {
+            return;
+        }
+        CachedRun run = piece;
+        Map.Entry<byte[], CachedRun> before = runs.lowerEntry(run.from);
+        if (before != null && mayJoin(before.getValue(), run)) {
+            remove(before.getValue());
+            run = new CachedRun(before.getValue(), run);
+        }
+        CachedRun after = byFirstKey.get(new RowKey(run.to));
+        if (after != null && mayJoin(run, after)) {
+            remove(after);
+            run = new CachedRun(run, after);
+        }
+        add(run);
+    }
+
+    private static boolean mayJoin(CachedRun first, CachedRun second) {
+        return Arrays.equals(first.to, second.from) && first.bytes() + second.bytes() <= CachedEntries.RUN_BYTES;
+    }
+
+    private boolean takes(CachedRun run) {
+        Map.Entry<byte[], CachedRun> last = runs.lowerEntry(run.to);
+        return bytes + run.bytes() <= maxBytes
+                && (last == null || !last.getValue().reaches(run.from))
+                && isUnchanged(run);
+    }
+
+    private synchronized void add(CachedRun run) {
+        run.usedAt = clock.get();
+        runs.put(run.from, run);
+        byFirstKey.put(new RowKey(run.from), run);
+        bytes += run.bytes();
     }
 
     private boolean isUnchanged(CachedRun run) {

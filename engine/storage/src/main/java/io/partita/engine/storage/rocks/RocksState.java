@@ -82,6 +82,11 @@ final class RocksState implements OrderedStore.State {
         return store.cached(this, from, to, written);
     }
 
+    @Override
+    public OrderedStore.Entries lazyRange(byte[] from, byte[] to, boolean descending) {
+        return new LazyEntries(store.ranges(), written, this, from, to, descending);
+    }
+
     private <T extends @Nullable Object> T read(RocksStore.Read<T> read) {
         return store.read(open -> {
             long hold = use.readLock();

@@ -177,6 +177,18 @@ public final class RocksStore implements UnloggedStore {
                 : entries;
     }
 
+    RangeCache ranges() {
+        return ranges;
+    }
+
+    @Override
+    public synchronized void raiseFormat() {
+        if (closed) {
+            throw unavailable();
+        }
+        directory.raiseFormat();
+    }
+
     @Override
     public State freeze() {
         return read(database -> walks.frozen(new RocksState(this, database, rows, ranges.written(), walks)));

@@ -66,8 +66,18 @@ class DataDirectoryTest {
     void refusesAVersionThatItDoesNotKnow() throws IOException {
         Path directory = parent.resolve("later");
         OrderedStores.at(directory).close();
-        Files.writeString(directory.resolve("FORMAT"), "partita store\nversion 3\n");
-        assertRefused(directory, ErrorCode.FOREIGN_DATA, "this program reads only 'version 2'");
+        Files.writeString(directory.resolve("FORMAT"), "partita store\nversion 4\n");
+        assertRefused(directory, ErrorCode.FOREIGN_DATA, "this program reads only up to 'version 3'");
+    }
+
+    @Test
+    void aRaisedFormatStays() {
+        Path directory = parent.resolve("ordered");
+        try (OrderedStore store = OrderedStores.at(directory)) {
+            store.raiseFormat();
+        }
+        OrderedStores.at(directory).close();
+        assertThat(directory.resolve("FORMAT")).hasContent("partita store\nversion 3\n");
     }
 
     @Test

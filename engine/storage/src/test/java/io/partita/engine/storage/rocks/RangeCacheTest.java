@@ -115,6 +115,33 @@ class RangeCacheTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {0, 200_000, 10_000_000})
+    void lazyWalksShowTheirStatesInBothDirections(long cacheBytes) {
+        try (RocksStore store = open(cacheBytes)) {
+            fill(store, 0);
+            List<OrderedReads> states = new ArrayList<>(List.of(store.freeze()));
+            for (int step = 1; step < 1_500; step++) {
+                if (random.nextInt(8) == 0) {
+                    change(store, step);
+                    states.add(store.freeze());
+                }
+                OrderedReads state =
+                        states.get(random.nextInt(4) == 0 ? random.nextInt(states.size()) : states.size() - 1);
+                int first = random.nextInt(KEYS);
+                byte[] from = key(first);
+                byte[] to = key(first + random.nextInt(100));
+                boolean descending = random.nextBoolean();
+                try (OrderedStore.Entries begun = state.lazyRange(key(random.nextInt(KEYS)), to, descending)) {
+                    begun.next();
+                }
+                assertThat(rest(state.lazyRange(from, to, descending)))
+                        .isEqualTo(rest(state.range(from, to, descending)));
+                assertThat(rest(store.cachedRange(from, to))).isEqualTo(rest(store.range(from, to, false)));
+            }
+        }
+    }
+
     @Test
     void aShortRangeIsReadFromMemoryTheSecondTime() {
         try (RocksStore store = open(10_000_000)) {

@@ -11,7 +11,6 @@ import io.partita.engine.partitions.command.IndexCommand.Route;
 import io.partita.engine.partitions.index.IndexDifference;
 import io.partita.engine.partitions.index.IndexEntry;
 import io.partita.engine.partitions.keyspace.HashRange;
-import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.partition.changes.ChangeRecord;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -45,7 +44,7 @@ final class RoutedMutations {
     }
 
     private void add(Index index, Mutation mutation) {
-        Partition target = index.partitions().owner(Keyspace.hashOf(mutation.storageKey()));
+        Partition target = index.partitions().owner(mutation.storageKey());
         byTarget.computeIfAbsent(target, partition -> new ArrayList<>()).add(mutation);
     }
 

@@ -8,7 +8,6 @@ import io.partita.engine.partitions.command.IndexCommand.Route;
 import io.partita.engine.partitions.command.MoveCommand;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.keyspace.HashRange;
-import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.keyspace.SystemKeys;
 import io.partita.engine.partitions.partition.changes.ChangeLog;
 import io.partita.engine.partitions.partition.changes.DirtyKeys;
@@ -184,7 +183,7 @@ public final class GlobalIndexWriter {
         }
         HashRange range = place.partition().range();
         for (Mutation mutation : mutations) {
-            if (!range.contains(Keyspace.hashOf(mutation.storageKey()))) {
+            if (!range.contains(mutation.storageKey())) {
                 throw CatalogRefusals.moved();
             }
         }

@@ -257,7 +257,7 @@ public final class ItemWriter {
     private ItemCollections.@Nullable Growth growth(Table table, ChangeRecord change, List<IndexDifference> local) {
         return table.localIndexes().isEmpty()
                 ? null
-                : collections.grow(table.id(), partitionKey(table, change), growth(change, local));
+                : collections.grow(table.items(), partitionKey(table, change), growth(change, local));
     }
 
     /** Returns the item as it is stored, or null if it is deleted. */

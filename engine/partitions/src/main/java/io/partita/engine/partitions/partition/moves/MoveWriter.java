@@ -14,7 +14,6 @@ import io.partita.engine.partitions.command.MoveCommand.Entry;
 import io.partita.engine.partitions.command.MoveCommand.MoveEntries;
 import io.partita.engine.partitions.command.MoveCommand.Progress;
 import io.partita.engine.partitions.command.Result;
-import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.keyspace.OriginRows;
 import io.partita.engine.partitions.keyspace.SystemKeys;
 import io.partita.engine.partitions.partition.changes.DirtyKeys;
@@ -72,7 +71,7 @@ public final class MoveWriter {
         PartitionPlace place = checkComing(move.arrival());
         MoveState state = checkAttempt(move.arrival(), move.attempt());
         for (Entry entry : move.entries()) {
-            if (!place.partition().range().contains(Keyspace.hashOf(entry.storageKey()))) {
+            if (!place.partition().range().contains(entry.storageKey())) {
                 throw CatalogRefusals.moved();
             }
         }

@@ -76,7 +76,7 @@ public final class PartitionInheritance {
         Set<Integer> known = old.partitions().stream().map(Partition::id).collect(Collectors.toSet());
         List<Descent> descents = new ArrayList<>();
         for (Partition partition : now.partitions()) {
-            Partition source = old.owner(partition.range().first());
+            Partition source = old.owner(partition.range().start());
             if (partition.replicaSetId() == replicaSetId
                     && partition.continues(source, replicaSetId)
                     && !known.contains(partition.id())) {
@@ -137,7 +137,7 @@ public final class PartitionInheritance {
     private void removeMoves(PartitionMap old, PartitionMap now) {
         for (Partition source : old.partitions()) {
             boolean wasComing = source.replicaSetId() != replicaSetId && source.isKeptBy(replicaSetId);
-            if (wasComing && now.owner(source.range().first()).replicaSetId() == replicaSetId) {
+            if (wasComing && now.owner(source.range().start()).replicaSetId() == replicaSetId) {
                 writes.batch().delete(SystemKeys.move(source.idIn(replicaSetId)));
             }
         }

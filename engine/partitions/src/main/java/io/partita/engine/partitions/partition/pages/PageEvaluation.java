@@ -11,19 +11,24 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The items of a page, as it fills entry by entry. */
 final class PageEvaluation implements Iterator<Item> {
+    /** A page also ends after it has passed over so many bytes of entries with NULL. */
+    private static final long MOST_SKIPPED_BYTES = 16 * PageRequest.Bounds.PAGE_BYTES;
+
     private final PageRequest request;
     private final OrderedStore.Entries entries;
-    private final PartitionReader reader;
+    private final Function<byte[], @Nullable Item> tableItems;
     private final UnaryOperator<Item> projection;
     private final List<Integer> fetchedBytes = new ArrayList<>();
     private int count;
     private int scannedCount;
     private long bytes;
+    private long skippedBytes;
     /** The entry that was evaluated last; null before the first, and after the range has ended. */
     private @Nullable Item last;
     /** An item that has passed the filter and was not taken yet. */
@@ -31,10 +36,10 @@ final class PageEvaluation implements Iterator<Item> {
 
     private boolean hasEnded;
 
-    PageEvaluation(PageRequest request, OrderedStore.Entries entries, PartitionReader reader) {
+    PageEvaluation(PageRequest request, OrderedStore.Entries entries, Function<byte[], @Nullable Item> tableItems) {
         this.request = request;
         this.entries = entries;
-        this.reader = reader;
+        this.tableItems = tableItems;
         this.projection = request.evaluation().projection().prepared();
     }
 
@@ -91,6 +96,11 @@ final class PageEvaluation implements Iterator<Item> {
     }
 
     private void evaluate(Item entry) {
+        if (request.evaluation().skipsNulls() && request.keyspace().hasNull(entry)) {
+            skippedBytes += entry.sizeBytes();
+            hasEnded = skippedBytes >= MOST_SKIPPED_BYTES;
+            return;
+        }
         scannedCount++;
         bytes += entry.sizeBytes();
         hasEnded = scannedCount >= request.bounds().entries()
@@ -107,7 +117,7 @@ final class PageEvaluation implements Iterator<Item> {
     /** The item of a local index's entry; null if it has been removed since the page was begun. */
     private @Nullable Item fetch(Keyspace table, Item entry) {
         byte[] storageKey = table.keyOf(entry);
-        Item item = storageKey == null ? null : reader.get(storageKey);
+        Item item = storageKey == null ? null : tableItems.apply(storageKey);
         if (item != null) {
             fetchedBytes.add(item.sizeBytes());
         }

@@ -3,26 +3,52 @@ package io.partita.engine.partitions.partition.pages;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.reduction.Reducer;
+import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.Keyspace;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What to read of one partition for one page.
  *
  * @param keyspace the table's items or one of its indexes
- * @param range what of the keyspace
+ * @param ranges what of the keyspace. Several are stretches of buckets in one replica set, which are merged by key
  * @param bounds when the page is full
  */
-public record PageRequest(Keyspace keyspace, KeyRange range, boolean descending, Evaluation evaluation, Bounds bounds) {
+public record PageRequest(
+        Keyspace keyspace, List<KeyRange> ranges, boolean descending, Evaluation evaluation, Bounds bounds) {
+
+    public PageRequest {
+        ranges = List.copyOf(ranges);
+        if (ranges.isEmpty() || ranges.size() > KeySchema.BUCKETS) {
+            throw new IllegalArgumentException("a page of " + ranges.size() + " ranges");
+        }
+    }
+
+    /** A page of one range. */
+    public PageRequest(Keyspace keyspace, KeyRange range, boolean descending, Evaluation evaluation, Bounds bounds) {
+        this(keyspace, List.of(range), descending, evaluation, bounds);
+    }
+
+    /** The range of a request that has only one. */
+    public KeyRange range() {
+        return ranges.get(0);
+    }
 
     /** The request for the stored items, after the reducer has declined. */
     PageRequest unreduced() {
         return new PageRequest(
                 keyspace,
-                range,
+                ranges,
                 descending,
-                new Evaluation(evaluation.filter, evaluation.projection, evaluation.countOnly, evaluation.fetchFrom),
+                new Evaluation(
+                        evaluation.filter,
+                        evaluation.projection,
+                        evaluation.countOnly,
+                        evaluation.fetchFrom,
+                        null,
+                        evaluation.skipsNulls),
                 new Bounds(bounds.entries, Math.min(bounds.bytes, Bounds.PAGE_BYTES)));
     }
 
@@ -45,17 +71,19 @@ public record PageRequest(Keyspace keyspace, KeyRange range, boolean descending,
      * @param fetchFrom the items of the table, to be evaluated in place of the entries of a local index that does not
      *     project all that is asked for, or null
      * @param reducer of the projected items, or null
+     * @param skipsNulls whether entries with NULL in their key are passed over, as if the index were sparse
      */
     public record Evaluation(
             @Nullable Condition filter,
             Projection projection,
             boolean countOnly,
             @Nullable Keyspace fetchFrom,
-            @Nullable Reducer reducer) {
+            @Nullable Reducer reducer,
+            boolean skipsNulls) {
         /** An evaluation that returns the stored items. */
         public Evaluation(
                 @Nullable Condition filter, Projection projection, boolean countOnly, @Nullable Keyspace fetchFrom) {
-            this(filter, projection, countOnly, fetchFrom, null);
+            this(filter, projection, countOnly, fetchFrom, null, false);
         }
     }
 }

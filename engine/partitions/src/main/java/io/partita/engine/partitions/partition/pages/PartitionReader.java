@@ -37,6 +37,9 @@ public final class PartitionReader {
      * it ended even if nothing follows.
      */
     public PartialPage read(PageRequest request) {
+        if (request.ranges().size() > 1) {
+            return merged(request);
+        }
         KeyRange range = request.range();
         if (range.isEmpty()) {
             return new PartialPage(List.of(), 0, 0, 0, List.of(), null);
@@ -45,8 +48,16 @@ public final class PartitionReader {
         try (OrderedStore.Entries entries = request.descending()
                 ? store.range(range.from(), range.to(), true)
                 : store.cachedRange(range.from(), range.to())) {
-            page = new PageEvaluation(request, entries, this).page();
+            page = new PageEvaluation(request, entries, this::get).page();
         }
         return page == null ? read(request.unreduced()) : page;
+    }
+
+    /** All buckets are read from one state. */
+    private PartialPage merged(PageRequest request) {
+        try (OrderedStore.State frozen = store instanceof OrderedStore changing ? changing.freeze() : null) {
+            OrderedReads state = frozen == null ? store : frozen;
+            return BucketMerge.page(request, range -> state.lazyRange(range.from(), range.to(), request.descending()));
+        }
     }
 }

@@ -43,8 +43,8 @@ public final class ShardWriter {
                 image(change.after(), view.hasNewImage(), items),
                 change.transaction(),
                 change.time());
-        ShardKeys shard = new ShardKeys(
-                place.partition().id(), created, place.partition().range().last());
+        ShardKeys shard =
+                ShardKeys.of(place.partition().id(), created, place.partition().range());
         writes.batch().put(shard.key(time.next()), ShardRecord.encode(shown, isExpiry));
     }
 

@@ -4,6 +4,7 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.partitions.keyspace.CollectionKey;
+import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
 import java.nio.ByteBuffer;
 
@@ -27,8 +28,8 @@ public final class ItemCollections {
     }
 
     /** What a collection's size becomes. */
-    public Growth grow(int table, AttributeValue partitionKey, long bytes) {
-        byte[] key = CollectionKey.of(table, partitionKey);
+    public Growth grow(Keyspace items, AttributeValue partitionKey, long bytes) {
+        byte[] key = CollectionKey.of(items, partitionKey);
         byte[] row = staged.get(key);
         return new Growth(key, bytes, (row == null ? 0 : ByteBuffer.wrap(row).getLong()) + bytes);
     }

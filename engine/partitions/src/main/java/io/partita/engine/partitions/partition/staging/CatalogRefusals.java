@@ -4,6 +4,7 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.keyspace.KeyPosition;
 
 /** Refusals of commands on tables and indexes. Those that the service has too use its words. */
 public final class CatalogRefusals {
@@ -60,10 +61,10 @@ public final class CatalogRefusals {
     }
 
     /** Of a split that leaves one half without a hash. */
-    public static StoreException splitOutside(Partition partition, long hash) {
+    public static StoreException splitOutside(Partition partition, KeyPosition at) {
         return StoreException.validation("Partition " + partition.id() + ", which has the hashes from "
-                + Long.toHexString(partition.range().first()) + " to "
-                + Long.toHexString(partition.range().last()) + ", cannot be split at " + Long.toHexString(hash));
+                + partition.range().start() + " to "
+                + partition.range().storedEnd() + ", cannot be split at " + at);
     }
 
     /** For a change that relies on an older catalog. */

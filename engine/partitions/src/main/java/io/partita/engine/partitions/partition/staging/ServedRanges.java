@@ -3,8 +3,8 @@ package io.partita.engine.partitions.partition.staging;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.catalog.PartitionPlace;
+import io.partita.engine.partitions.keyspace.KeyPosition;
 import io.partita.engine.partitions.keyspace.KeyRange;
-import io.partita.engine.partitions.keyspace.Keyspace;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -25,11 +25,11 @@ public final class ServedRanges {
                 return null;
             }
             partitions.add(place.partition());
-            long last = place.partition().range().last();
-            if (last == -1) {
+            KeyPosition end = place.partition().range().end();
+            if (end == null) {
                 break;
             }
-            from = Keyspace.withHash(from, last + 1);
+            from = end.in(from);
         }
         return partitions;
     }

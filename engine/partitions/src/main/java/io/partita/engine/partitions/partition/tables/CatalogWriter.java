@@ -16,6 +16,7 @@ import io.partita.engine.partitions.command.CatalogCommand.ForgetTable;
 import io.partita.engine.partitions.command.CatalogCommand.ReportCopies;
 import io.partita.engine.partitions.command.CatalogCommand.SplitPartition;
 import io.partita.engine.partitions.command.Result;
+import io.partita.engine.partitions.keyspace.KeyPosition;
 import io.partita.engine.partitions.keyspace.SystemKeys;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers.State;
@@ -263,19 +264,17 @@ public final class CatalogWriter {
             throw CatalogRefusals.noPartition(split.partition());
         }
         Partition partition = place.partition();
-        long hash = split.hash();
-        if (hash != 0
-                && place.partitions().owner(hash).range().first() == hash
-                && partition.range().last() == hash - 1) {
+        KeyPosition at = split.at();
+        if (at.equals(partition.range().end())) {
             return;
-        } else if (hash == partition.range().first() || !partition.range().contains(hash)) {
-            throw CatalogRefusals.splitOutside(partition, hash);
+        } else if (!partition.range().isDividedBy(at) || !place.keyspace().maySplitAt(at)) {
+            throw CatalogRefusals.splitOutside(partition, at);
         } else if (place.table().version() != split.version()) {
             throw CatalogRefusals.tableChanged(place.table(), split.version());
         } else if (partition.relocation() != null) {
             throw CatalogRefusals.moving(partition.id());
         }
-        change(sequence, place.table(), catalog.staged().withSplit(place, hash));
+        change(sequence, place.table(), catalog.staged().withSplit(place, at));
     }
 
     private void createIndex(CatalogCommand.CreateIndex create) {

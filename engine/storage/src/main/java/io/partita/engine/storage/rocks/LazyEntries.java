@@ -1,0 +1,151 @@
+package io.partita.engine.storage.rocks;
+
+import io.partita.engine.storage.OrderedReads;
+import io.partita.engine.storage.OrderedStore;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A walk over a frozen state, in either direction, that goes from one run of a {@link RangeCache} to the next. It opens
+ * an iterator of RocksDB only for a gap, reads that in growing pieces, and leaves them in the cache. For one thread.
+ */
+final class LazyEntries implements OrderedStore.Entries {
+    /** A piece has this many entries, and half as many as the walk has returned. */
+    private static final int FIRST_PIECE = 6;
+
+    private final RangeCache cache;
+    private final long written;
+    private final OrderedReads state;
+    private final boolean descending;
+
+    /** What remains of the range beyond the current run. */
+    private byte[] from;
+
+    private byte[] to;
+
+    private @Nullable CachedRun run;
+    private int index;
+    private int leftInRun;
+    private long returned;
+
+    /** The walk over the current gap, or null outside of one. */
+    private OrderedStore.@Nullable Entries gap;
+
+    private byte[] gapEnd = {};
+
+    /** @param written {@link RangeCache#written} before the state was frozen */
+    LazyEntries(RangeCache cache, long written, OrderedReads state, byte[] from, byte[] to, boolean descending) {
+        this.cache = cache;
+        this.written = written;
+        this.state = state;
+        this.from = from;
+        this.to = to;
+        this.descending = descending;
+    }
+
+    @Override
+    public boolean next() {
+        while (leftInRun == 0) {
+            if (Arrays.compareUnsigned(from, to) >= 0) {
+                run = null;
+                return false;
+            }
+            enter(nextRun());
+        }
+        leftInRun--;
+        returned++;
+        index += descending ? -1 : 1;
+        return true;
+    }
+
+    private CachedRun nextRun() {
+        if (gap == null) {
+            CachedRun known = descending ? cache.findBefore(to, written) : cache.find(from, written);
+            if (known != null) {
+                return known;
+            }
+            byte[] neighbour = descending ? cache.previousEnd(to) : cache.nextRun(from);
+            boolean isWithin = neighbour != null
+                    && Arrays.compareUnsigned(from, neighbour) < 0
+                    && Arrays.compareUnsigned(neighbour, to) < 0;
+            gapEnd = isWithin ? neighbour : descending ? from : to;
+            gap = descending ? state.range(gapEnd, to, true) : state.range(from, gapEnd, false);
+        }
+        CachedRun piece = readPiece(gap);
+        cache.advance(piece.bytes());
+        if (cache.hasRoom(piece.bytes())) {
+            cache.offerPiece(piece);
+        }
+        return piece;
+    }
+
+    private CachedRun readPiece(OrderedStore.Entries stored) {
+        List<byte[]> keys = new ArrayList<>();
+        List<byte[]> values = new ArrayList<>();
+        long bytes = 0;
+        while (stored.next()) {
+            byte[] key = stored.key();
+            byte[] value = stored.value();
+            keys.add(key);
+            values.add(value);
+            bytes += key.length + value.length + CachedRun.ENTRY_OVERHEAD_BYTES;
+            if (keys.size() >= FIRST_PIECE + returned / 2 || bytes >= CachedEntries.RUN_BYTES) {
+                return piece(descending ? key : Arrays.copyOf(key, key.length + 1), keys, values);
+            }
+        }
+        close();
+        return piece(gapEnd, keys, values);
+    }
+
+    /** @param end where the piece ends in the direction of the walk */
+    private CachedRun piece(byte[] end, List<byte[]> keys, List<byte[]> values) {
+        if (!descending) {
+            return new CachedRun(from, end, written, keys, values);
+        }
+        Collections.reverse(keys);
+        Collections.reverse(values);
+        return new CachedRun(end, to, written, keys, values);
+    }
+
+    private void enter(CachedRun next) {
+        int first = Arrays.compareUnsigned(from, next.from) <= 0 ? 0 : next.lowerBound(from);
+        int end = next.reaches(to) ? next.lowerBound(to) : next.values.length;
+        run = next;
+        leftInRun = end - first;
+        if (descending) {
+            index = end;
+            to = next.from;
+        } else {
+            index = first - 1;
+            from = next.to;
+        }
+    }
+
+    @Override
+    public byte[] key() {
+        return current().key(index);
+    }
+
+    @Override
+    public byte[] value() {
+        return current().values[index];
+    }
+
+    private CachedRun current() {
+        if (run == null) {
+            throw new IllegalStateException("there is no entry here: next() was not called, or has said so");
+        }
+        return run;
+    }
+
+    @Override
+    public void close() {
+        if (gap != null) {
+            gap.close();
+            gap = null;
+        }
+    }
+}
