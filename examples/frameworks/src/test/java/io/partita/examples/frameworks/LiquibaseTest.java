@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.partita.tools.liquibase.PartitaDatabase;
 import java.net.URL;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.DriverManager;
+import java.util.List;
 import java.util.Map;
 import liquibase.CatalogAndSchema;
 import liquibase.Scope;
@@ -21,6 +25,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.jdbc.core.ResultSetExtractor;
+import org.springframework.jdbc.core.RowMapperResultSetExtractor;
 
 /** The commands of Liquibase. */
 class LiquibaseTest extends SharedDatabase {
@@ -142,12 +148,19 @@ class LiquibaseTest extends SharedDatabase {
     }
 
     @Test
-    void renamesAndComments() throws LiquibaseException {
+    void renamesAndComments() throws Exception {
         command("update").addArgumentValue("changelogFile", "db/renames.yaml").execute();
 
         assertThat(column("SELECT COUNT(*) FROM all_clients")).containsExactly("0");
         assertThat(column("SELECT NEXTVAL('client_ids')")).containsExactly("7");
-        assertThat(jdbc.queryForList("SHOW CREATE TABLE clients").toString())
-                .contains("Ada''s buyers", "as invoiced", "from the start");
+        try (Connection connection = DriverManager.getConnection(URL)) {
+            DatabaseMetaData metadata = connection.getMetaData();
+            ResultSetExtractor<List<String>> remarks =
+                    new RowMapperResultSetExtractor<>((row, number) -> row.getString("REMARKS"));
+            assertThat(remarks.extractData(metadata.getTables(null, null, "clients", null)))
+                    .containsExactly("Ada's buyers");
+            assertThat(remarks.extractData(metadata.getColumns(null, null, "clients", "%")))
+                    .containsExactly("from the start", "as invoiced");
+        }
     }
 }

@@ -117,7 +117,9 @@ class ConformanceTest {
         return Stream.of(
                         tests(SPECIFICATION, url),
                         Stream.of(count),
-                        tests(List.of(DbeaverCalls::new, IntellijCalls::new), url))
+                        tests(
+                                List.of(DbeaverCalls::new, IntellijCalls::new, DbeaverEdits::new, SchemaToolCalls::new),
+                                url))
                 .flatMap(tests -> tests);
     }
 

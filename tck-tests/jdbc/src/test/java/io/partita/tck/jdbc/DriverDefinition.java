@@ -32,6 +32,15 @@ record DriverDefinition(String name, String driverClass, String jar, String port
                 byName(drivers, "url"));
     }
 
+    /** A parameter that all drivers of DBeaver's definition have. */
+    static String dbeaverParameter(String name) throws Exception {
+        return shared(
+                elements("dbeaver/drivers.xml", "parameter").stream()
+                        .filter(each -> each.getAttribute("name").equals(name))
+                        .toList(),
+                "value");
+    }
+
     static DriverDefinition intellij() throws Exception {
         String file = "intellij/databaseDrivers.xml";
         Element driver = elements(file, "driver").get(0);
@@ -40,7 +49,7 @@ record DriverDefinition(String name, String driverClass, String jar, String port
                 driver.getAttribute("name"),
                 driver.getAttribute("driver-class"),
                 elements(file, "url").get(0).getTextContent(),
-                templates.get(0).getAttribute("template").replaceAll(".*port::|}", ""),
+                templates.get(0).getAttribute("template").replaceAll(".*port::|}.*", ""),
                 byName(templates, "template"));
     }
 

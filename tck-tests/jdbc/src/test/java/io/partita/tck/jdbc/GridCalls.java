@@ -51,7 +51,7 @@ abstract class GridCalls extends Section {
         if (address.getHost() != null) {
             entered = definition.url(0, address.getHost(), String.valueOf(address.getPort()));
         } else if (url.contains(":file:")) {
-            entered = definition.url(1, url.replaceFirst(".*?:file:", ""));
+            entered = definition.url(1, url.replaceAll(".*?:file:|\\?.*", ""));
         }
         Driver driver = Class.forName(definition.driverClass())
                 .asSubclass(Driver.class)
@@ -66,7 +66,7 @@ abstract class GridCalls extends Section {
             equal(opened.getWarnings(), null);
             equal(query(opened, "SELECT COUNT(*) FROM people"), "5");
         }
-        equal(definition.url(2, "eu-west-1"), "jdbc:partita:dynamodb://eu-west-1");
+        equal(definition.url(2, "eu-west-1"), "jdbc:partita:dynamodb://eu-west-1?numberType=numeric");
     }
 
     @Check
