@@ -49,6 +49,7 @@ final class DraftResult {
         draft.constraints.stream()
                 .filter(TableConstraint.Unique.class::isInstance)
                 .forEach(unique -> indexes.serve((TableConstraint.Unique) unique, position));
+        indexes.followKey(key);
         indexes.checkCount(position);
         draft.packed
                 .keySet()

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -178,6 +179,24 @@ final class IndexAlterations {
         }
     }
 
+    /** The attributes of the table's key are never NULL in an index. Those that a change takes out of the key may be from then on. */
+    void followKey(KeySchema tableKey) {
+        Predicate<String> wasInKey = column -> draft.slot(column)
+                .filter(slot ->
+                        slot.origin != null && draft.before.definition().key().contains(slot.origin))
+                .isPresent();
+        draft.indexes.replaceAll(index -> !index.key().ordered()
+                ? index
+                : withKey(
+                        index,
+                        index.key()
+                                .inOrder(index.key().attributes().stream()
+                                        .map(KeyAttribute::name)
+                                        .filter(name -> !tableKey.contains(name)
+                                                && (index.key().nullable().contains(name) || wasInKey.test(name)))
+                                        .collect(Collectors.toSet()))));
+    }
+
     private static IndexDefinition withKey(IndexDefinition index, KeySchema key) {
         return new IndexDefinition(index.name(), index.scope(), key, index.projection());
     }
@@ -259,6 +278,12 @@ final class IndexAlterations {
             if ((!isSameType || losesRows) && layout.isDeclarable(index)) {
                 remove(index.name());
                 layout.add(layout.declarationOf(index), index.key().ordered(), Position.NONE);
+                if (index.key().ordered() && index.key().nullable().isEmpty() && !losesRows) {
+                    // A sparse index stays sparse.
+                    draft.indexes.replaceAll(each -> each.name().equals(index.name())
+                            ? withKey(each, each.key().inOrder(Set.of()))
+                            : each);
+                }
             }
         }
     }

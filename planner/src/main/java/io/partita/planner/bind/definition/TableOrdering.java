@@ -56,7 +56,7 @@ record TableOrdering(TableDraft draft, IndexAlterations indexes) {
         draft.binding
                 .warnings()
                 .add(new Execution.Warning(
-                        Execution.Warning.WITHOUT_EFFECT,
+                        Execution.Warning.ORDERED_BY_INDEX,
                         "table \"" + draft.name + "\" has " + tie + ", so its rows stay in place, and the index "
                                 + Ordering.KEY_INDEX
                                 + " orders its key; to save that index, repeat the statement without " + tie));

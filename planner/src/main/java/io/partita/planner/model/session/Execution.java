@@ -315,6 +315,9 @@ public final class Execution extends CallLimit {
 
         /** A table was created again without the auto scaling that it may have had. */
         public static final String AUTO_SCALING_LOST = "01P50";
+
+        /** An index orders the key of a table whose rows cannot move. */
+        public static final String ORDERED_BY_INDEX = "01P57";
     }
 
     /**

@@ -1,14 +1,13 @@
 package io.partita.tck.sql.history;
 
-import java.util.Map;
-import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
-import io.partita.engine.api.request.WriteOptions;
-import io.partita.engine.api.request.WriteRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.WriteOptions;
+import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.remote.doctored.Answer;
@@ -19,6 +18,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
@@ -306,21 +306,25 @@ class InterruptedChangesTest {
     }
 
     @Test
-void anSdkCannotWriteWhatAConversionWouldLose() {
-open(Kind.SERVER);
-world.store().createTable(TableDefinition.of("notes", new KeySchema(new KeySchema.KeyAttribute("k", AttributeType.N), null)));
-WriteRequest put = new WriteRequest.Put("notes", Item.of(Map.of("k", AttributeValue.of(1))), WriteOptions.DEFAULT);
-AtomicReference<Throwable> refusal = new AtomicReference<>();
-Runnable write = () -> refusal.set(catchThrowable(() -> world.store().write(put)));
+    void anSdkCannotWriteWhatAConversionWouldLose() {
+        open(Kind.SERVER);
+        world.store()
+                .createTable(TableDefinition.of(
+                        "notes", new KeySchema(new KeySchema.KeyAttribute("k", AttributeType.N), null)));
+        WriteRequest put =
+                new WriteRequest.Put("notes", Item.of(Map.of("k", AttributeValue.of(1))), WriteOptions.DEFAULT);
+        AtomicReference<Throwable> refusal = new AtomicReference<>();
+        Runnable write = () -> refusal.set(catchThrowable(() -> world.store().write(put)));
 
-assertThat(ofOwner(after("Scan", "\"ConsistentRead\":true", write), "ALTER TABLE notes SET (ordered = true)")).isEqualTo(Client.DONE);
+        assertThat(ofOwner(after("Scan", "\"ConsistentRead\":true", write), "ALTER TABLE notes SET (ordered = true)"))
+                .isEqualTo(Client.DONE);
 
-assertThat(refusal.get()).hasMessageContaining("ALTER TABLE is copying the table notes");
-world.store().write(put);
-assertThat(other.run("SELECT k FROM notes")).isEqualTo("k=1");
-}
+        assertThat(refusal.get()).hasMessageContaining("ALTER TABLE is copying the table notes");
+        world.store().write(put);
+        assertThat(other.run("SELECT k FROM notes")).isEqualTo("k=1");
+    }
 
-@Test
+    @Test
     void theRowsOfAMoveSurviveAnotherTableOfTheirName() {
         open(Kind.SERVER);
         Runnable create = () -> world.store()

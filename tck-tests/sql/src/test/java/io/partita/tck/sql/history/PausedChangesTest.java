@@ -77,9 +77,15 @@ class PausedChangesTest {
             new Change("ALTER TABLE pets ADD CHECK (v > 7)", UPDATE),
             new Change(NEW_KEY, DELETE, INSERT, UPDATE),
             new Change(NEW_KEY, "ALTER TABLE pets DROP PRIMARY KEY, ADD PRIMARY KEY (id, owner)", INSERT),
-            new Change("ALTER TABLE pets SET (ordered = true)", DELETE, INSERT, UPDATE).after("ALTER TABLE pets SET (ordered = false)"),
-new Change("ALTER TABLE pets ALTER INDEX by_v SET (ordered = true)", INSERT, UPDATE, "SELECT id FROM pets WHERE owner = 1 ORDER BY v").after("CREATE INDEX by_v ON pets (owner, v) WITH (ordered = false)"),
-new Change("TRUNCATE pets", READ, INSERT, READ),
+            new Change("ALTER TABLE pets SET (ordered = true)", DELETE, INSERT, UPDATE)
+                    .after("ALTER TABLE pets SET (ordered = false)"),
+            new Change(
+                            "ALTER TABLE pets ALTER INDEX by_v SET (ordered = true)",
+                            INSERT,
+                            UPDATE,
+                            "SELECT id FROM pets WHERE owner = 1 ORDER BY v")
+                    .after("CREATE INDEX by_v ON pets (owner, v) WITH (ordered = false)"),
+            new Change("TRUNCATE pets", READ, INSERT, READ),
             new Change("DROP TABLE pets", UPDATE, SCHEMA.get(2), INSERT));
 
     /** Each run takes other steps of each change. */
