@@ -10,11 +10,15 @@ import org.antlr.v4.runtime.misc.ParseCancellationException;
  * the full one, which either succeeds or finds the true place of the mistake.
  */
 final class Grammar {
+    /** From here on, the spare room in the lists of the tree is worth the time to free it. */
+    private static final int MANY_TOKENS = 10_000;
+
     private Grammar() {}
 
     static PartitaParser.TextContext parse(Source source, TokenList tokens) {
         PartitaParser parser = new PartitaParser(tokens);
         parser.removeErrorListeners();
+        parser.setTrimParseTree(tokens.size() > MANY_TOKENS);
         parser.setErrorHandler(new BailErrorStrategy());
         parser.getInterpreter().setPredictionMode(PredictionMode.SLL);
         try {

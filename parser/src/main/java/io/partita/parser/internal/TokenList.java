@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /** All tokens of a statement, read at once: they are looked at before the parser is. The last one is the end. */
 final class TokenList implements TokenStream {
+    /** A token takes up to 400 bytes with its share of the parser's tree, which must leave room in the heap. */
+    private static final long MOST_TOKENS = Runtime.getRuntime().maxMemory() / 700;
+
     private final TokenSource lexer;
     private final CommonToken[] tokens;
     private int index;
@@ -39,6 +42,12 @@ final class TokenList implements TokenStream {
             token = (CommonToken) lexer.nextToken();
             if (isSql) {
                 DollarQuotes.read(source.text(), token, lexer);
+            }
+            if (tokens.size() > MOST_TOKENS) {
+                throw source.failure(
+                        token,
+                        "the statement has more than " + MOST_TOKENS
+                                + " words and signs; split it, pass long lists as parameters, or give Java more heap");
             }
             token.setTokenIndex(tokens.size());
             tokens.add(token);

@@ -96,7 +96,8 @@ public final class ViewDefinitionBinder {
                 List.of(),
                 binding.warnings(),
                 binding.names(),
-                new AtomicBoolean());
+                new AtomicBoolean(),
+                binding.work());
         try {
             return ViewQueryBinder.bind(create.view().text(), create.query(), create.columns(), inner);
         } catch (QueryException refused) {

@@ -8,6 +8,7 @@ import io.partita.planner.model.catalog.Named;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.limit.PlanningWork;
 import io.partita.planner.model.names.StatementNames;
 import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.session.SessionOptions;
@@ -26,6 +27,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * @param warnings collects what every execution of the statement warns of
  * @param names resolves and collects the attributes that the statement names
  * @param movesSequences records whether it calls NEXTVAL or SETVAL
+ * @param work counts the expressions, columns and queries that are bound
  */
 public record Binding(
         String text,
@@ -37,7 +39,9 @@ public record Binding(
         List<Hint> hints,
         Set<Warning> warnings,
         StatementNames names,
-        AtomicBoolean movesSequences) {
+        AtomicBoolean movesSequences,
+        PlanningWork work) {
+    private static final int PART_BYTES = 256;
 
     private static final Set<String> OF_ONE_TABLE = Set.of("INDEX", "NO_INDEX");
 
@@ -54,7 +58,8 @@ public record Binding(
                 List.of(),
                 new LinkedHashSet<>(),
                 new StatementNames(catalog.samples()),
-                new AtomicBoolean());
+                new AtomicBoolean(),
+                new PlanningWork(PART_BYTES));
     }
 
     /**
@@ -73,7 +78,8 @@ public record Binding(
                 ofAllTables(settled(around)),
                 warnings,
                 names,
-                movesSequences);
+                movesSequences,
+                work);
     }
 
     /** The table or view of this name, as {@link SqlCatalog#named} finds it. Warns if its schema record cannot be read. */
@@ -109,7 +115,17 @@ public record Binding(
      */
     public Binding fixed() {
         return new Binding(
-                text, catalog, options, parameters, Literals.FIXED, views, hints, warnings, names, movesSequences);
+                text,
+                catalog,
+                options,
+                parameters,
+                Literals.FIXED,
+                views,
+                hints,
+                warnings,
+                names,
+                movesSequences,
+                work);
     }
 
     /** The same for the query of an INSERT, whose hints hold for every table that it reads. */
@@ -124,7 +140,8 @@ public record Binding(
                 ofAllTables(outer),
                 warnings,
                 names,
-                movesSequences);
+                movesSequences,
+                work);
     }
 
     /** The columns of {@code *} in a view that renames them. Warns if the sample has reached its limit. */

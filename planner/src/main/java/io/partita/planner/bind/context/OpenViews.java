@@ -3,6 +3,7 @@ package io.partita.planner.bind.context;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -11,13 +12,14 @@ import java.util.TreeSet;
  * The views that are being bound, each read by the one before, and all tables that they read.
  *
  * @param tables grows as the statement is bound; shared by all levels
+ * @param derived the views that have turned out to be derived tables; shared, too
  */
-public record OpenViews(List<String> names, Set<String> tables) {
+public record OpenViews(List<String> names, Set<String> tables, Set<String> derived) {
     /** The most views that read each other. */
     static final int MAX_DEPTH = 16;
 
     public static OpenViews none() {
-        return new OpenViews(List.of(), new TreeSet<>());
+        return new OpenViews(List.of(), new TreeSet<>(), new HashSet<>());
     }
 
     /**
@@ -38,7 +40,7 @@ public record OpenViews(List<String> names, Set<String> tables) {
                     "more than " + MAX_DEPTH + " views read each other: " + String.join(" reads ", longer)
                             + "; let some of them read the tables themselves");
         }
-        return new OpenViews(List.copyOf(longer), tables);
+        return new OpenViews(List.copyOf(longer), tables, derived);
     }
 
     public boolean isEmpty() {

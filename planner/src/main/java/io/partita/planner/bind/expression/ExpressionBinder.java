@@ -7,6 +7,7 @@ import io.partita.parser.syntax.Expression.Arithmetic;
 import io.partita.parser.syntax.Expression.Case;
 import io.partita.parser.syntax.Expression.NameStep;
 import io.partita.parser.syntax.Expression.PathExpression;
+import io.partita.parser.syntax.Expression.PathStep;
 import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.bind.context.Binding;
@@ -16,11 +17,13 @@ import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.DrawnOnce;
 import io.partita.planner.model.expression.FoldedCase;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.function.FunctionLibrary;
+import io.partita.planner.model.limit.PlanningWork;
 import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.DeclaredType;
@@ -112,13 +115,13 @@ public final class ExpressionBinder {
     /** Binds an expression whose literals belong to the plan. */
     public Scalar bind(Expression expression) {
         AttributeValue literal = literals.plain(expression);
-        return literal == null ? bindOther(expression) : new Scalar.Constant(literal);
+        return literal == null ? counted(expression) : new Scalar.Constant(literal);
     }
 
     /** Binds an expression that may be a literal which the plan does not depend on. */
     public Scalar bindValue(Expression expression) {
         AttributeValue literal = literals.plain(expression);
-        return literal == null ? bindOther(expression) : binding.literals().liftable(literal, expression.position());
+        return literal == null ? counted(expression) : binding.literals().liftable(literal, expression.position());
     }
 
     /** Binds an expression that stands where a truth value is expected, as in WHERE. */
@@ -132,9 +135,19 @@ public final class ExpressionBinder {
         return scalars;
     }
 
+    /** An operand counts as often as it is bound, or as the result has it. */
+    private Scalar counted(Expression expression) {
+        PlanningWork work = binding.work();
+        long before = work.parts();
+        Scalar bound = bindOther(expression);
+        work.add(Math.max(1, bound.size() - (work.parts() - before)));
+        return bound;
+    }
+
     private Scalar bindOther(Expression expression) {
         if (expression instanceof PathExpression path) {
-            return path(path);
+            Expression meant = orArray(path);
+            return meant instanceof PathExpression ? path(path) : bind(meant);
         } else if (expression instanceof Expression.Parameter parameter) {
             return binding.parameters().bind(parameter, false);
         } else if (expression instanceof Expression.MissingLiteral) {
@@ -171,7 +184,33 @@ public final class ExpressionBinder {
                     "there is no attribute " + path.root().text() + " here, because no table is read",
                     path.position());
         }
-        return scope.resolve(path);
+        Scalar value = scope.resolve(path);
+        warnOfSubscript(path);
+        return value;
+    }
+
+    /** The list that a path such as {@code ARRAY[1]} means here, or else the expression itself. */
+    public Expression orArray(Expression written) {
+        return Subscripts.orArray(written, scope);
+    }
+
+    /** Warns if a path has a subscript of a SQL array, as in {@code tags[1]} or {@code t.tags[1]}. */
+    public void warnOfSubscript(PathExpression path) {
+        List<PathStep> steps = path.steps();
+        int place = !steps.isEmpty() && steps.get(0) instanceof NameStep ? 1 : 0;
+        if (place < steps.size() && Subscripts.mayCountFromOne(steps.get(place))) {
+            warnOfSubscript(
+                    path(new PathExpression(path.root(), steps.subList(0, place), path.position())), steps.get(place));
+        }
+    }
+
+    /** The lists of document tables are those of PartiQL, and cause no warning. */
+    private void warnOfSubscript(Scalar base, PathStep step) {
+        if (Subscripts.mayCountFromOne(step)
+                && types.of(base) == SqlType.LIST
+                && (types.attribute(base) == null || declaredType(base) != null)) {
+            binding.warnings().add(Subscripts.warning((Expression.IndexStep) step));
+        }
     }
 
     private Scalar operation(Expression expression) {
@@ -195,6 +234,7 @@ public final class ExpressionBinder {
             return times.extract(extract);
         } else if (expression instanceof Expression.StepInto step) {
             Scalar base = bind(step.base());
+            warnOfSubscript(base, step.steps().get(0));
             return scope == null ? PathSteps.stepInto(base, step.steps()) : scope.stepInto(base, step.steps());
         }
         if (expression instanceof Expression.ScalarSubquery) {
@@ -278,12 +318,22 @@ public final class ExpressionBinder {
     }
 
     private Scalar conditional(Case conditional) {
+        Scalar operand = conditional.operand().map(this::bind).orElse(null);
+        if (operand == null || !operand.isVolatile()) {
+            return branches(conditional, operand);
+        }
+        DrawnOnce.Mention mention = new DrawnOnce.Mention(conditional.position().offset(), types.of(operand));
+        Scalar choice = branches(conditional, new Scalar.Call(mention, List.of()));
+        return new Scalar.Call(new DrawnOnce(mention, types.of(choice)), List.of(operand, choice));
+    }
+
+    private Scalar branches(Case conditional, @Nullable Scalar operand) {
         List<Scalar> operands = new ArrayList<>();
         for (Expression.When branch : conditional.branches()) {
             operands.add(
-                    conditional.operand().isEmpty()
+                    operand == null
                             ? condition(branch.condition())
-                            : equal(conditional.operand().get(), branch.condition()));
+                            : equal(conditional.operand().orElseThrow(), operand, branch.condition()));
             operands.add(bind(branch.result()));
         }
         conditional.otherwise().ifPresent(otherwise -> operands.add(bind(otherwise)));
@@ -291,8 +341,7 @@ public final class ExpressionBinder {
     }
 
     /** {@code CASE operand WHEN candidate}. */
-    private Scalar equal(Expression operand, Expression candidate) {
-        Scalar bound = bind(operand);
+    private Scalar equal(Expression operand, Scalar bound, Expression candidate) {
         Expression written = quoted(candidate, bound);
         return new Scalar.Call(
                 ScalarFunctions.EQUAL, compared.of(List.of(operand, written), List.of(bound, bind(written))));

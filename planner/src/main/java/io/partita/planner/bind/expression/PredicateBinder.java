@@ -229,6 +229,9 @@ final class PredicateBinder {
 
     /** Binds {@code x IN ?} and {@code x IN tags}, which look among the elements of a list or a set. */
     private Scalar in(Expression.InCollection in) {
+        if (expressions.orArray(in.collection()) instanceof Expression.ListLiteral list) {
+            return in(new InList(in.operand(), list.elements(), in.negated(), in.position()));
+        }
         Scalar operand = operand(in.operand(), false);
         Scalar elements = in.collection() instanceof Expression.Parameter parameter
                 ? binding.parameters().bind(parameter, true)

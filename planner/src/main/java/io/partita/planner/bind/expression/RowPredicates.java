@@ -18,6 +18,8 @@ import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Relation;
 import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Predicates on rows of values, said by predicates on their single values. */
 public final class RowPredicates {
+    /** The comparisons grow with the square of the width. */
+    private static final int MOST_ORDERED = 1_000;
+
     private RowPredicates() {}
 
     /** The same predicate without rows, apart from those that are sought in a subquery; null if it has none. */
@@ -117,6 +122,12 @@ public final class RowPredicates {
         int width = left.elements().size();
         if (width == 1) {
             return place(last, left, right, 0);
+        }
+        if (width > MOST_ORDERED) {
+            throw new QueryException(
+                    QueryErrorCode.TOO_COMPLEX,
+                    "rows that are compared by their order have at most " + MOST_ORDERED + " values",
+                    left.position());
         }
         List<Expression> alternatives = new ArrayList<>();
         List<Expression> equalities = new ArrayList<>();

@@ -237,7 +237,9 @@ final class BlockBinder {
                 return known;
             }
         }
-        return expression instanceof PathExpression path ? ColumnLabels.of(path) : expressions.text(expression);
+        return expressions.orArray(expression) instanceof PathExpression path
+                ? ColumnLabels.of(path)
+                : expressions.text(expression);
     }
 
     // ---- GROUP BY ----

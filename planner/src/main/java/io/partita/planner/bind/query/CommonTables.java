@@ -9,20 +9,24 @@ import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.type.ColumnDescription;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The tables of WITH that are visible where a query is bound. A common table is bound again wherever it is named. */
 final class CommonTables {
     private final RelationBinder relations;
 
-    /** The innermost is first. */
-    private List<VisibleTable> visible = List.of();
+    /** The innermost table, or null. */
+    private @Nullable VisibleTable visible;
 
-    private record VisibleTable(Identifier name, UseBinder use) {}
+    /** @param next the table before or around this one */
+    private record VisibleTable(
+            Identifier name, UseBinder use, @Nullable VisibleTable next) {}
 
     /** Binds one use of a common table. */
     @FunctionalInterface
@@ -37,9 +41,19 @@ final class CommonTables {
 
     /** Binds something where the common tables of a query are visible too. */
     <T> T with(Query query, Supplier<T> binder) {
-        List<VisibleTable> all = visible;
+        VisibleTable all = visible;
+        if (query.recursive()) {
+            for (CommonTable table : query.with()) {
+                all = adding(all, table.name(), (written, isInSubquery) -> {
+                    throw BindingRefusals.invalid(
+                            "the common table " + written.text()
+                                    + " is defined later; move it before the tables that read it",
+                            written.position());
+                });
+            }
+        }
         for (CommonTable table : query.with()) {
-            List<VisibleTable> before = all;
+            VisibleTable before = all;
             CommonIdentity identity =
                     new CommonIdentity(table.name().text(), table.materialized().orElse(null));
             all = adding(
@@ -53,19 +67,18 @@ final class CommonTables {
 
     /** The common table of this name, if there is one. */
     Optional<BoundRelation.Query> find(Identifier name, boolean isInSubquery) {
-        return visible.stream()
+        return Stream.iterate(visible, Objects::nonNull, VisibleTable::next)
                 .filter(each -> FromSource.matches(each.name(), name))
                 .findFirst()
                 .map(each -> each.use().bind(name, isInSubquery));
     }
 
-    private static List<VisibleTable> adding(List<VisibleTable> tables, Identifier name, UseBinder use) {
-        return Stream.concat(Stream.of(new VisibleTable(name, use)), tables.stream())
-                .toList();
+    private static VisibleTable adding(@Nullable VisibleTable tables, Identifier name, UseBinder use) {
+        return new VisibleTable(name, use, tables);
     }
 
-    private <T> T seeing(List<VisibleTable> tables, Supplier<T> binder) {
-        List<VisibleTable> now = visible;
+    private <T> T seeing(@Nullable VisibleTable tables, Supplier<T> binder) {
+        VisibleTable now = visible;
         visible = tables;
         T bound = binder.get();
         visible = now;
@@ -84,13 +97,13 @@ final class CommonTables {
         return query.columns().stream().map(ColumnDescription::label).toList();
     }
 
-    private BoundRelation.Query plain(CommonTable table, List<VisibleTable> before) {
+    private BoundRelation.Query plain(CommonTable table, @Nullable VisibleTable before) {
         return seeing(before, () -> relations.open(table.query(), null)).renamed(table.columns());
     }
 
     /** A table of WITH RECURSIVE that does not name itself is a plain one. */
-    private BoundRelation.Query recursive(CommonTable table, CommonIdentity identity, List<VisibleTable> before) {
-        List<VisibleTable> outsideOfStep = adding(before, table.name(), (written, isInSubquery) -> {
+    private BoundRelation.Query recursive(CommonTable table, CommonIdentity identity, @Nullable VisibleTable before) {
+        VisibleTable outsideOfStep = adding(before, table.name(), (written, isInSubquery) -> {
             throw misplaced(written);
         });
         Query query = table.query();

@@ -237,7 +237,7 @@ final class FromBinder {
         for (FromSource source : left) {
             for (int column : source.all()) {
                 Identifier name = new Identifier(source.describe(column).label(), true, join.position());
-                if (right.stream().anyMatch(other -> has(other, name))) {
+                if (!names.contains(name) && right.stream().anyMatch(other -> has(other, name))) {
                     names.add(name);
                 }
             }

@@ -20,6 +20,7 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.WindowFunction;
 import io.partita.planner.model.function.FunctionLibrary;
+import io.partita.planner.model.limit.PlanningWork;
 import io.partita.planner.model.plan.AggregateCall;
 import io.partita.planner.model.plan.RowNode.SortTerm;
 import io.partita.planner.model.plan.WindowCall;
@@ -71,6 +72,7 @@ final class GroupBinder {
 
     /** Returns the place of the key. */
     int addKey(Scalar key) {
+        PlanningWork.checkRunning();
         Scalar formed = expressions.comparison().formed(key);
         if (!keys.contains(formed)) {
             keys.add(formed);
@@ -332,6 +334,7 @@ final class GroupBinder {
         if (!isGrouped()) {
             return scalar;
         }
+        PlanningWork.checkRunning();
         int key = keys.indexOf(expressions.comparison().formed(scalar));
         if (key >= 0 && (!scalar.isConstant() || !sets.isEmpty())) {
             return scope.field(new BoundField.Grouped(key), types.of(scalar), written(scalar));

@@ -7,6 +7,7 @@ import io.partita.parser.syntax.Query.GroupingSets;
 import io.partita.parser.syntax.Query.Rollup;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.limit.PlanningWork;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -42,14 +43,19 @@ final class GroupingSetsBinder {
         }
     }
 
-    /** Each set of the one with each of the other. */
-    private static List<List<Integer>> product(List<List<Integer>> left, List<List<Integer>> right, GroupItem at) {
-        if ((long) left.size() * right.size() > MOST_SETS) {
+    private static void checkCount(long sets, GroupItem at) {
+        if (sets > MOST_SETS) {
             throw BindingRefusals.invalid(
                     "this GROUP BY has more than " + MOST_SETS
                             + " grouping sets; name those that are needed by GROUPING SETS",
                     at.position());
         }
+    }
+
+    /** Each set of the one with each of the other. */
+    private static List<List<Integer>> product(List<List<Integer>> left, List<List<Integer>> right, GroupItem at) {
+        checkCount((long) left.size() * right.size(), at);
+        PlanningWork.checkRunning();
         List<List<Integer>> product = new ArrayList<>();
         for (List<Integer> one : left) {
             for (List<Integer> other : right) {
@@ -68,7 +74,10 @@ final class GroupingSetsBinder {
             return rollup.cube() ? cube(rollup) : rollup(rollup);
         }
         List<List<Integer>> sets = new ArrayList<>();
-        ((GroupingSets) item).sets().forEach(each -> sets.addAll(sets(each)));
+        for (GroupItem each : ((GroupingSets) item).sets()) {
+            sets.addAll(sets(each));
+            checkCount(sets.size(), item);
+        }
         return sets;
     }
 
@@ -88,6 +97,7 @@ final class GroupingSetsBinder {
 
     /** All, all but the last one, and so on down to none. */
     private List<List<Integer>> rollup(Rollup rollup) {
+        checkCount(rollup.elements().size() + 1L, rollup);
         List<List<Integer>> elements = elements(rollup);
         List<List<Integer>> sets = new ArrayList<>();
         for (int count = elements.size(); count >= 0; count--) {

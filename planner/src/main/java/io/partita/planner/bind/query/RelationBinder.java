@@ -20,6 +20,9 @@ public final class RelationBinder {
 
     private static final int MAX_QUERIES = 1_000;
 
+    /** A bound query takes about as much heap as so many expressions. */
+    private static final int QUERY_PARTS = 32;
+
     private final Binding binding;
     private final CommonTables commonTables = new CommonTables(this);
     private @Nullable PathExpression correlation;
@@ -54,6 +57,7 @@ public final class RelationBinder {
                     query.position());
         }
 
+        binding.work().add(QUERY_PARTS);
         List<Hint> around = inherited;
         inherited = HintsOfTables.inherited(around, query);
         BoundRelation.Query bound = commonTables.with(query, () -> body(query, outer, isOpen));

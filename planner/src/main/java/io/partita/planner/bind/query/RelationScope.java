@@ -21,6 +21,7 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.function.GeneratedSeries;
+import io.partita.planner.model.limit.PlanningWork;
 import io.partita.planner.model.names.StatementNames;
 import io.partita.planner.model.names.UnsampledName.Use;
 import io.partita.planner.model.type.ColumnDescription;
@@ -46,11 +47,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class RelationScope implements Scope {
     private final StatementNames names;
+    private final PlanningWork work;
     private final MemberBinder members;
     private final @Nullable RelationScope outer;
     private @Nullable PathExpression correlation;
     private final List<FromSource> sources = new ArrayList<>();
     private final List<Field> fields = new ArrayList<>();
+    private final Map<SourceColumn, Scalar.Column> fieldsOfSources = new HashMap<>();
     private final Map<String, Scalar> merged = new HashMap<>();
     private final Map<FunctionCall, FromSource> madeRows = new HashMap<>();
     private @Nullable GroupBinder groups;
@@ -81,6 +84,7 @@ final class RelationScope implements Scope {
      */
     RelationScope(Binding binding, @Nullable RelationScope outer) {
         this.names = binding.names();
+        this.work = binding.work();
         this.members = new MemberBinder(binding, this::describe);
         this.outer = outer;
     }
@@ -148,11 +152,14 @@ final class RelationScope implements Scope {
 
     /** The field that a column of a source is. */
     Scalar.Column field(FromSource source, int column, Expression written) {
-        return field(
+        work.add(1);
+        return fieldsOfSources.computeIfAbsent(
                 new SourceColumn(source, column),
-                () -> new BoundField.Input(offset(source) + column),
-                source.describe(column),
-                written);
+                identity -> add(new Field(
+                        identity,
+                        () -> new BoundField.Input(offset(source) + column),
+                        source.describe(column),
+                        written)));
     }
 
     /** A field that is no column of a source. */
@@ -172,7 +179,11 @@ final class RelationScope implements Scope {
                 return new Scalar.Column(i);
             }
         }
-        fields.add(new Field(identity, meaning, column, written));
+        return add(new Field(identity, meaning, column, written));
+    }
+
+    private Scalar.Column add(Field field) {
+        fields.add(field);
         return new Scalar.Column(fields.size() - 1);
     }
 

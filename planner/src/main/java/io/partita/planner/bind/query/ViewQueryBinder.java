@@ -26,7 +26,8 @@ public final class ViewQueryBinder {
      * @param inner the binding of the definition's own text
      */
     public static BoundView bind(String view, Query query, List<Identifier> names, Binding inner) {
-        if (isOfOneTable(query)) {
+        // To try again at each use would multiply the work with each view that reads another.
+        if (isOfOneTable(query) && !inner.views().derived().contains(view)) {
             BoundStatement bound = new QueryBinder(inner).bind(query);
             if (bound instanceof BoundStatement.Queried queried && isPlain(queried.query())) {
                 BoundQuery items = named(queried.query(), names, inner);
@@ -34,6 +35,7 @@ public final class ViewQueryBinder {
             }
         }
         BoundRelation.Query rows = new RelationBinder(inner).open(query, null).renamed(names);
+        inner.views().derived().add(view);
         return new BoundView.OfRows(
                 new BoundRelation.Query(rows.relation(), ofView(view, rows.columns()), rows.star()));
     }
@@ -58,7 +60,7 @@ public final class ViewQueryBinder {
         return query.output() instanceof BoundQuery.AllAttributes
                 || (query.output() instanceof BoundQuery.Columns columns
                         && !columns.distinct()
-                        && columns.scalars().stream().noneMatch(Scalar::isVolatile));
+                        && columns.scalars().stream().noneMatch(output -> output.isLarge() || output.isVolatile()));
     }
 
     private static BoundQuery named(BoundQuery query, List<Identifier> names, Binding binding) {

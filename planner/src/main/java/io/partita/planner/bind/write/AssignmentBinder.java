@@ -71,6 +71,7 @@ final class AssignmentBinder {
             throw BindingRefusals.invalid("SET and REMOVE name attributes, not the whole item", expression.position());
         }
         Path path = attribute.path();
+        expressions.warnOfSubscript(expression);
         if (table.definition().key().contains(path.attribute())
                 && !(table.isSqlTable() && use == Use.ASSIGNED && path.isTopLevel())) {
             throw BindingRefusals.invalid(RefusalTexts.keyUpdated(path.attribute()), expression.position());
@@ -80,6 +81,7 @@ final class AssignmentBinder {
     }
 
     private void checkDisjoint(List<Assignment> assignments, Path path, Position position) {
+        binding.work().add(1);
         for (Assignment other : assignments) {
             if (other.path().equals(path)) {
                 throw BindingRefusals.invalid(path + " is assigned twice; keep one of the two", position);

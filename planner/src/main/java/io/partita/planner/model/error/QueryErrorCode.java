@@ -54,6 +54,8 @@ public enum QueryErrorCode {
     SPILL_FAILED("53100"),
     /** A recursive common table does not end. */
     RECURSION_TOO_DEEP("54001"),
+    /** The plan of a statement would be too large. */
+    TOO_COMPLEX("54001"),
     /** More items, bytes or conditions than one transaction can have. */
     TRANSACTION_TOO_LARGE("54P04"),
     /** What cannot be done in a transaction, or in one of this isolation, or not by this store. */

@@ -130,6 +130,13 @@ public record Arguments(
         }
     }
 
+    /** As {@link #spend}, for work that cannot be left to the execution. */
+    public void checkIfLong(long steps) {
+        if (steps >= LONG_WORK && execution != null) {
+            execution.checkRunning();
+        }
+    }
+
     /**
      * The zone in which the session reads clocks.
      *

@@ -10,6 +10,7 @@ import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.limit.ValueSize;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -28,6 +29,7 @@ final class Documents {
     static AttributeValue map(List<Scalar> operands, Row row, Arguments arguments) {
         requireSize(operands.size() / 2);
         Map<String, AttributeValue> entries = new LinkedHashMap<>();
+        long size = 0;
         for (int i = 0; i + 1 < operands.size(); i += 2) {
             AttributeValue name = operands.get(i).evaluate(row, arguments);
             AttributeValue value = operands.get(i + 1).evaluate(row, arguments);
@@ -35,31 +37,34 @@ final class Documents {
                 throw new QueryException(QueryErrorCode.TYPE_MISMATCH, "the name of a map entry must be a string");
             }
             if (value != null) {
+                size = ValueSize.plus(size + text.value().length(), value);
                 entries.put(text.value(), value);
             }
         }
+        arguments.checkIfLong(size);
         return AttributeValue.of(entries);
     }
 
-    /** MISSING becomes NULL, so that every element keeps its place. */
     static AttributeValue list(List<Scalar> operands, Row row, Arguments arguments) {
-        requireSize(operands.size());
-        List<AttributeValue> elements = new ArrayList<>(operands.size());
-        for (Scalar operand : operands) {
-            AttributeValue value = operand.evaluate(row, arguments);
-            elements.add(value == null ? Truth.UNKNOWN : value);
-        }
-        return AttributeValue.of(elements);
+        return AttributeValue.of(elements(operands, row, arguments));
     }
 
     static AttributeValue set(List<Scalar> operands, Row row, Arguments arguments) {
+        return setOf(elements(operands, row, arguments));
+    }
+
+    /** MISSING becomes NULL, so that every element keeps its place. */
+    private static List<AttributeValue> elements(List<Scalar> operands, Row row, Arguments arguments) {
         requireSize(operands.size());
         List<AttributeValue> elements = new ArrayList<>(operands.size());
+        long size = 0;
         for (Scalar operand : operands) {
             AttributeValue value = operand.evaluate(row, arguments);
+            size = ValueSize.plus(size, value);
             elements.add(value == null ? Truth.UNKNOWN : value);
         }
-        return setOf(elements);
+        arguments.checkIfLong(size);
+        return elements;
     }
 
     /**

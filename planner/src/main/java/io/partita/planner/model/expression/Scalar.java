@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * differences between the two dialects of the language are settled by their binders, which choose functions.
  */
 public sealed interface Scalar {
+    int MOST_COPIED = 1_000;
 
     /** The value for a row and a set of arguments, or null for MISSING. */
     @Nullable
@@ -32,6 +33,24 @@ public sealed interface Scalar {
 
     /** Whether the value depends on arguments alone, so that a key may be made of it. */
     boolean isConstant();
+
+    /** How many scalars it consists of. One that it has several times counts each time. */
+    default long size() {
+        return 1;
+    }
+
+    /** Whether it is too large to be copied to each place that names its column. A chain of queries would multiply such copies. */
+    default boolean isLarge() {
+        return size() > MOST_COPIED;
+    }
+
+    static long sizeOf(List<Scalar> scalars) {
+        long size = 0;
+        for (Scalar scalar : scalars) {
+            size += scalar.size();
+        }
+        return size;
+    }
 
     /** Whether this scalar or one within it passes a test. */
     default boolean has(Predicate<Scalar> test) {
@@ -225,13 +244,18 @@ public sealed interface Scalar {
     }
 
     /** A function of other scalars. */
-    record Call(ScalarFunction function, List<Scalar> operands) implements Scalar {
+    record Call(ScalarFunction function, List<Scalar> operands, long size) implements Scalar {
         public Call {
             operands = List.copyOf(operands);
         }
 
+        public Call(ScalarFunction function, List<Scalar> operands) {
+            this(function, operands, 1 + sizeOf(operands));
+        }
+
         @Override
         public @Nullable AttributeValue evaluate(Row row, Arguments arguments) {
+            arguments.checkIfLong(size);
             return function.evaluate(operands, row, arguments);
         }
 

@@ -12,6 +12,7 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.TextLength;
+import io.partita.planner.model.limit.ValueSize;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -115,7 +116,7 @@ final class Elements {
 
     private static AttributeValue list(List<AttributeValue> elements) {
         requireSize(elements.size());
-        return AttributeValue.of(elements);
+        return ValueSize.checked(AttributeValue.of(elements));
     }
 
     private static void requireSize(int size) {

@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /** The paths that scalars read, gathered so that a projection can ask for them. */
 public final class AttributePaths {
@@ -81,7 +82,7 @@ public final class AttributePaths {
         paths.forEach(path -> trimmed.add(upToList(path)));
         List<Path> outermost = new ArrayList<>();
         for (Path path : trimmed) {
-            if (trimmed.stream().noneMatch(other -> isWithin(path, other))) {
+            if (!isWithin(path, trimmed)) {
                 outermost.add(path);
             }
         }
@@ -98,9 +99,9 @@ public final class AttributePaths {
         return path;
     }
 
-    private static boolean isWithin(Path inner, Path outer) {
-        return inner.attribute().equals(outer.attribute())
-                && inner.steps().size() > outer.steps().size()
-                && inner.steps().subList(0, outer.steps().size()).equals(outer.steps());
+    private static boolean isWithin(Path inner, Set<Path> others) {
+        return IntStream.range(0, inner.steps().size())
+                .anyMatch(steps -> others.contains(
+                        new Path(inner.attribute(), inner.steps().subList(0, steps))));
     }
 }

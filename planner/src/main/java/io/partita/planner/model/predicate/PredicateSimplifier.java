@@ -120,13 +120,16 @@ public final class PredicateSimplifier {
             case LESS_OR_EQUAL -> new Scalar.Call(ScalarFunctions.GREATER, operands);
             case GREATER -> new Scalar.Call(ScalarFunctions.LESS_OR_EQUAL, operands);
             case GREATER_OR_EQUAL -> new Scalar.Call(ScalarFunctions.LESS, operands);
+            // The two comparisons would each have a copy of the operand.
             case BETWEEN ->
-                connect(
-                        ScalarFunctions.OR,
-                        List.of(
-                                comparison(ScalarFunctions.LESS, operands.get(0), operands.get(1)),
-                                comparison(ScalarFunctions.GREATER, operands.get(0), operands.get(2))),
-                        UnaryOperator.identity());
+                operands.get(0).isLarge() || operands.get(0).isVolatile()
+                        ? ScalarFunctions.NOT.of(simple)
+                        : connect(
+                                ScalarFunctions.OR,
+                                List.of(
+                                        comparison(ScalarFunctions.LESS, operands.get(0), operands.get(1)),
+                                        comparison(ScalarFunctions.GREATER, operands.get(0), operands.get(2))),
+                                UnaryOperator.identity());
             default -> new Scalar.Call(ScalarFunctions.NOT, List.of(simple));
         };
     }

@@ -57,6 +57,7 @@ final class BlockExpressions {
     }
 
     private RexNode toRex(Scalar scalar, Reach reach) {
+        block.tree().planner().bounds().addExpression();
         if (scalar instanceof Scalar.Column column) {
             return field(block.field(column.index()), reach);
         } else if (scalar instanceof Scalar.Argument argument && !argument.spread()) {

@@ -12,6 +12,7 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.SubqueryFunction;
+import io.partita.planner.model.limit.PlanningWork;
 import io.partita.planner.model.plan.AggregateCall;
 import io.partita.planner.model.plan.JoinKind;
 import io.partita.planner.model.plan.RowNode.SortTerm;
@@ -231,7 +232,7 @@ final class BlockTree {
         }
         int base = rows.getRowType().getFieldCount();
         for (WindowGroup group : block.windows()) {
-            rows = window(rows, group, grouped, base);
+            rows = tree.planner().bounds().add(window(rows, group, grouped, base));
         }
         return outputs(rows, grouped, base);
     }
@@ -256,7 +257,7 @@ final class BlockTree {
      */
     private RelNode from(BoundRelation relation, int first) {
         if (relation instanceof BoundRelation.Joined joined) {
-            RelNode left = from(joined.left(), first);
+            RelNode left = tree.planner().bounds().add(from(joined.left(), first));
             RelNode right = from(joined.right(), first + joined.left().width());
             RelDataType row = Types.beside(left.getRowType(), right.getRowType());
             stage = new Stage(row, first, false, row.getFieldCount());
@@ -297,11 +298,13 @@ final class BlockTree {
         for (AggregateCall call : grouping.calls()) {
             calls.add(groupCalls.call(call, columns));
         }
-        RelNode input = columns.isEmpty() ? rows : project(rows, columns);
+        TreeBounds bounds = tree.planner().bounds();
+        RelNode input = bounds.add(columns.isEmpty() ? rows : project(rows, columns));
         ImmutableBitSet keys = ImmutableBitSet.range(grouping.keys().size());
         List<RelNode> united = GroupCalls.sets(grouping).stream()
                 .<RelNode>map(sets -> LogicalAggregate.create(input, List.of(), keys, sets, calls))
                 .toList();
+        bounds.repeat(input, united.size() - 1);
         RelNode groups = united.size() == 1 ? united.get(0) : LogicalUnion.create(united, true);
         return grouping.having() == null
                 ? groups
@@ -343,6 +346,7 @@ final class BlockTree {
         int width = columns.size();
         List<RelFieldCollation> collations = new ArrayList<>();
         for (SortTerm term : block.order()) {
+            PlanningWork.checkRunning();
             int output = block.outputs().indexOf(term.value());
             int field = output >= 0 ? output : add(values.toRex(term.value()), columns);
             if (collations.stream().noneMatch(collation -> collation.getFieldIndex() == field)) {

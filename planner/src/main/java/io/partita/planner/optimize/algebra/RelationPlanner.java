@@ -45,6 +45,7 @@ public final class RelationPlanner {
     private final @Nullable String fallback;
     private final SortedMap<Integer, RowNode.Subquery> subqueries = new TreeMap<>();
     private final CommonPlans commonPlans;
+    private final TreeBounds bounds = new TreeBounds();
     private int numbers;
     private double units;
 
@@ -174,6 +175,10 @@ public final class RelationPlanner {
 
     int nextNumber() {
         return ++numbers;
+    }
+
+    TreeBounds bounds() {
+        return bounds;
     }
 
     CommonPlans commonPlans() {

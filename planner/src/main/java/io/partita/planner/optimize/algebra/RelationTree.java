@@ -12,7 +12,6 @@ import io.partita.planner.optimize.algebra.node.RexTranslation;
 import io.partita.planner.optimize.algebra.node.RowCounts;
 import io.partita.planner.optimize.algebra.node.SortTranslation;
 import io.partita.planner.optimize.algebra.node.Types;
-import io.partita.planner.optimize.algebra.rule.StoppablePlanner;
 import io.partita.planner.optimize.path.ItemSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +55,10 @@ final class RelationTree {
      * @param outer the SELECT around it, or null
      */
     RelNode build(BoundRelation relation, @Nullable OuterQuery outer) {
-        StoppablePlanner.checkRunning();
+        return planner.bounds().add(node(relation, outer));
+    }
+
+    private RelNode node(BoundRelation relation, @Nullable OuterQuery outer) {
         if (relation instanceof BoundRelation.Block block) {
             return new BlockTree(this, block, outer).build();
         } else if (relation instanceof BoundRelation.Items items) {

@@ -9,6 +9,7 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Spread;
 import io.partita.planner.model.expression.UntypedText;
+import io.partita.planner.model.limit.PlanningWork;
 import io.partita.planner.model.predicate.AttributePaths;
 import io.partita.planner.model.predicate.KeyTerm;
 import io.partita.planner.model.predicate.KnownValues;
@@ -87,6 +88,7 @@ final class Contradictions {
         if (literal == null) {
             return false;
         }
+        PlanningWork.checkRunning();
         Item item = Item.of(Map.of(attribute, literal));
         return conjuncts.stream().anyMatch(conjunct -> isRefuted(conjunct, item));
     }
@@ -130,6 +132,7 @@ final class Contradictions {
     private boolean boundsCross(String attribute, List<Scalar> conjuncts) {
         KnownValues values = ranged.contains(attribute) ? KnownValues.CONSTANTS : known;
         for (Scalar left : conjuncts) {
+            PlanningWork.checkRunning();
             for (Scalar right : conjuncts) {
                 if (KeyTerm.of(left) instanceof KeyTerm.Bound lower
                         && KeyTerm.of(right) instanceof KeyTerm.Bound upper

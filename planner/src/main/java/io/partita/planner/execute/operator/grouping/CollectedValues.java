@@ -7,6 +7,7 @@ import io.partita.planner.execute.operator.tuples.RowOrder;
 import io.partita.planner.execute.read.MemoryBound;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Row;
+import io.partita.planner.model.limit.ValueSize;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -43,7 +44,8 @@ final class CollectedValues implements Accumulator {
 
     @Override
     public void add(AttributeValue value, Row row) {
-        Collected each = new Collected(value, order == null ? Collected.UNORDERED : order.keys(row, arguments));
+        Collected each = new Collected(
+                ValueSize.checked(value), order == null ? Collected.UNORDERED : order.keys(row, arguments));
         memory.add(HeapSize.of(each.value()) + HeapSize.of(each.keys()));
         collected.add(each);
     }

@@ -5,6 +5,7 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Tuple;
+import io.partita.planner.model.limit.ValueSize;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -25,10 +26,24 @@ public final class Columns {
     /** A tuple of the values. */
     public Tuple of(Row row) {
         @Nullable AttributeValue[] values = new AttributeValue[scalars.length];
+        fill(values, row);
+        return new Tuple(values);
+    }
+
+    void fill(@Nullable AttributeValue[] values, Row row) {
+        evaluate(scalars, row, arguments, values);
+    }
+
+    /** Fills an array with the values of scalars. Those that are computed count towards the bound of a row. */
+    static void evaluate(Scalar[] scalars, Row row, Arguments arguments, @Nullable AttributeValue[] values) {
+        long size = 0;
         for (int i = 0; i < scalars.length; i++) {
             values[i] = scalars[i].evaluate(row, arguments);
+            if (scalars[i] instanceof Scalar.Call) {
+                size = ValueSize.plus(size, values[i]);
+            }
         }
-        return new Tuple(values);
+        arguments.checkIfLong(size);
     }
 
     /** The value of one of them; null for MISSING. */

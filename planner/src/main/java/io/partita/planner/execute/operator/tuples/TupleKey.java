@@ -49,8 +49,9 @@ public final class TupleKey {
     /** Takes the values of a row. */
     public TupleKey fill(Columns columns, Row row) {
         hasNull = false;
+        columns.fill(values, row);
         for (int i = 0; i < values.length; i++) {
-            put(i, columns.value(i, row));
+            put(i, values[i]);
         }
         seal();
         return this;

@@ -10,6 +10,7 @@ import io.partita.planner.model.plan.RowNode.SortTerm;
 import io.partita.planner.optimize.algebra.node.AggregateOperator;
 import io.partita.planner.optimize.algebra.node.RexTranslation;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.apache.calcite.rel.core.Aggregate;
 
@@ -70,7 +71,10 @@ final class GroupConversion {
     }
 
     private static List<Integer> places(List<Integer> columns, Aggregate aggregate) {
-        return columns.stream().map(aggregate.getGroupSet()::indexOf).toList();
+        List<Integer> keys = aggregate.getGroupSet().toList();
+        return columns.stream()
+                .map(column -> Collections.binarySearch(keys, column))
+                .toList();
     }
 
     /** Everything that is read of a row, so that nothing else is fetched. */

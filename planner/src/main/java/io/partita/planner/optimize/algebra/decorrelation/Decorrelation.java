@@ -5,6 +5,7 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.optimize.algebra.node.ComputedRel;
 import io.partita.planner.optimize.algebra.node.ItemsRel;
 import io.partita.planner.optimize.algebra.rule.StoppablePlanner;
+import java.util.function.Predicate;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
@@ -38,7 +39,7 @@ public final class Decorrelation extends RelHomogeneousShuttle {
      */
     public static RelNode decorrelate(RelNode tree, RelBuilder builder, boolean readsOnce) {
         RelNode joined = tree.accept(new Decorrelation(builder));
-        if (isCorrelated(joined)) {
+        if (has(joined, Decorrelation::isCorrelated)) {
             throw new QueryException(
                     QueryErrorCode.NOT_SUPPORTED_YET, "a subquery still reads the query around it after decorrelation");
         } else if (readsOnce && tables(joined) > tables(tree)) {
@@ -50,9 +51,16 @@ public final class Decorrelation extends RelHomogeneousShuttle {
     private static boolean isCorrelated(RelNode node) {
         RelOptUtil.VariableUsedVisitor used = new RelOptUtil.VariableUsedVisitor(null);
         node.accept(used);
-        return node instanceof Correlate
-                || !used.variables.isEmpty()
-                || node.getInputs().stream().anyMatch(Decorrelation::isCorrelated);
+        return node instanceof Correlate || !used.variables.isEmpty();
+    }
+
+    private static boolean has(RelNode tree, Predicate<RelNode> test) {
+        for (RelNode input : tree.getInputs()) {
+            if (has(input, test)) {
+                return true;
+            }
+        }
+        return test.test(tree);
     }
 
     private static int tables(RelNode node) {
@@ -72,10 +80,10 @@ public final class Decorrelation extends RelHomogeneousShuttle {
         if (!(rebuilt instanceof Correlate)
                 || !RelOptUtil.getVariablesUsed(rebuilt).isEmpty()) {
             return rebuilt;
-        } else if (hasTotals(rebuilt.getInput(1))) {
+        } else if (has(rebuilt.getInput(1), Decorrelation::hasTotals)) {
             throw new QueryException(
                     QueryErrorCode.NOT_SUPPORTED_YET, "a join loses totals of no rows in a subquery that reads others");
-        } else if (isComputedOnce(rebuilt.getInput(0))) {
+        } else if (has(rebuilt.getInput(0), ComputedRel.class::isInstance)) {
             throw new QueryException(
                     QueryErrorCode.NOT_SUPPORTED_YET, "a join would compute the rows around a subquery twice");
         } else if (size(rebuilt) > MOST_NODES) {
@@ -92,14 +100,9 @@ public final class Decorrelation extends RelHomogeneousShuttle {
         return 1 + node.getInputs().stream().mapToInt(Decorrelation::size).sum();
     }
 
-    private static boolean isComputedOnce(RelNode node) {
-        return node instanceof ComputedRel || node.getInputs().stream().anyMatch(Decorrelation::isComputedOnce);
-    }
-
     private static boolean hasTotals(RelNode node) {
-        return (node instanceof Aggregate aggregate
-                        && aggregate.getGroupCount() > 0
-                        && aggregate.getGroupSets().stream().anyMatch(ImmutableBitSet::isEmpty))
-                || node.getInputs().stream().anyMatch(Decorrelation::hasTotals);
+        return node instanceof Aggregate aggregate
+                && aggregate.getGroupCount() > 0
+                && aggregate.getGroupSets().stream().anyMatch(ImmutableBitSet::isEmpty);
     }
 }

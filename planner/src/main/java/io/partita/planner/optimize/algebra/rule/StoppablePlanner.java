@@ -1,8 +1,8 @@
 package io.partita.planner.optimize.algebra.rule;
 
 import io.partita.engine.api.CallLimit;
-import io.partita.engine.api.error.StoreException;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.limit.PlanningWork;
 import org.apache.calcite.plan.hep.HepPlanner;
 import org.apache.calcite.plan.hep.HepProgram;
 
@@ -24,10 +24,6 @@ public final class StoppablePlanner extends HepPlanner {
      * @throws QueryException if the {@link CallLimit} of this thread says to stop
      */
     public static void checkRunning() {
-        try {
-            CallLimit.current().check();
-        } catch (StoreException stopped) {
-            throw QueryException.of(stopped);
-        }
+        PlanningWork.checkRunning();
     }
 }
