@@ -120,19 +120,6 @@ public final class DescribedTypes {
     }
 
     private static Stream<SqlTable> tables(AccessPath path) {
-        if (path instanceof AccessPath.KeyLookup read) {
-            return Stream.of(read.table());
-        } else if (path instanceof AccessPath.BatchKeyLookup read) {
-            return Stream.of(read.table());
-        } else if (path instanceof AccessPath.KeyQuery read) {
-            return Stream.of(read.table());
-        } else if (path instanceof AccessPath.IndexQuery read) {
-            return Stream.of(read.table());
-        } else if (path instanceof AccessPath.SegmentedScan read) {
-            return Stream.of(read.table());
-        }
-        return path instanceof AccessPath.FanOut fanOut
-                ? fanOut.branches().stream().limit(1).flatMap(DescribedTypes::tables)
-                : Stream.empty();
+        return path.targets().stream().limit(1).map(AccessPath.Target::table);
     }
 }

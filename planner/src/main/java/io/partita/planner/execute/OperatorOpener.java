@@ -28,6 +28,7 @@ import io.partita.planner.execute.reduction.EarlyGroups;
 import io.partita.planner.execute.reduction.PagePlan;
 import io.partita.planner.execute.reduction.ReducedRead;
 import io.partita.planner.execute.spill.RowSorter;
+import io.partita.planner.execute.spill.SortedRuns;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.expression.ItemRow;
 import io.partita.planner.model.expression.Row;
@@ -168,7 +169,7 @@ final class OperatorOpener {
             return HashJoin.open(
                     join, () -> open(join.left(), left), () -> open(join.right(), demand.ofAllItems()), context);
         } else if (node instanceof RowNode.LookupJoin join) {
-            Demand left = ofLeft(join.kind(), demand);
+            Demand left = ofLeft(join.kind(), join.keepsOrder() ? demand.ofAboutAsManyItems() : demand);
             return new LookupJoin(join, open(join.left(), left), batch -> found(join, batch), context, demand).opened();
         } else if (node instanceof RowNode.Unnest unnest) {
             Demand rows = unnest.outer() ? demand : demand.ofUnknownItems();
@@ -228,15 +229,18 @@ final class OperatorOpener {
             return Cursor.empty();
         }
         Demand bounded = sort.limit() == null ? demand : demand.atMost(kept);
+        MemoryBound memory = MemoryBound.spilling(
+                context.execution(), "to sort them", "add a LIMIT, or order by a key so that nothing need be sorted");
+        if (sort.presorted() > 0) {
+            return new SortedRuns(
+                    sort, open(sort.input(), bounded.ofAboutAsManyItems()), kept, context.arguments(), memory);
+        }
         RowOrder order = new RowOrder(sort.terms());
         PagePlan.Summary first = kept <= PagePlan.FirstRows.MAX_COUNT
                 ? new PagePlan.FirstRows(sort.terms(), (int) kept)
                 : new PagePlan.AllRows();
         try (Cursor<Row> input = summarized(sort.input(), first, bounded.ofAllItems())) {
-            MemoryBound memory = MemoryBound.spilling(
-                    context.execution(),
-                    "to sort them",
-                    "add a LIMIT, or order by a key so that nothing need be sorted");
+
             return new RowSorter(order, kept, memory).addAll(input, row -> order.keys(row, context.arguments()));
         }
     }

@@ -1,6 +1,7 @@
 package io.partita.planner.bind.definition;
 
 import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.Literals;
@@ -107,7 +108,8 @@ public final class RulesBinder {
         ExpressionBinder binder = binder(text, scope, catalog);
         Scalar value = binder.bind(RuleText.parse(text));
         SqlType type = binder.types().of(value);
-        return new KeyPart(text, value, null, type, false, PackedBytes.LIMIT + 1);
+        boolean isFixed = type.isTemporal() || type == SqlType.BOOLEAN || type.stored() == AttributeType.N;
+        return new KeyPart(text, value, null, type, false, isFixed ? FIXED_BYTES : PackedBytes.LIMIT + 1);
     }
 
     private KeyPart part(Column column) {

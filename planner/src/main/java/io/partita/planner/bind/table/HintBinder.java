@@ -68,6 +68,7 @@ public final class HintBinder {
                 consistent,
                 binding.options().consistentReads(),
                 segments,
+                segments > 0 || segment != null,
                 binding.options().isInUtc());
         ScanPolicy settled = policy == null ? tablePolicy(scope.table()) : policy;
         return new BoundHints(

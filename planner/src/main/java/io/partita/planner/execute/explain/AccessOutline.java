@@ -12,6 +12,7 @@ import io.partita.planner.model.expression.ScalarText;
 import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.path.Candidate;
 import io.partita.planner.model.path.QueryRange;
+import io.partita.planner.model.path.RangeText;
 import io.partita.planner.model.plan.TableAccess;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,7 +68,12 @@ final class AccessOutline {
                                 Outline.Figure.rows(cost.rows())))));
         details.add(new Outline.Lines("considered", considered(access)));
         details.add(new Outline.Lines("advice", access.advice()));
-        return new Outline(describe(access.path()), details, branches(access.path()));
+        return new Outline(
+                describe(access.path()),
+                details,
+                access.path() instanceof AccessPath.Union
+                        ? access.parts().stream().map(this::of).toList()
+                        : branches(access.path()));
     }
 
     private static List<String> considered(TableAccess access) {
@@ -112,6 +118,10 @@ final class AccessOutline {
             return "SegmentedScan " + scan.table().name() + (scan.index() == null ? "" : "." + scan.index())
                     + (scan.segments() > 0 ? ", " + scan.segments() + " segments" : "")
                     + (scan.fetchesItems() ? ", then the items" : "");
+        } else if (path instanceof AccessPath.KeyRange range) {
+            return RangeText.of(range, this::text);
+        } else if (path instanceof AccessPath.Union) {
+            return "KeyUnion";
         } else if (path instanceof AccessPath.Nothing nothing) {
             return "Nothing (" + nothing.reason() + ")";
         }

@@ -53,20 +53,10 @@ final class RowLabels {
     }
 
     private static @Nullable String table(AccessPath path) {
-        if (path instanceof AccessPath.KeyLookup lookup) {
-            return lookup.table().name();
-        } else if (path instanceof AccessPath.BatchKeyLookup lookup) {
-            return lookup.table().name();
-        } else if (path instanceof AccessPath.KeyQuery query) {
-            return query.table().name();
-        } else if (path instanceof AccessPath.IndexQuery query) {
-            return query.table().name();
-        } else if (path instanceof AccessPath.SegmentedScan scan) {
-            return scan.table().name();
-        }
-        return path instanceof AccessPath.FanOut fanOut && !fanOut.branches().isEmpty()
-                ? table(fanOut.branches().get(0))
-                : null;
+        return path.targets().stream()
+                .map(target -> target.table().name())
+                .findFirst()
+                .orElse(null);
     }
 
     /** How the scalars over the rows of a node are written. */

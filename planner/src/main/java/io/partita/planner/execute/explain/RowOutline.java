@@ -113,7 +113,11 @@ final class RowOutline {
         } else if (node instanceof RowNode.Merge merge) {
             return "Merge by " + texts.terms(merge.terms());
         } else if (node instanceof RowNode.Sort sort) {
-            return "Sort by " + texts.terms(sort.terms()) + clause(", first ", sort.limit());
+            return "Sort by " + texts.terms(sort.terms())
+                    + (sort.presorted() == 0
+                            ? ""
+                            : ", within runs of " + texts.terms(sort.terms().subList(0, sort.presorted())))
+                    + clause(", first ", sort.limit());
         } else if (node instanceof RowNode.Aggregate aggregate) {
             String calls = aggregate.calls().stream().map(texts::of).collect(Collectors.joining(", "));
             return ("Aggregate " + calls).trim()

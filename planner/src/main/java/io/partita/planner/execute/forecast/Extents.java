@@ -18,9 +18,10 @@ record Extents(Evidence evidence, GivenValues values) {
     private static final CostModel MODEL = new CostModel(false);
 
     List<Extent> of(TableAccess access) {
-        return values.excludeAll(access.filter())
-                ? List.of()
-                : of(access.path(), access.hints()).toList();
+        return access.parts().stream()
+                .filter(part -> !values.excludeAll(part.filter()))
+                .flatMap(part -> of(part.path(), part.hints()))
+                .toList();
     }
 
     private Stream<Extent> of(AccessPath path, AccessHints hints) {
@@ -44,6 +45,9 @@ record Extents(Evidence evidence, GivenValues values) {
             return query(target, query.range(), false);
         } else if (path instanceof AccessPath.IndexQuery query) {
             return query(target, query.range(), query.fetchesItems());
+        } else if (path instanceof AccessPath.KeyRange range) {
+            Amount items = Amount.guess(MODEL.keyRange(target, range.range()).rows());
+            return new Extent(target, Amount.ONE, items.atMost(all(target)), false, range.fetchesItems());
         } else if (path instanceof AccessPath.SegmentedScan scan) {
             Amount share = hints.only() == null
                     ? Amount.ONE

@@ -43,7 +43,7 @@ final class AheadPages implements PageStream {
         } else {
             return null;
         }
-        if (sequence.hasNext() && (eager || !first)) {
+        if (sequence.hasNext() && (eager || (!first && !sequence.isGuessing()))) {
             task = ReadAheadTask.start(workers, sequence::next);
         }
         return page;

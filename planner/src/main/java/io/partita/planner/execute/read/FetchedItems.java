@@ -59,8 +59,11 @@ final class FetchedItems implements Cursor<Item> {
                 read.workers().pause(),
                 schema,
                 keys -> new BatchGetRequest(table.name(), keys, projection, consistent));
-        int chunk = (int)
-                Math.min(BatchGetRequest.MAX_KEYS, Math.max(1, read.demand().items()));
+        int chunk = (int) Math.min(
+                BatchGetRequest.MAX_KEYS,
+                read.demand().likely() > 0
+                        ? read.demand().firstPage()
+                        : Math.max(1, read.demand().items()));
         int ahead = read.demand().isAll() ? read.workers().parallelism() : 1;
         Chunks chunks = new Chunks(entries, schema, chunk);
         Cursor<Item> fetched = new BatchedItems(chunks, batch, read.workers(), ahead);

@@ -40,7 +40,11 @@ final class InstantOrder implements Cursor<Item> {
     }
 
     private static boolean haveOneMillisecond(Item one, Item other, String key) {
-        return text(one, key).regionMatches(0, text(other, key), 0, TimeKeys.MILLISECOND);
+        return millisecond(text(one, key)).equals(millisecond(text(other, key)));
+    }
+
+    private static String millisecond(String text) {
+        return TimeKeys.hasSeconds(text) ? TimeKeys.millisecond(text) : text;
     }
 
     private static String text(Item item, String key) {

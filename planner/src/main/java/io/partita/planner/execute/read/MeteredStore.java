@@ -117,10 +117,15 @@ public final class MeteredStore {
     }
 
     Page scan(ScanRequest request) {
+        return scan(request, null);
+    }
+
+    /** @param isLast as for a query */
+    Page scan(ScanRequest request, @Nullable Predicate<Page> isLast) {
         checkRead();
         try {
             Page page = read(
-                    snapshot -> store.scan(request.withOptions(request.options().in(snapshot))), null);
+                    snapshot -> store.scan(request.withOptions(request.options().in(snapshot))), isLast);
             return tallied(page);
         } catch (StoreException failure) {
             throw QueryException.of(failure);

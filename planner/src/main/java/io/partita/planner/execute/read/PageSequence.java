@@ -30,6 +30,11 @@ final class PageSequence {
         return !ended;
     }
 
+    /** Whether the pages grow from a guess at what is needed, so that the next one may not be needed. */
+    boolean isGuessing() {
+        return size.first() > 0;
+    }
+
     Page next() {
         int limit = size.next(returned, evaluated);
         Page page = request.apply(options.withLimit(limit).startingAfter(startKey));

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param everyItemCounts whether nothing stands between an evaluated item and a row, so that a page need not be larger
  *     than what is still wanted
  * @param most items of one page, 0 for as many as fit
- * @param first items of the first page if nearly every item counts, and 0 otherwise; those behind it are larger each
+ * @param first items of the first page if nearly every item counts, and 0 otherwise; each further one has twice as many
  * @param preview bound on what is evaluated in all, or null
  */
 record PageSize(
@@ -36,7 +36,7 @@ record PageSize(
     int next(long returned, long evaluated) {
         long limit = most > 0 ? most : Integer.MAX_VALUE;
         if (first > 0) {
-            limit = Math.min(limit, first + 4 * evaluated);
+            limit = Math.min(limit, first + evaluated);
         }
         if (everyItemCounts) {
             limit = Math.min(limit, wanted - returned);

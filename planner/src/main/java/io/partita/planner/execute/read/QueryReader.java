@@ -171,7 +171,7 @@ final class QueryReader {
                 branch.key(),
                 branch.ascending(),
                 options.withConsistent(read.isCurrent(branch.table(), index)));
-        Predicate<Page> isLast = branches.size() > 1 || fetches
+        Predicate<Page> isLast = branches.size() > 1 || fetches || read.demand().likely() > 0
                 ? null
                 : page -> page.lastKey() == null
                         || size.isEnough(page.count())
@@ -207,8 +207,11 @@ final class QueryReader {
         } else if (filter == null && read.demand().items() < Integer.MAX_VALUE && nearlyEveryItemCounts()) {
             first = read.demand().items() + (instants == null ? 0 : 1);
         }
+        if (read.demand().likely() > 0) {
+            first = read.demand().firstPage();
+        }
         if (merged) {
-            most = Math.min(most, Math.max(20, MAX_MERGED_ITEMS / branches.size()));
+            most = Math.min(most, itemsOfMergedPage(branches.size()));
         }
         return new PageSize(
                 everyResultCounts ? read.demand().items() : Long.MAX_VALUE,
@@ -216,6 +219,11 @@ final class QueryReader {
                 most >= Integer.MAX_VALUE ? 0 : (int) Math.max(1, most),
                 (int) first,
                 null);
+    }
+
+    /** The most items of a page of one of so many merged sequences. */
+    static int itemsOfMergedPage(int sequences) {
+        return Math.max(20, MAX_MERGED_ITEMS / Math.max(1, sequences));
     }
 
     /** Whether what remains of the condition is what the ranges of times say already, up to the way they are written. */

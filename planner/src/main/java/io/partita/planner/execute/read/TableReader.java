@@ -8,6 +8,7 @@ import io.partita.planner.model.path.AccessPath.BatchKeyLookup;
 import io.partita.planner.model.path.AccessPath.FanOut;
 import io.partita.planner.model.path.AccessPath.KeyLookup;
 import io.partita.planner.model.path.AccessPath.SegmentedScan;
+import io.partita.planner.model.path.Reach;
 import io.partita.planner.model.plan.AccessHints;
 import io.partita.planner.model.plan.TableAccess;
 import io.partita.planner.model.session.Execution;
@@ -39,6 +40,10 @@ public final class TableReader {
             return QueryReader.open(read, fanOut.branches(), fanOut.merged());
         } else if (path instanceof SegmentedScan scan) {
             return ScanReader.open(read, scan);
+        } else if (path instanceof AccessPath.KeyRange range) {
+            return RangeReader.open(read, range);
+        } else if (path instanceof AccessPath.Union union) {
+            return UnitedItems.open(read, union);
         } else if (path instanceof AccessPath.Nothing) {
             return Cursor.empty();
         }
@@ -82,6 +87,12 @@ public final class TableReader {
     public static boolean takesWork(TableAccess access, ReadContext context, boolean keepsOrder) {
         if (access.path() instanceof SegmentedScan scan) {
             return !scan.fetchesItems();
+        } else if (access.path() instanceof AccessPath.KeyRange range) {
+            return !range.fetchesItems()
+                    && range.order().terms().isEmpty()
+                    && !isOfOtherSegment(access)
+                    && (range.reach() != Reach.EQUALITY
+                            || !context.store().capabilities().isEmbedded());
         }
         // An item collection is mostly small, so only a network makes up for the preparation.
         Capabilities store = context.store().capabilities();
@@ -95,6 +106,9 @@ public final class TableReader {
     /** The results of some work on all pages of an access, in an order that depends only on the items. */
     public static Cursor<Item> open(TableAccess access, ReadContext context, Demand demand, PageWork work) {
         AccessRead read = new AccessRead(access, context, context.metered(access), demand, work);
+        if (access.path() instanceof AccessPath.KeyRange range) {
+            return RangeReader.open(read, range);
+        }
         return access.path() instanceof SegmentedScan scan
                 ? ScanReader.open(read, scan)
                 : QueryReader.open(read, List.of(access.path()), true);
@@ -106,6 +120,8 @@ public final class TableReader {
             return PageStream.EMPTY;
         } else if (path instanceof SegmentedScan scan) {
             return ScanReader.counts(read, scan);
+        } else if (path instanceof AccessPath.KeyRange range) {
+            return RangeReader.counts(read, range);
         } else if (path instanceof FanOut fanOut) {
             return QueryReader.counts(read, fanOut.branches());
         } else if (path instanceof AccessPath.KeyQuery || path instanceof AccessPath.IndexQuery) {

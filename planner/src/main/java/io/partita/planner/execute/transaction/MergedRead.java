@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -152,10 +153,7 @@ record MergedRead(
         private Item keyOf(Item item) {
             Map<String, AttributeValue> key = new HashMap<>();
             for (String name : keyNames) {
-                AttributeValue value = item.get(name);
-                if (value != null) {
-                    key.put(name, value);
-                }
+                key.put(name, Objects.requireNonNullElse(item.get(name), AttributeValue.nullValue()));
             }
             return Item.of(key);
         }

@@ -1,6 +1,7 @@
 package io.partita.planner.execute.transaction;
 
 import io.partita.engine.api.expression.KeyCondition;
+import io.partita.engine.api.expression.OrderedRange;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.expression.Values;
@@ -15,6 +16,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -62,6 +64,13 @@ final class OwnEntries {
         return ascending ? order : order.reversed();
     }
 
+    /** The order in which a range is read. */
+    Comparator<Item> order(OrderedRange range) {
+        Comparator<Item> order = Comparator.comparing(
+                item -> Objects.requireNonNull(key().valuesOf(table.key(), item)), OrderedRange::compare);
+        return range.ascending() ? order : order.reversed();
+    }
+
     private static AttributeValue value(Item item, KeyAttribute attribute) {
         return Objects.requireNonNull(item.get(attribute.name()), "an entry without its key");
     }
@@ -81,6 +90,19 @@ final class OwnEntries {
         return all(projection).stream()
                 .filter(item -> condition.matches(key(), item))
                 .sorted(order(ascending))
+                .toList();
+    }
+
+    /** Those within a range, in its order. */
+    List<Item> within(OrderedRange range, Projection projection) {
+        return written.stream()
+                .map(TrackedItem::after)
+                .filter(Objects::nonNull)
+                .filter(item -> Optional.ofNullable(key().valuesOf(table.key(), item))
+                        .filter(range::contains)
+                        .isPresent())
+                .map(item -> entry(item, projection))
+                .sorted(order(range))
                 .toList();
     }
 

@@ -4,7 +4,10 @@ import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.expression.KeyCondition;
+import io.partita.engine.api.expression.OrderedRange;
 import io.partita.engine.api.expression.Projection;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.BatchGetRequest;
@@ -217,20 +220,32 @@ final class StatementStore implements UndoingStore {
     private MergedRead merged(QueryRequest request) {
         String table = request.table();
         IndexDefinition index = index(table, request.index());
-        String attribute =
-                index != null && index.isGlobal() ? index.key().partition().name() : null;
-        boolean isNewIndex =
-                attribute != null && !transaction.tables().indexed(table).contains(attribute);
         OwnEntries entries = entries(
                 table,
                 index,
                 request.options(),
-                isNewIndex
-                        ? before.written(table, null, null)
-                        : before.written(table, attribute, request.key().partition()));
+                written(table, index, request.key().partition()));
         List<Item> own = entries.matching(
                 request.key(), request.ascending(), request.options().projection());
         return merged(table, entries, own, entries.order(request.ascending()));
+    }
+
+    /** The written items that may have a value as the partition key of a table or index. */
+    private List<TrackedItem> written(String table, @Nullable IndexDefinition index, AttributeValue partition) {
+        String attribute =
+                index != null && index.isGlobal() ? index.key().partition().name() : null;
+        boolean isNewIndex =
+                attribute != null && !transaction.tables().indexed(table).contains(attribute);
+        return isNewIndex ? before.written(table, null, null) : before.written(table, attribute, partition);
+    }
+
+    /** The written items that a scan or range may find. */
+    private List<TrackedItem> candidates(ScanRequest request) {
+        String table = request.table();
+        IndexDefinition index = index(table, request.index());
+        KeyCondition collection = request.collection(
+                index == null ? transaction.tables().current(table).key() : index.key());
+        return collection == null ? before.written(table, null, null) : written(table, index, collection.partition());
     }
 
     @Override
@@ -245,7 +260,7 @@ final class StatementStore implements UndoingStore {
                 ? merged(
                         request.withOptions(ReadOptions.DEFAULT),
                         request.options(),
-                        () -> merged(request, before.written(request.table(), null, null)))
+                        () -> merged(request, candidates(request)))
                 : merged(request, List.of());
         return merged.page(request.options(), options -> stored(request.withOptions(options)));
     }
@@ -253,6 +268,14 @@ final class StatementStore implements UndoingStore {
     private MergedRead merged(ScanRequest request, List<TrackedItem> written) {
         OwnEntries entries =
                 entries(request.table(), index(request.table(), request.index()), request.options(), written);
+        OrderedRange range = request.range();
+        if (range != null) {
+            return merged(
+                    request.table(),
+                    entries,
+                    entries.within(range, request.options().projection()),
+                    entries.order(range));
+        }
         return merged(request.table(), entries, entries.all(request.options().projection()), null);
     }
 

@@ -141,6 +141,16 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
                 .findFirst();
     }
 
+    /** Whether a column holds timestamps, of whichever kind. */
+    public boolean isTimestamp(String attribute) {
+        return column(attribute).filter(column -> column.type().isTimestamp()).isPresent();
+    }
+
+    /** Whether a column may hold local times beside instants, so that the order of its text is not that of time. */
+    public boolean mayMixTimestamps(String attribute) {
+        return isTimestamp(attribute) && !holdsInstants(attribute);
+    }
+
     /** Whether SQL stores only instants in a column. */
     public boolean holdsInstants(String attribute) {
         return column(attribute)

@@ -20,7 +20,10 @@ public final class PackedBytes {
     public static final int LIMIT = KeyValidation.MAX_SORT_KEY_BYTES;
 
     private static final int DIGEST_BYTES = 16;
-    private static final int KEPT_BYTES = LIMIT - DIGEST_BYTES;
+
+    /** So many bytes of a key are never cut off. */
+    public static final int KEPT_BYTES = LIMIT - DIGEST_BYTES;
+
     static final int FALSE = 0x10;
     static final int TRUE = 0x11;
     static final int ZERO = 0x21;
@@ -60,7 +63,7 @@ public final class PackedBytes {
     }
 
     /** Adds text or bytes without their end, so that all values which begin so begin with the result. */
-    PackedBytes addBeginning(AttributeValue value) {
+    public PackedBytes addBeginning(AttributeValue value) {
         put(value.type() == AttributeType.S ? TEXT : value.type() == AttributeType.B ? BINARY : DOCUMENT);
         byte[] content = value instanceof AttributeValue.BinaryValue binary
                 ? binary.bytes()

@@ -7,6 +7,7 @@ import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoField;
+import java.time.zone.ZoneOffsetTransition;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -30,12 +31,23 @@ public enum TimeKeys implements ScalarFunction {
     private static final String END = "~";
 
     private static final int DATE = 10;
+    private static final int SECOND = 19;
 
     /** The length of a timestamp up to its milliseconds. */
     public static final int MILLISECOND = 23;
 
     /** A range of texts, both bounds included. */
     public record TextRange(String low, String high) {}
+
+    /** What the text of a timestamp names. */
+    public enum Kind {
+        LOCAL_TIME,
+        INSTANT;
+
+        public static Kind of(String text) {
+            return text.endsWith("Z") ? INSTANT : LOCAL_TIME;
+        }
+    }
 
     /**
      * The keys that may name a time.
@@ -124,7 +136,61 @@ public enum TimeKeys implements ScalarFunction {
         return keys;
     }
 
-    private static String date(String text) {
+    /** Whether a text is long enough for a timestamp with seconds, and has its separators. */
+    public static boolean hasSeconds(String text) {
+        return text.length() >= SECOND
+                && text.charAt(SECOND - 3) == ':'
+                && (text.charAt(DATE) == 'T' || text.charAt(DATE) == ' ');
+    }
+
+    /** The millisecond of such a text, with a T and three digits. */
+    public static String millisecond(String text) {
+        char[] millisecond = new char[MILLISECOND];
+        text.getChars(0, SECOND, millisecond, 0);
+        millisecond[DATE] = 'T';
+        millisecond[SECOND] = '.';
+        boolean isDigit = text.startsWith(".", SECOND);
+        for (int i = SECOND + 1; i < MILLISECOND; i++) {
+            isDigit = isDigit && i < text.length() && Character.isDigit(text.charAt(i));
+            millisecond[i] = isDigit ? text.charAt(i) : '0';
+        }
+        return new String(millisecond);
+    }
+
+    /** A time, as times are compared, that no key of one kind precedes which the store reads after this text. */
+    public static AttributeValue horizon(String text, Kind kind, boolean ascending, Arguments arguments) {
+        String edge;
+        if (!hasSeconds(text) || (ascending && text.charAt(DATE) == ' ')) {
+            edge = date(text) + (ascending ? "T00:00:00" : "T23:59:59.999999999");
+        } else if (ascending) {
+            edge = withoutZeros(millisecond(text));
+        } else {
+            // The Z of a whole second sorts after all its fractions.
+            edge = text.startsWith("Z", SECOND)
+                    ? text.substring(0, SECOND) + ".999999999"
+                    : millisecond(text) + "999999";
+        }
+        return kind == Kind.LOCAL_TIME
+                ? AttributeValue.of(edge)
+                : TimeValues.ordered(AttributeValue.of(edge + 'Z'), arguments);
+    }
+
+    /** A timestamp with a fraction, without the zeros at its end. */
+    static String withoutZeros(String text) {
+        int end = text.length();
+        while (text.charAt(end - 1) == '0') {
+            end--;
+        }
+        return text.substring(0, end == SECOND + 1 ? SECOND : end);
+    }
+
+    /** Whether a time, as times are compared, is the beginning of its day. */
+    public static boolean isMidnight(String time) {
+        return time.length() == SECOND && time.endsWith("T00:00:00");
+    }
+
+    /** The day of a time. */
+    public static String date(String text) {
         return text.length() > DATE ? text.substring(0, DATE) : text;
     }
 
@@ -148,7 +214,7 @@ public enum TimeKeys implements ScalarFunction {
      */
     public static List<TextRange> ranges(
             @Nullable String low, @Nullable String high, SqlType type, Arguments arguments) {
-        TextRange written = new TextRange(low == null ? "" : begun(low, type), high == null ? END : ended(high, type));
+        TextRange written = ofLocalTimes(low, high, type);
         if (type != SqlType.TIMESTAMP) {
             return List.of(written);
         }
@@ -165,11 +231,29 @@ public enum TimeKeys implements ScalarFunction {
         if (arguments.timeZone().normalized().equals(ZoneOffset.UTC)) {
             return ranges;
         }
-        TextRange moments = new TextRange(
-                low == null ? "" : begun(utc(low, arguments), type),
-                high == null ? END : ended(utc(high, arguments), type));
-        ranges.add(moments);
+        ranges.add(ofInstants(low, high, arguments));
         return merged(ranges);
+    }
+
+    /** The range of the keys without a zone, as SQL writes them. */
+    public static TextRange ofLocalTimes(@Nullable String low, @Nullable String high, SqlType type) {
+        return new TextRange(low == null ? "" : begun(low, type), high == null ? END : ended(high, type));
+    }
+
+    /** The range of the keys that are instants. */
+    public static TextRange ofInstants(@Nullable String low, @Nullable String high, Arguments arguments) {
+        return ofLocalTimes(
+                low == null ? null : utc(firstShown(low, arguments), arguments),
+                high == null ? null : utc(high, arguments),
+                SqlType.TIMESTAMP);
+    }
+
+    /** The time itself, or the first one after it if clocks skip it. */
+    private static String firstShown(String time, Arguments arguments) {
+        ZoneOffsetTransition change = time.contains(END)
+                ? null
+                : arguments.timeZone().getRules().getTransition((LocalDateTime) TemporalParser.parse(time));
+        return change != null && change.isGap() ? StoredTimeText.of(change.getDateTimeAfter()) : time;
     }
 
     /** The earlier or the later of a time that clocks of the session show, and what they show in UTC at that moment. */

@@ -7,6 +7,7 @@ import io.partita.engine.api.item.AttributeValue.ListValue;
 import io.partita.planner.model.type.ValueJson;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A total order over values, for ORDER BY: by type first (in the order of
@@ -17,6 +18,17 @@ public final class ValueOrder implements Comparator<AttributeValue> {
     public static final ValueOrder ASCENDING = new ValueOrder();
 
     private ValueOrder() {}
+
+    /** The order of one term of ORDER BY, in which null stands for NULL and MISSING. */
+    public static int compare(
+            @Nullable AttributeValue left, @Nullable AttributeValue right, boolean ascending, boolean nullsFirst) {
+        if (left == null || right == null) {
+            int order = Boolean.compare(left != null, right != null);
+            return nullsFirst ? order : -order;
+        }
+        int order = ASCENDING.compare(left, right);
+        return ascending ? order : -order;
+    }
 
     @Override
     public int compare(AttributeValue left, AttributeValue right) {

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param remainder for us to evaluate on what comes back, or null
  * @param projection the paths that are needed, or empty for whole items
  * @param ordered whether the rows come in the wanted order
+ * @param presorted otherwise, by how many of its first terms they are sorted
  * @param considered all paths that were weighed
  * @param advice what would avoid a scan
  */
@@ -21,6 +22,7 @@ public record AccessChoice(
         @Nullable Scalar remainder,
         List<Path> projection,
         boolean ordered,
+        int presorted,
         Estimate estimate,
         List<Candidate> considered,
         List<String> advice) {

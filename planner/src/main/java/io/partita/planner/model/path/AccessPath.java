@@ -2,6 +2,7 @@ package io.partita.planner.model.path;
 
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.expression.Scalar;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,12 +31,23 @@ public sealed interface AccessPath {
             return List.of(new Target(query.table(), query.index()));
         } else if (this instanceof SegmentedScan scan) {
             return List.of(new Target(scan.table(), scan.index()));
+        } else if (this instanceof KeyRange range) {
+            return List.of(new Target(range.key().target().table(), range.key().index()));
+        } else if (this instanceof Union union) {
+            return union.parts().stream()
+                    .flatMap(part -> part.path().targets().stream())
+                    .toList();
         }
         return this instanceof FanOut fanOut
                 ? fanOut.branches().stream()
                         .flatMap(branch -> branch.targets().stream())
                         .toList()
                 : List.of();
+    }
+
+    /** How much of the table it may read. */
+    default Reach reach() {
+        return Reach.EQUALITY;
     }
 
     /** One item by its primary key: GetItem. */
@@ -93,7 +105,35 @@ public sealed interface AccessPath {
      * @param segments by hint; 0 leaves it to the session
      */
     record SegmentedScan(SqlTable table, @Nullable String index, int segments, boolean fetchesItems)
-            implements AccessPath {}
+            implements AccessPath {
+        @Override
+        public Reach reach() {
+            return Reach.ALL;
+        }
+    }
+
+    /** A range of an ordered table or index, which may span partition keys. Only Partita's engine has these. */
+    record KeyRange(OrderedKey key, ColumnRange range, RangeOrder order, boolean fetchesItems) implements AccessPath {
+        @Override
+        public Reach reach() {
+            return range.reach();
+        }
+    }
+
+    /** The alternatives of an OR, each with its own path and conditions. An item that two of them find is returned once. */
+    record Union(List<AccessChoice> parts) implements AccessPath {
+        public Union {
+            parts = List.copyOf(parts);
+        }
+
+        @Override
+        public Reach reach() {
+            return parts.stream()
+                    .map(part -> part.path().reach())
+                    .max(Comparator.naturalOrder())
+                    .orElseThrow();
+        }
+    }
 
     /** A contradiction: no request at all. */
     record Nothing(String reason) implements AccessPath {}

@@ -3,6 +3,7 @@ package io.partita.planner.model.path;
 import io.partita.engine.api.expression.Condition.Comparator;
 import io.partita.engine.api.table.TableDescription.Size;
 import io.partita.planner.model.path.QueryRange.SortRange;
+import java.util.Collections;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *       fewer than {@value #SMALLEST_COLLECTION} items in one;
  *   <li>of an item collection, two bounds or a prefix keep one in {@value #NARROW_RANGE}, one bound keeps one in
  *       {@value #WIDE_RANGE}; a value of an index's sort key keeps one in {@value #NARROW_RANGE};
+ *   <li>of a whole ordered key, two bounds or a prefix keep one in {@value #BOUNDED_KEY};
  *   <li>a filter keeps one in {@value #FILTER};
  *   <li>a list that is bound to a parameter has {@value #SPREAD_VALUES} elements.
  * </ul>
@@ -32,6 +34,7 @@ public final class CostModel {
     private static final int NARROW_RANGE = 10;
     private static final int WIDE_RANGE = 3;
 
+    private static final int BOUNDED_KEY = 100;
     private static final int UNIT_BYTES = 4096;
     private static final int PAGE_BYTES = 1 << 20;
     private static final int BATCH_KEYS = 100;
@@ -64,6 +67,20 @@ public final class CostModel {
                 / Math.pow(NARROW_RANGE, range.sortPrefix(target.key()).size());
         double items = Math.max(1, Math.ceil(collection * share(range.sort(), unique, collection)));
         return range(target, items);
+    }
+
+    /** Reading a range of an ordered key. */
+    public Estimate keyRange(AccessTarget target, ColumnRange range) {
+        boolean isOfCollection = range.reach() == Reach.EQUALITY;
+        double items = isOfCollection ? collection(target) : target.size().items();
+        items /= Math.pow(NARROW_RANGE, range.equal().size() - (isOfCollection ? 1 : 0));
+        if (!range.lows().isEmpty() && !range.highs().isEmpty()) {
+            items /= isOfCollection ? NARROW_RANGE : BOUNDED_KEY;
+        } else if (range.width() > range.equal().size()) {
+            items /= WIDE_RANGE;
+        }
+        return together(Collections.nCopies(
+                (int) Combinations.count(range.equal()), range(target, Math.max(1, Math.ceil(items)))));
     }
 
     private static double collection(AccessTarget target) {

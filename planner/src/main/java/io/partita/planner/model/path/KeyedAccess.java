@@ -37,7 +37,8 @@ public record KeyedAccess(List<KeyMatch> branches, Set<Scalar> consumed) {
         return ways;
     }
 
-    private static boolean isSplittable(Scalar conjunct) {
+    /** Whether a conjunct is an OR whose alternatives may be read one by one. */
+    public static boolean isSplittable(Scalar conjunct) {
         return conjunct instanceof Scalar.Call call
                 && call.function() == ScalarFunctions.OR
                 && call.operands().size() <= MAX_BRANCHES

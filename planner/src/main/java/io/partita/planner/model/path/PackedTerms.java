@@ -143,22 +143,23 @@ public final class PackedTerms {
         return null;
     }
 
-    private Stream<KeyTerm> terms(KeyPart part) {
+    Stream<KeyTerm> terms(KeyPart part) {
         return conjuncts.stream()
-                .map(conjunct -> about(part, explicit(conjunct)))
+                .map(conjunct -> testOf(part, conjunct))
                 .filter(Objects::nonNull)
                 .map(KeyTerm::of)
                 .filter(Objects::nonNull);
     }
 
     /** A conjunct with a stand-in for the part that it tests, or null if it tests something else. */
-    private @Nullable Scalar about(KeyPart part, Scalar conjunct) {
+    @Nullable
+    Scalar testOf(KeyPart part, Scalar written) {
+        Scalar conjunct = explicit(written);
         if (!(conjunct instanceof Scalar.Call call) || call.operands().isEmpty()) {
             return null;
         } else if (call.function() == ScalarFunctions.OR) {
-            List<Scalar> alternatives = call.operands().stream()
-                    .map(each -> about(part, explicit(each)))
-                    .toList();
+            List<Scalar> alternatives =
+                    call.operands().stream().map(each -> testOf(part, each)).toList();
             return alternatives.contains(null) ? null : new Scalar.Call(ScalarFunctions.OR, alternatives);
         } else if (part.column() != null
                 && call.function() == ScalarFunctions.IS_NULL

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param mustBeConsistent whether a hint asks for strong consistency, which global indexes do not have
  * @param consistentUnits whether reads of the table and its local indexes are strongly consistent and cost so
  * @param segments of a scan, by hint; 0 for none
+ * @param wantsSegments whether a hint asks for segments, which a scan has and a range has not
  * @param isInUtc whether the session computes times as the expressions of indexes do
  */
 public record PathRules(
@@ -21,10 +22,11 @@ public record PathRules(
         boolean mustBeConsistent,
         boolean consistentUnits,
         int segments,
+        boolean wantsSegments,
         boolean isInUtc) {
 
     /** No limits. */
-    public static final PathRules NONE = new PathRules(false, null, Set.of(), false, false, 0, false);
+    public static final PathRules NONE = new PathRules(false, null, Set.of(), false, false, 0, false, false);
 
     public PathRules {
         withoutIndexes = Set.copyOf(withoutIndexes);

@@ -24,6 +24,10 @@ public final class PathText {
         } else if (path instanceof AccessPath.FanOut fanOut) {
             return "FanOut of " + fanOut.branches().size() + ": "
                     + describe(fanOut.branches().get(0)) + (fanOut.branches().size() > 1 ? ", …" : "");
+        } else if (path instanceof AccessPath.KeyRange range) {
+            return RangeText.of(range, value -> "?");
+        } else if (path instanceof AccessPath.Union union) {
+            return "KeyUnion of " + union.parts().size();
         } else if (path instanceof AccessPath.SegmentedScan scan) {
             return "SegmentedScan " + (scan.index() == null ? scan.table().name() : scan.index());
         }

@@ -19,11 +19,17 @@ public sealed interface RowNode {
      * Sorts items in memory; what comes next needs at most {@code limit} of them.
      *
      * @param limit constant scalar: rows to keep, offset included; null for all
+     * @param presorted by how many of the first terms the input is sorted already; only its runs of equal rows are sorted
      */
     record Sort(
-            RowNode input, List<SortTerm> terms, @Nullable Scalar limit) implements RowNode {
+            RowNode input, List<SortTerm> terms, @Nullable Scalar limit, int presorted) implements RowNode {
         public Sort {
             terms = List.copyOf(terms);
+        }
+
+        /** A sort of rows in any order. */
+        public Sort(RowNode input, List<SortTerm> terms, @Nullable Scalar limit) {
+            this(input, terms, limit, 0);
         }
     }
 
@@ -136,6 +142,7 @@ public sealed interface RowNode {
      * @param rightWidth columns of the right tuples
      * @param keys all equalities, over the left tuple and the right tuple
      * @param condition beside the keys, over the left columns and behind them the right ones; or null
+     * @param keepsOrder whether the rows must come in the order of the left ones
      */
     record LookupJoin(
             JoinKind kind,
@@ -145,7 +152,8 @@ public sealed interface RowNode {
             RowNode right,
             int rightWidth,
             List<JoinKey> keys,
-            @Nullable Scalar condition)
+            @Nullable Scalar condition,
+            boolean keepsOrder)
             implements RowNode {
         public LookupJoin {
             lookups = List.copyOf(lookups);

@@ -69,7 +69,7 @@ public final class RowTree {
         return write instanceof WritePlan.PutEach put ? put.query().root() : null;
     }
 
-    /** All table accesses at and below a node. */
+    /** All table accesses at and below a node. A union counts as its parts. */
     public static List<TableAccess> accesses(RowNode node) {
         List<TableAccess> accesses = new ArrayList<>();
         collect(node, accesses);
@@ -78,9 +78,9 @@ public final class RowTree {
 
     private static void collect(RowNode node, List<TableAccess> accesses) {
         if (node instanceof RowNode.Access access) {
-            accesses.add(access.access());
+            accesses.addAll(access.access().parts());
         } else if (node instanceof RowNode.Count count) {
-            accesses.add(count.access());
+            accesses.addAll(count.access().parts());
         }
         inputs(node).forEach(input -> collect(input, accesses));
     }

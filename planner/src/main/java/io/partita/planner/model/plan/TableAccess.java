@@ -2,6 +2,7 @@ package io.partita.planner.model.plan;
 
 import io.partita.engine.api.expression.Path;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.path.AccessChoice;
 import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.path.Candidate;
 import io.partita.planner.model.path.Estimate;
@@ -35,6 +36,26 @@ public record TableAccess(
     /** The same with another remainder, which says the same. */
     public TableAccess withRemainder(Scalar newRemainder) {
         return new TableAccess(path, filter, newRemainder, projection, consistent, estimate, considered, advice, hints);
+    }
+
+    private TableAccess part(AccessChoice part) {
+        return new TableAccess(
+                part.path(),
+                part.filter(),
+                part.remainder(),
+                part.projection(),
+                consistent,
+                part.estimate(),
+                List.of(),
+                List.of(),
+                hints);
+    }
+
+    /** The accesses that send requests: the parts of a union, and otherwise this one. */
+    public List<TableAccess> parts() {
+        return path instanceof AccessPath.Union union
+                ? union.parts().stream().map(this::part).toList()
+                : List.of(this);
     }
 
     public TableAccess {

@@ -4,6 +4,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.LikePattern;
+import io.partita.planner.model.expression.LikePrefix;
 import io.partita.planner.model.expression.Scalar;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,20 @@ public final class LikeText {
         }
         boolean exact = pattern.prefix().isPresent();
         return new KeyTerm.Prefix(attribute, new Scalar.Constant(AttributeValue.of(pattern.leading())), exact);
+    }
+
+    /** The term for a pattern that only the execution knows; null for a literal, or one that is known to begin with a wildcard. */
+    public static KeyTerm.@Nullable Prefix computedPrefixTerm(
+            String attribute, List<Scalar> patternAndEscape, KnownValues known) {
+        Scalar start = patternAndEscape.get(0);
+        while (start instanceof Scalar.Call call && !call.operands().isEmpty()) {
+            start = call.operands().get(0);
+        }
+        Scalar prefix = new Scalar.Call(LikePrefix.OF_PATTERN, patternAndEscape);
+        boolean isHopeless = read(patternAndEscape) != null
+                || (known.value(start) instanceof StringValue text
+                        && text.value().startsWith("%"));
+        return prefix.isConstant() && !isHopeless ? new KeyTerm.Prefix(attribute, prefix, false) : null;
     }
 
     /** Whether the operands of a LIKE ask for equality, a beginning or a part, and no more. */

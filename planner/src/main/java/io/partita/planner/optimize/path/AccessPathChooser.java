@@ -11,17 +11,22 @@ import io.partita.planner.model.constraint.KeyParts;
 import io.partita.planner.model.constraint.SessionClock;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.path.AccessChoice;
 import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.path.AccessTarget;
 import io.partita.planner.model.path.Candidate;
+import io.partita.planner.model.path.ComputedTimes;
 import io.partita.planner.model.path.Estimate;
 import io.partita.planner.model.path.KeyMatcher;
 import io.partita.planner.model.path.KeyedAccess;
+import io.partita.planner.model.path.OrderedKey;
 import io.partita.planner.model.path.PackedTerms;
+import io.partita.planner.model.path.Reach;
 import io.partita.planner.model.predicate.AttributePaths;
 import io.partita.planner.model.predicate.KnownValues;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -36,9 +41,13 @@ import org.jspecify.annotations.Nullable;
  * arithmetic of {@link io.partita.planner.model.path.CostModel}.
  *
  * <p>A scan is chosen only where no key serves, whatever the estimates say: they may be old, and a path by a key stays
- * cheap as the table grows. An index stands for the table only if it holds every item that qualifies.
+ * cheap as the table grows. For the same reason the narrower {@link Reach} wins among keys.
+ * An index stands for the table only if it holds every item that qualifies.
  */
 public final class AccessPathChooser {
+    /** An index with this share of the rows, or less, is scanned rather than a range without two bounds is read. */
+    private static final double SMALL_INDEX = 0.1;
+
     private final AccessRequest request;
     private final KnownValues known;
     private final PathWeighing weighing;
@@ -56,26 +65,43 @@ public final class AccessPathChooser {
      * @throws io.partita.planner.model.error.QueryException if an index that a hint asks for cannot serve
      */
     public static AccessChoice choose(AccessRequest request, KnownValues known) {
+        AccessChoice choice = ofOneKey(request, known);
+        Reach reach = choice.path().reach();
+        boolean mayUnite = reach != Reach.EQUALITY
+                && !request.rules().namedOnly()
+                && !request.rules().wantsSegments()
+                && request.index() == null
+                && request.rules().onlyIndex() == null;
+        return mayUnite
+                ? new UnionPaths(request, part -> ofOneKey(part, known))
+                        .narrowerThan(reach)
+                        .orElse(choice)
+                : choice;
+    }
+
+    private static AccessChoice ofOneKey(AccessRequest request, KnownValues known) {
         if (request.rows() != null && request.rows() == 0) {
             return nothing("LIMIT 0");
         }
         AccessRequest inverted = request.with(KeyInversion.apply(request.table(), request.conjuncts(), known));
-        return new Contradictions(known, sortKeys(request.table()))
+        return new Contradictions(known, rangedAttributes(request.table()))
                 .find(inverted.conjuncts())
                 .map(AccessPathChooser::nothing)
                 .orElseGet(() -> new AccessPathChooser(inverted, known).choose());
     }
 
-    private static Set<String> sortKeys(SqlTable table) {
+    private static Set<String> rangedAttributes(SqlTable table) {
         Set<String> names = new HashSet<>();
         TableDefinition definition = table.description().definition();
-        addSortKey(definition.key(), names);
-        definition.indexes().forEach(index -> addSortKey(index.key(), names));
+        addRanged(definition.key(), names);
+        definition.indexes().forEach(index -> addRanged(index.key(), names));
         return names;
     }
 
-    private static void addSortKey(KeySchema key, Set<String> names) {
-        if (key.sort() != null) {
+    private static void addRanged(KeySchema key, Set<String> names) {
+        if (key.ordered()) {
+            key.attributes().forEach(attribute -> names.add(attribute.name()));
+        } else if (key.sort() != null) {
             names.add(key.sort().name());
         }
     }
@@ -88,6 +114,7 @@ public final class AccessPathChooser {
                 null,
                 List.of(),
                 true,
+                0,
                 Estimate.NOTHING,
                 List.of(chosen),
                 List.of());
@@ -97,15 +124,14 @@ public final class AccessPathChooser {
         List<CostedPath> keyed = new ArrayList<>();
         List<CostedPath> scans = new ArrayList<>();
         for (AccessTarget target : targets()) {
-            List<KeyedAccess> ways =
-                    KeyedAccess.find(new KeyMatcher(request.table(), target.key(), known), request.conjuncts());
-            if (ways.isEmpty()) {
-                passOver(target, withoutKeyCondition(target));
+            keyed.addAll(byKey(target));
+            if (isComplete(target)) {
+                scans.add(weighing.scan(target));
             }
-            ways.forEach(way -> weighing.keyed(target, way).ifPresent(keyed::add));
-            scans.add(weighing.scan(target));
         }
-        Optional<CostedPath> byKey = keyed.stream().min(Comparator.comparing(CostedPath::estimate));
+        keyed.removeIf(path -> path.path().reach() == Reach.OPEN
+                && scans.stream().anyMatch(scan -> isMuchSmaller(scan.target(), path.target())));
+        Optional<CostedPath> byKey = keyed.stream().min(CostedPath.BEST_FIRST);
         CostedPath chosen = byKey.orElseGet(() -> cheapestScan(scans));
         checkEntries(chosen);
         Optional<String> contradiction = new Contradictions(known, chosen.rangedAttributes()).find(request.conjuncts());
@@ -113,6 +139,48 @@ public final class AccessPathChooser {
             return nothing(contradiction.get());
         }
         return choice(chosen, byKey.isPresent() ? keyed : List.of(chosen));
+    }
+
+    /** The paths by the key of a target. A range is among them if it does more than the queries. */
+    private List<CostedPath> byKey(AccessTarget target) {
+        List<KeyedAccess> ways = isComplete(target)
+                ? KeyedAccess.find(new KeyMatcher(request.table(), target.key(), known), conjunctsFor(target))
+                : List.of();
+        List<CostedPath> paths = new ArrayList<>();
+        ways.forEach(way -> weighing.keyed(target, way).ifPresent(paths::add));
+        range(target)
+                .filter(range -> paths.stream()
+                        .allMatch(query -> range.improves(query, request.rules().isInUtc())))
+                .ifPresent(range -> paths.add(0, range));
+        if (ways.isEmpty() && paths.isEmpty()) {
+            passOver(target, withoutKeyCondition(target));
+        }
+        return paths;
+    }
+
+    private List<Scalar> conjunctsFor(AccessTarget target) {
+        return ComputedTimes.with(request.conjuncts(), target, request.rules().isInUtc(), known);
+    }
+
+    /** An index that is read by its name has no entries with NULL, and PartiQL reads as DynamoDB does. */
+    private Optional<CostedPath> range(AccessTarget target) {
+        boolean addsNulls = target.named()
+                && !Collections.disjoint(
+                        target.sparseBeyond(request.conjuncts()), target.key().nullable());
+        return request.rules().namedOnly() || addsNulls
+                ? Optional.empty()
+                : OrderedKey.of(target, request.rules().isInUtc()).flatMap(key -> weighing.range(key, known));
+    }
+
+    /** Whether a query or scan finds every item that qualifies. These pass over the entries with NULL. */
+    private boolean isComplete(AccessTarget target) {
+        return target.named() || target.sparseBeyond(request.conjuncts()).isEmpty();
+    }
+
+    private boolean isMuchSmaller(AccessTarget scanned, AccessTarget other) {
+        return scanned.index() != null
+                && scanned.covers(AttributePaths.of(request.conjuncts()).plus(request.output()))
+                && scanned.size().items() < SMALL_INDEX * other.size().items();
     }
 
     /** All of an index entry is what the index holds; a condition on what it does not hold would need the items. */
@@ -151,6 +219,7 @@ public final class AccessPathChooser {
                 chosen.split().remainder(),
                 projection(chosen),
                 chosen.order().wanted(),
+                chosen.order().presorted(),
                 chosen.estimate(),
                 considered,
                 advice);
@@ -213,9 +282,11 @@ public final class AccessPathChooser {
         AccessTarget target = AccessTarget.of(request.table(), index);
         String obstacle = obstacle(target);
         if (obstacle == null
-                && new KeyMatcher(request.table(), index.key(), known)
-                        .match(request.conjuncts())
-                        .isEmpty()) {
+                && range(target).isEmpty()
+                && (!isComplete(target)
+                        || new KeyMatcher(request.table(), index.key(), known)
+                                .match(conjunctsFor(target))
+                                .isEmpty())) {
             obstacle = withoutKeyCondition(target);
         }
         if (obstacle != null) {
@@ -250,7 +321,8 @@ public final class AccessPathChooser {
                     + TableKeys.condition(target.key(), request.table().rules().packed());
         }
         List<String> sparse = target.sparseBeyond(request.conjuncts());
-        if (sparse.isEmpty()) {
+        if (sparse.isEmpty()
+                || (target.key().nullable().containsAll(sparse) && range(target).isPresent())) {
             return null;
         }
         return target.key().partitions().stream().anyMatch(attribute -> sparse.contains(attribute.name()))

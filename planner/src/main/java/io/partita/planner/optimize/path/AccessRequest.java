@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param conjuncts the predicate, as {@link io.partita.planner.model.predicate.PredicateSimplifier} has it
  * @param output the paths that are read of an item that qualifies
  * @param ordering what the wanted order reads, if the path does not deliver it
- * @param order the wanted order, empty if there is none or no path could deliver it
- * @param sorted whether an order is wanted at all
+ * @param order the wanted order, empty if there is none
  * @param rows how many rows are wanted, or null for all of them
  * @param counting whether only the number of items is wanted
  */
@@ -26,7 +25,7 @@ public record AccessRequest(
         AttributePaths output,
         AttributePaths ordering,
         List<OrderTerm> order,
-        boolean sorted,
+
         @Nullable Long rows,
         boolean counting,
         PathRules rules) {
@@ -38,6 +37,24 @@ public record AccessRequest(
 
     /** The same for other conjuncts. */
     AccessRequest with(List<Scalar> newConjuncts) {
-        return new AccessRequest(table, index, newConjuncts, output, ordering, order, sorted, rows, counting, rules);
+        return new AccessRequest(table, index, newConjuncts, output, ordering, order, rows, counting, rules);
+    }
+
+    /** The request for a part of a union, whose items come in any order. */
+    AccessRequest part(List<Scalar> itsConjuncts, AttributePaths itsOutput) {
+        return new AccessRequest(
+                table,
+                index,
+                itsConjuncts,
+                itsOutput,
+                ordering,
+                List.of(),
+                sorted() || counting ? null : rows,
+                false,
+                rules);
+    }
+
+    boolean sorted() {
+        return !order.isEmpty();
     }
 }

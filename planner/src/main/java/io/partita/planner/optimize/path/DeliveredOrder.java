@@ -17,26 +17,28 @@ import io.partita.planner.model.predicate.Presence;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
  * The order in which queries deliver their items.
  *
  * @param wanted whether it is the wanted one
+ * @param presorted by how many of the first wanted terms the key sorts the items
  * @param ascending the direction by sort key
  * @param merged whether the branches of a fan-out are merged for it
  */
-record DeliveredOrder(boolean wanted, boolean ascending, boolean merged) {
+record DeliveredOrder(boolean wanted, int presorted, boolean ascending, boolean merged) {
 
-    private static final DeliveredOrder OTHER = new DeliveredOrder(false, true, false);
+    private static final DeliveredOrder OTHER = new DeliveredOrder(false, 0, true, false);
 
     /** Of at most one item: any order. */
     static DeliveredOrder any() {
-        return new DeliveredOrder(true, true, false);
+        return new DeliveredOrder(true, 0, true, false);
     }
 
     static DeliveredOrder none(AccessRequest request) {
-        return new DeliveredOrder(!request.sorted(), true, false);
+        return new DeliveredOrder(!request.sorted(), 0, true, false);
     }
 
     /**
@@ -46,34 +48,43 @@ record DeliveredOrder(boolean wanted, boolean ascending, boolean merged) {
      */
     static DeliveredOrder ofQueries(
             AccessTarget target, AccessRequest request, List<QueryRange> ranges, boolean several) {
-        if (!request.sorted()) {
-            return new DeliveredOrder(true, true, false);
-        }
-        if (request.order().isEmpty()) {
-            return OTHER;
-        }
         Set<String> fixed = fixed(request.conjuncts());
         List<OrderTerm> terms = request.order().stream()
                 .filter(term -> !fixed.contains(term.attribute()))
                 .toList();
         if (terms.isEmpty()) {
-            return new DeliveredOrder(true, true, false);
+            return any();
         }
         List<KeyAttribute> sorts = ordering(target.key(), ranges);
         KeyParts packed = sorts.isEmpty()
                 ? null
                 : PackedTerms.of(target.table(), target.key()).get(sorts.get(0).name());
-        if (packed != null) {
-            return !several && follows(terms, packed, target, request)
-                    ? new DeliveredOrder(true, terms.get(0).ascending(), false)
-                    : OTHER;
-        } else if (sorts.isEmpty()
-                || !terms.get(0).attribute().equals(sorts.get(0).name())) {
-            return OTHER;
+        int sorted =
+                packed == null ? followed(terms, sorts, target, several) : followed(terms, packed, target, request);
+        if (sorted < terms.size() || (packed != null && several)) {
+            sorted = (int) terms.stream()
+                    .limit(sorted)
+                    .takeWhile(term -> sortsByValue(term, request))
+                    .count();
         }
-        // In one item collection of a table no two items have one sort key, so that further terms decide nothing.
-        boolean decides = terms.size() == 1 || (!several && (target.index() == null || follows(terms, sorts, target)));
-        return decides ? new DeliveredOrder(true, terms.get(0).ascending(), several) : OTHER;
+        return sorted == 0
+                ? OTHER
+                : new DeliveredOrder(
+                        sorted == terms.size(),
+                        request.order().indexOf(terms.get(sorted - 1)) + 1,
+                        terms.get(0).ascending(),
+                        several);
+    }
+
+    /** Whether a key sorts a term by its value. Local times lie apart from instants outside UTC, and document tables have further spellings. */
+    private static boolean sortsByValue(OrderTerm term, AccessRequest request) {
+        return !request.table().mayMixTimestamps(term.attribute())
+                || (request.rules().isInUtc() && request.table().isSqlTable());
+    }
+
+    /** Whether a limit ends the read early. */
+    boolean stopsEarly() {
+        return wanted || presorted > 0;
     }
 
     /** The attributes of the sort key, without the leading ones for which all ranges have the same values. */
@@ -86,39 +97,49 @@ record DeliveredOrder(boolean wanted, boolean ascending, boolean merged) {
                         key.sorts().size());
     }
 
-    /** Whether the terms are these attributes, in one direction. Times have several spellings, which lie apart. */
-    private static boolean follows(List<OrderTerm> terms, List<KeyAttribute> sorts, AccessTarget target) {
-        return terms.size() <= sorts.size()
-                && IntStream.range(0, terms.size())
-                        .allMatch(i ->
-                                terms.get(i).attribute().equals(sorts.get(i).name())
-                                        && terms.get(i).ascending()
-                                                == terms.get(0).ascending())
-                && target.table().columns().stream()
-                        .noneMatch(column -> target.key().contains(column.name())
-                                && column.type().isTemporal());
+    /** How many of the terms are these attributes, in one direction. Times have several spellings, which lie apart. */
+    private static int followed(List<OrderTerm> terms, List<KeyAttribute> sorts, AccessTarget target, boolean several) {
+        int followed = leading(
+                terms,
+                sorts.size(),
+                i -> sorts.get(i).name().equals(terms.get(i).attribute()));
+        if (followed > 0 && !several && target.index() == null) {
+            // In one item collection of a table no two items have one sort key, so that further terms decide nothing.
+            return terms.size();
+        }
+        boolean hasTime = target.table().columns().stream()
+                .anyMatch(column ->
+                        target.key().contains(column.name()) && column.type().isTemporal());
+        return several || hasTime ? Math.min(1, followed) : followed;
     }
 
-    /** Whether the terms are the next columns of a packed key, which is never cut off and has no NULL in them. */
-    private static boolean follows(List<OrderTerm> terms, KeyParts key, AccessTarget target, AccessRequest request) {
+    /** How many of the terms are the next columns of a packed key, which is never cut off and has NULL at their place. */
+    private static int followed(List<OrderTerm> terms, KeyParts key, AccessTarget target, AccessRequest request) {
         PackedTerms conditions = new PackedTerms(request.conjuncts(), KnownValues.CONSTANTS);
         List<KeyPart> open =
                 key.parts().stream().filter(part -> !conditions.isFixed(part)).toList();
         boolean isExact = target.index() == null
                 || key.parts().stream().mapToInt(KeyPart::mostBytes).sum() <= PackedBytes.LIMIT;
-        return isExact
-                && terms.size() <= open.size()
-                && IntStream.range(0, terms.size()).allMatch(i -> {
-                    KeyPart part = open.get(i);
-                    return terms.get(i).attribute().equals(part.column())
-                            && terms.get(i).ascending() == terms.get(0).ascending()
-                            && !part.ignoresCase()
-                            && (part.isRequired() || Presence.isImplied(request.conjuncts(), part.column()));
-                });
+        return leading(terms, isExact ? open.size() : 0, i -> {
+            KeyPart part = open.get(i);
+            return part.column() != null
+                    && part.column().equals(terms.get(i).attribute())
+                    && !part.ignoresCase()
+                    && (part.isRequired()
+                            || (terms.get(i).hasNullsAbove() && sortsByValue(terms.get(i), request))
+                            || Presence.isImplied(request.conjuncts(), part.column()));
+        });
+    }
+
+    /** How many of the first terms have one direction and match their column. */
+    private static int leading(List<OrderTerm> terms, int columns, IntPredicate matches) {
+        return (int) IntStream.range(0, Math.min(terms.size(), columns))
+                .takeWhile(i -> terms.get(i).ascending() == terms.get(0).ascending() && matches.test(i))
+                .count();
     }
 
     /** The attributes that have one value in all items that qualify. */
-    private static Set<String> fixed(List<Scalar> conjuncts) {
+    static Set<String> fixed(List<Scalar> conjuncts) {
         Set<String> fixed = new HashSet<>();
         for (Scalar conjunct : conjuncts) {
             if (KeyTerm.of(conjunct) instanceof KeyTerm.Equality equality

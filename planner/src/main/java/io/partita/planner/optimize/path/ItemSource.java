@@ -26,7 +26,6 @@ public record ItemSource(SqlTable table, @Nullable String index, BoundHints hint
                 wanted.output(),
                 AttributePaths.of(List.of()),
                 wanted.order(),
-                wanted.sorted(),
                 wanted.rows(),
                 wanted.counting(),
                 hints.rules());

@@ -1,4 +1,16 @@
 package io.partita.planner.optimize.path;
 
-/** One term of a wanted order that a path might deliver: a top-level attribute. */
-public record OrderTerm(String attribute, boolean ascending) {}
+import io.partita.planner.model.expression.Scalar;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One term of a wanted order.
+ *
+ * @param attribute the top-level attribute in whose order the value is, or null
+ */
+public record OrderTerm(Scalar value, @Nullable String attribute, boolean ascending, boolean nullsFirst) {
+    /** Whether NULL counts as greater than every value, as it does in keys. */
+    boolean hasNullsAbove() {
+        return ascending != nullsFirst;
+    }
+}

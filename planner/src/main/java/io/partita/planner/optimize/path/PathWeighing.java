@@ -4,17 +4,25 @@ import io.partita.engine.api.table.TableDescription.Size;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.path.AccessTarget;
+import io.partita.planner.model.path.ColumnRange;
 import io.partita.planner.model.path.CostModel;
 import io.partita.planner.model.path.Estimate;
 import io.partita.planner.model.path.KeyedAccess;
+import io.partita.planner.model.path.OrderedKey;
 import io.partita.planner.model.path.QueryRange;
+import io.partita.planner.model.path.RangeMatcher;
+import io.partita.planner.model.path.Reach;
 import io.partita.planner.model.predicate.AttributePaths;
+import io.partita.planner.model.predicate.KnownValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Makes the possible paths of one request, and says what each costs. */
 final class PathWeighing {
+    /** A sort within runs reads so many times the rows that it returns; assumed. */
+    private static final double RUNS = 2;
+
     private final AccessRequest request;
     private final CostModel cost;
 
@@ -53,6 +61,24 @@ final class PathWeighing {
         return new CostedPath(target, path.queries(ranges, order, fetches), split, order, total);
     }
 
+    /** The range of an ordered key; nothing if it neither narrows the read nor gives an order that is worth it. */
+    Optional<CostedPath> range(OrderedKey key, KnownValues known) {
+        RangeMatcher.Match match = RangeMatcher.match(key, request.conjuncts(), known);
+        ColumnRange range = match.range();
+        RangeOrdering ordering = new RangeOrdering(key, range, request, known);
+        DeliveredOrder order = ordering.delivered();
+        PredicateSplit split =
+                PredicateSplit.ofRange(key.target(), PredicateSplit.without(request.conjuncts(), match.consumed()));
+        boolean fetches = !key.target().covers(needed(split, order));
+        boolean isUseful = range.width() > 0 || (order.presorted() > 0 && (!fetches || request.rows() != null));
+        if (!isUseful || (request.rules().wantsSegments() && range.reach() != Reach.EQUALITY)) {
+            return Optional.empty();
+        }
+        AccessPath path = new AccessPath.KeyRange(key, range, ordering.order(), fetches);
+        return Optional.of(new CostedPath(
+                key.target(), path, split, order, finish(cost.keyRange(key.target(), range), split, order, fetches)));
+    }
+
     CostedPath scan(AccessTarget target) {
         PredicateSplit split = PredicateSplit.ofScan(target, request.conjuncts());
         DeliveredOrder order = DeliveredOrder.none(request);
@@ -66,8 +92,8 @@ final class PathWeighing {
     private Estimate finish(Estimate read, PredicateSplit split, DeliveredOrder order, boolean fetches) {
         Estimate estimate = read;
         Long rows = request.rows();
-        if (rows != null && order.wanted() && !request.counting()) {
-            estimate = cost.stoppingAfter(estimate, rows, !split.isEmpty());
+        if (rows != null && order.stopsEarly() && !request.counting()) {
+            estimate = cost.stoppingAfter(estimate, order.wanted() ? rows : rows * RUNS, !split.isEmpty());
         }
         if (split.filter() != null) {
             estimate = cost.filtered(estimate);

@@ -22,11 +22,20 @@ record PredicateSplit(@Nullable Scalar filter, @Nullable Scalar remainder) {
 
     /** The service refuses a filter on the key that a query reads by. */
     static PredicateSplit ofQuery(AccessTarget target, List<Scalar> conjuncts) {
-        return split(target, conjuncts, target.key());
+        return split(target, notGranted(target, conjuncts), target.key());
     }
 
     static PredicateSplit ofScan(AccessTarget target, List<Scalar> conjuncts) {
+        return split(target, notGranted(target, conjuncts), null);
+    }
+
+    /** A range also has the entries with NULL in a key attribute. */
+    static PredicateSplit ofRange(AccessTarget target, List<Scalar> conjuncts) {
         return split(target, conjuncts, null);
+    }
+
+    private static List<Scalar> notGranted(AccessTarget target, List<Scalar> conjuncts) {
+        return conjuncts.stream().filter(conjunct -> !target.grants(conjunct)).toList();
     }
 
     private static PredicateSplit split(AccessTarget target, List<Scalar> conjuncts, @Nullable KeySchema forbidden) {
@@ -34,9 +43,7 @@ record PredicateSplit(@Nullable Scalar filter, @Nullable Scalar remainder) {
         List<Scalar> kept = new ArrayList<>();
         FilterSize size = new FilterSize();
         for (Scalar conjunct : conjuncts) {
-            if (target.grants(conjunct)) {
-                continue;
-            }
+
             AttributePaths paths = AttributePaths.of(List.of(conjunct));
             boolean pushable = Pushable.test(conjunct)
                     && target.covers(paths)

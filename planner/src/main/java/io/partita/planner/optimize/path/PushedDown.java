@@ -5,7 +5,6 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.RowNode.SortTerm;
 import io.partita.planner.model.predicate.AttributePaths;
 import io.partita.planner.model.predicate.KnownValues;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,8 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param conjuncts the predicate
  * @param output the paths that are read of an item
- * @param order what of the wanted order a path could deliver; empty if none could
- * @param sorted whether an order is wanted
+ * @param order the wanted order, empty if there is none
  * @param rows how many rows are wanted, or null
  * @param counting whether only the number of items is wanted
  */
@@ -23,38 +21,35 @@ public record PushedDown(
         List<Scalar> conjuncts,
         AttributePaths output,
         List<OrderTerm> order,
-        boolean sorted,
+
         @Nullable Long rows,
         boolean counting) {
 
     /** All items that pass a predicate, whole and in any order. */
     public static PushedDown of(List<Scalar> conjuncts) {
-        return new PushedDown(conjuncts, AttributePaths.wholeItem(), List.of(), false, null, false);
+        return new PushedDown(conjuncts, AttributePaths.wholeItem(), List.of(), null, false);
     }
 
     public PushedDown withOutput(AttributePaths newOutput) {
-        return new PushedDown(conjuncts, newOutput, order, sorted, rows, counting);
+        return new PushedDown(conjuncts, newOutput, order, rows, counting);
     }
 
-    /** A path can deliver the order only if each term is in the order of a top-level attribute. */
     public PushedDown withOrder(List<SortTerm> terms, SqlTable table, KnownValues known) {
-        List<OrderTerm> attributes = new ArrayList<>();
-        for (SortTerm term : terms) {
-            String attribute = KeyInversion.orderedBy(term.value(), table, conjuncts, known);
-            if (attribute == null) {
-                attributes.clear();
-                break;
-            }
-            attributes.add(new OrderTerm(attribute, term.ascending()));
-        }
-        return new PushedDown(conjuncts, output, attributes, !terms.isEmpty(), rows, counting);
+        List<OrderTerm> wanted = terms.stream()
+                .map(term -> new OrderTerm(
+                        term.value(),
+                        KeyInversion.orderedBy(term.value(), table, conjuncts, known),
+                        term.ascending(),
+                        term.nullsFirst()))
+                .toList();
+        return new PushedDown(conjuncts, output, wanted, rows, counting);
     }
 
     public PushedDown withRows(@Nullable Long newRows) {
-        return new PushedDown(conjuncts, output, order, sorted, newRows, counting);
+        return new PushedDown(conjuncts, output, order, newRows, counting);
     }
 
     public PushedDown counted() {
-        return new PushedDown(conjuncts, AttributePaths.of(List.of()), order, sorted, rows, true);
+        return new PushedDown(conjuncts, AttributePaths.of(List.of()), order, rows, true);
     }
 }

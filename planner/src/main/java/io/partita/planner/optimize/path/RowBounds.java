@@ -13,21 +13,24 @@ import org.jspecify.annotations.Nullable;
 public record RowBounds(@Nullable Scalar offset, @Nullable Scalar limit) {
     static final RowBounds NONE = new RowBounds(null, null);
 
-    /** How many rows are read, the skipped ones included; null if that is not known or not limited. */
+    /** So many rows are expected of a LIMIT or OFFSET that is a parameter. */
+    private static final BigDecimal OF_PARAMETER = BigDecimal.valueOf(50);
+
+    /** How many rows are expected to be read, the skipped ones included; null if that is not limited. */
     public @Nullable Long read() {
-        BigDecimal rows = constant(limit);
-        BigDecimal skipped = offset == null ? BigDecimal.ZERO : constant(offset);
-        if (rows == null || skipped == null) {
+        if (limit == null) {
             return null;
         }
+        BigDecimal rows = expected(limit);
+        BigDecimal skipped = offset == null ? BigDecimal.ZERO : expected(offset);
         BigDecimal read = rows.signum() == 0 ? rows : rows.add(skipped);
         return read.min(BigDecimal.valueOf(Long.MAX_VALUE)).longValue();
     }
 
-    private static @Nullable BigDecimal constant(@Nullable Scalar count) {
+    private static BigDecimal expected(Scalar count) {
         return count instanceof Scalar.Constant constant && constant.value() instanceof NumberValue number
                 ? number.value()
-                : null;
+                : OF_PARAMETER;
     }
 
     /** The same as a scalar, for a sort that keeps no more; null if there is no limit. */
@@ -39,8 +42,8 @@ public record RowBounds(@Nullable Scalar offset, @Nullable Scalar limit) {
         return offset == null && limit == null ? input : new RowNode.Limit(input, offset, limit);
     }
 
-    /** Sorts by the terms, if there are any, and then cuts. */
-    public RowNode sortAndCut(RowNode input, List<SortTerm> terms) {
-        return cut(terms.isEmpty() ? input : new RowNode.Sort(input, terms, kept()));
+    /** Sorts an input that is in the order of so many of the terms, unless these are all, and then cuts. */
+    public RowNode sortAndCut(RowNode input, List<SortTerm> terms, int presorted) {
+        return cut(presorted == terms.size() ? input : new RowNode.Sort(input, terms, kept(), presorted));
     }
 }

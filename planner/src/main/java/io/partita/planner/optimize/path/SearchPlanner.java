@@ -59,7 +59,6 @@ public final class SearchPlanner {
                 AttributePaths.of(output),
                 AttributePaths.of(List.of()),
                 List.of(),
-                false,
                 null,
                 false,
                 write.hints().rules());
@@ -93,12 +92,6 @@ public final class SearchPlanner {
     }
 
     private static boolean reads(AccessPath path, String index) {
-        if (path instanceof AccessPath.IndexQuery query) {
-            return query.index().equals(index);
-        } else if (path instanceof AccessPath.SegmentedScan scan) {
-            return index.equals(scan.index());
-        }
-        return path instanceof AccessPath.FanOut fanOut
-                && fanOut.branches().stream().anyMatch(branch -> reads(branch, index));
+        return path.targets().stream().anyMatch(target -> index.equals(target.index()));
     }
 }

@@ -63,7 +63,9 @@ public final class SingleTablePlanner {
                 .withOrder(terms, query.table(), known)
                 .withRows(bounds.read()));
         return bounds.sortAndCut(
-                new RowNode.Access(query.hints().access(choice)), choice.ordered() ? List.of() : terms);
+                new RowNode.Access(query.hints().access(choice)),
+                terms,
+                choice.ordered() ? terms.size() : choice.presorted());
     }
 
     private PushedDown filtered() {

@@ -113,7 +113,8 @@ class RelationalPlansTest {
                         List.of(Scalars.attribute("p"), Scalars.attribute("s"), Scalars.attribute("x"))),
                 3,
                 List.of(key(0, 0), key(1, 1)),
-                Scalars.call(ScalarFunctions.GREATER, column(4), Scalars.constant(5)));
+                Scalars.call(ScalarFunctions.GREATER, column(4), Scalars.constant(5)),
+                false);
         assertThat(steps(join, 5))
                 .containsExactly(
                         "LookupJoin INNER on items.p = items#2.p, items.s = items#2.s",

@@ -75,7 +75,6 @@ class AccessPathChooserTest {
                 output,
                 AttributePaths.of(List.of()),
                 List.of(),
-                false,
                 rows,
                 counting,
                 PathRules.NONE);

@@ -47,8 +47,7 @@ public final class HashJoin implements Cursor<Row> {
                         "put the smaller side to the right, or join on a key of it"));
     }
 
-    static Cursor<Row> open(
-            JoinSides sides, Supplier<Cursor<Row>> left, Supplier<Cursor<Row>> right, MemoryBound memory) {
+    static HashJoin open(JoinSides sides, Supplier<Cursor<Row>> left, Supplier<Cursor<Row>> right, MemoryBound memory) {
         HashJoin join = new HashJoin(new JoinPass(sides, memory, 0));
         try {
             join.pass.open(left, right);
@@ -57,6 +56,11 @@ public final class HashJoin implements Cursor<Row> {
             join.close();
             throw failure;
         }
+    }
+
+    /** Whether the right rows fit into memory. Only then do the rows come in the order of the left ones. */
+    boolean isOnePass() {
+        return pass.holdsAllRightRows();
     }
 
     @Override

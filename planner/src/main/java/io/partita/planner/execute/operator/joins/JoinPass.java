@@ -58,6 +58,10 @@ final class JoinPass implements Cursor<Row> {
         left = right.isEmpty() && sides.needsRight() ? Cursor.empty() : leftRows.get();
     }
 
+    boolean holdsAllRightRows() {
+        return !laterRight.isUsed();
+    }
+
     @Override
     public @Nullable Row next() {
         while (rest == null) {

@@ -4,6 +4,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.planner.execute.memory.HeapSize;
 import io.partita.planner.execute.operator.tuples.CancellationCheck;
+import io.partita.planner.execute.operator.tuples.ChainedTuples;
 import io.partita.planner.execute.operator.tuples.Columns;
 import io.partita.planner.execute.operator.tuples.ListedTuples;
 import io.partita.planner.execute.operator.tuples.TupleKey;
@@ -20,6 +21,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +49,7 @@ public final class LookupJoin implements Cursor<Row> {
     private final Set<TupleKey> keys = new LinkedHashSet<>();
     private Cursor<Row> joined = Cursor.empty();
     private int wantedKeys;
+    private int wantedRows = MOST_ROWS;
     private long batchBytes;
     private boolean leftEnded;
 
@@ -79,6 +82,10 @@ public final class LookupJoin implements Cursor<Row> {
         this.cancellationCheck = new CancellationCheck(context.execution());
 
         this.wantedKeys = (int) Math.max(1, Math.min(FIRST_KEYS, demand.items()));
+        if (join.keepsOrder() && demand.expected() > 0) {
+            wantedKeys = MOST_KEYS;
+            wantedRows = Math.min(MOST_ROWS, demand.likely() > 0 ? demand.firstPage() : demand.expected());
+        }
     }
 
     /** Reads the first batch, so that what is wrong with it shows at once. */
@@ -112,11 +119,30 @@ public final class LookupJoin implements Cursor<Row> {
         batchBytes = 0;
         long mostBytes = context.execution().options().maxIntermediateBytes() / SHARE;
         TupleKey key = new TupleKey(join.lookups().size());
-        while (!leftEnded && keys.size() < wantedKeys && batch.size() < MOST_ROWS && batchBytes <= mostBytes) {
+        while (!leftEnded && keys.size() < wantedKeys && batch.size() < wantedRows && batchBytes <= mostBytes) {
             take(left.next(), key);
         }
         wantedKeys = Math.min(MOST_KEYS, 2 * wantedKeys);
-        joined = HashJoin.open(sides, () -> new ListedTuples(batch), this::lookUp, memory.sibling());
+        wantedRows = Math.min(MOST_ROWS, 2 * wantedRows);
+        HashJoin whole = join(batch);
+        if (join.keepsOrder() && !whole.isOnePass()) {
+            whole.close();
+            joined = new ChainedTuples(batch.stream()
+                    .<Supplier<Cursor<Row>>>map(row -> () -> joinAlone(row))
+                    .toList());
+        } else {
+            joined = whole;
+        }
+    }
+
+    private HashJoin join(List<Tuple> rows) {
+        return HashJoin.open(sides, () -> new ListedTuples(rows), this::lookUp, memory.sibling());
+    }
+
+    private HashJoin joinAlone(Tuple row) {
+        keys.clear();
+        addKey(row, new TupleKey(join.lookups().size()));
+        return join(List.of(row));
     }
 
     private void take(@Nullable Row row, TupleKey key) {
@@ -129,6 +155,10 @@ public final class LookupJoin implements Cursor<Row> {
         memory.add(bytes);
         batchBytes += bytes;
         batch.add((Tuple) row);
+        addKey(row, key);
+    }
+
+    private void addKey(Row row, TupleKey key) {
         if (!key.fill(lookedUp, row).hasNull() && !keys.contains(key)) {
             keys.add(key.copy());
         }

@@ -45,20 +45,12 @@ public final class RowOrder implements Comparator<@Nullable AttributeValue[]> {
     /** The same for values that begin at an index of both arrays. */
     public int compare(@Nullable AttributeValue[] left, @Nullable AttributeValue[] right, int first) {
         for (int i = 0; i < terms.length; i++) {
-            int order = compare(terms[i], left[first + i], right[first + i]);
+            int order =
+                    ValueOrder.compare(left[first + i], right[first + i], terms[i].ascending(), terms[i].nullsFirst());
             if (order != 0) {
                 return order;
             }
         }
         return 0;
-    }
-
-    private static int compare(SortTerm term, @Nullable AttributeValue left, @Nullable AttributeValue right) {
-        if (left == null || right == null) {
-            int order = Boolean.compare(left != null, right != null);
-            return term.nullsFirst() ? order : -order;
-        }
-        int order = ValueOrder.ASCENDING.compare(left, right);
-        return term.ascending() ? order : -order;
     }
 }

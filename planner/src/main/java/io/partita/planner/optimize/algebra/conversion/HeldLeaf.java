@@ -67,7 +67,7 @@ record HeldLeaf(
         return true;
     }
 
-    private static boolean isOfOuter(Scalar scalar) {
+    static boolean isOfOuter(Scalar scalar) {
         return scalar instanceof Scalar.Outer
                 || Spread.isLookedUp(scalar)
                 || (scalar instanceof Scalar.Call call

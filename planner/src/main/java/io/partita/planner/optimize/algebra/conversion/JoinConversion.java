@@ -11,6 +11,7 @@ import io.partita.planner.model.path.AccessChoice;
 import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.path.Estimate;
 import io.partita.planner.model.path.PackedTerms;
+import io.partita.planner.model.path.Reach;
 import io.partita.planner.model.plan.JoinKind;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.predicate.ComputedKey;
@@ -53,13 +54,14 @@ final class JoinConversion {
                     right.fields().size());
         }
         ConvertedRelation.Rows leftRows = leaves.rows(left);
-        ConvertedRelation.Rows ahead = lookedUp(kind, leftRows, right, condition);
+        ConvertedRelation.Rows ahead = lookedUp(kind, leftRows, right, condition, false);
         if (kind == JoinKind.INNER) {
             ConvertedRelation.Rows back = lookedUp(
                     kind,
                     leaves.rows(right),
                     left,
-                    condition.swapped(left.fields().size()));
+                    condition.swapped(left.fields().size()),
+                    false);
             if (back != null && (ahead == null || back.units() < ahead.units())) {
                 ahead = turned(back, right.fields().size());
             }
@@ -69,14 +71,24 @@ final class JoinConversion {
     }
 
     /** The columns behind the first so many, and then those: as they are if the sides had not been swapped. */
-    private static ConvertedRelation.Rows turned(ConvertedRelation.Rows rows, int first) {
+    static ConvertedRelation.Rows turned(ConvertedRelation.Rows rows, int first) {
         return rows.withFields(JoinCondition.rotated(rows.fields(), first));
     }
 
     // ---- looking up ----
 
+    /** The join in the order of the left rows, or null if the right side cannot be looked up. */
+    ConvertedRelation.@Nullable Rows inOrder(
+            JoinKind kind, ConvertedRelation.Rows left, ConvertedRelation right, JoinCondition condition) {
+        return lookedUp(kind, left, right, condition, true);
+    }
+
     private ConvertedRelation.@Nullable Rows lookedUp(
-            JoinKind kind, ConvertedRelation.Rows there, ConvertedRelation sought, JoinCondition condition) {
+            JoinKind kind,
+            ConvertedRelation.Rows there,
+            ConvertedRelation sought,
+            JoinCondition condition,
+            boolean keepsOrder) {
         Lookup lookup = kind == JoinKind.FULL ? null : lookup(there, sought, condition);
         if (lookup == null) {
             return null;
@@ -92,7 +104,8 @@ final class JoinConversion {
                 lookup.right(),
                 found,
                 condition.keys(left.fields(), ConvertedRelation.columns(found)),
-                further(condition, width + found));
+                further(condition, width + found),
+                keepsOrder);
         double rows = Math.max(1, there.rows() * lookup.partners());
         return joined(kind, node, width, found, rows, there.units() + lookup.units());
     }
@@ -210,7 +223,7 @@ final class JoinConversion {
     }
 
     private static boolean isKeyed(AccessChoice choice) {
-        return !(choice.path() instanceof AccessPath.SegmentedScan) && !(choice.path() instanceof AccessPath.Nothing);
+        return choice.path().reach() == Reach.EQUALITY && !(choice.path() instanceof AccessPath.Nothing);
     }
 
     // ---- holding one side ----

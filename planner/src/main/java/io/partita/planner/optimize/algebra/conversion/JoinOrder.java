@@ -93,7 +93,30 @@ final class JoinOrder {
 
     /** All parts joined, with the columns in the order of the parts. */
     ConvertedRelation.Rows best() {
-        State state = parts.size() <= MAX_EXHAUSTIVE ? exhaustive() : greedy();
+        return whole(parts.size() <= MAX_EXHAUSTIVE ? exhaustive() : greedy());
+    }
+
+    /** The same in the order of the rows of one part, or null if another part cannot be looked up. */
+    ConvertedRelation.@Nullable Rows inOrderOf(int first) {
+        State state = single(first);
+        while (state != null && state.members().cardinality() < parts.size()) {
+            state = cheapestLookup(state);
+        }
+        return state == null ? null : whole(state);
+    }
+
+    private @Nullable State cheapestLookup(State state) {
+        State best = null;
+        for (int part : candidates(state)) {
+            ConvertedRelation.Rows rows =
+                    joins.inOrder(JoinKind.INNER, leaves.rows(state.rows()), parts.get(part), condition(state, part));
+            State joined = rows == null ? null : joined(state, part, rows);
+            best = joined != null && (best == null || joined.cost() < best.cost()) ? joined : best;
+        }
+        return best;
+    }
+
+    private ConvertedRelation.Rows whole(State state) {
         ConvertedRelation.Rows rows = leaves.rows(state.rows());
         List<Scalar> fields = new ArrayList<>(Collections.nCopies(width, new Scalar.Missing()));
         for (int i = 0; i < state.columns().size(); i++) {
@@ -199,8 +222,7 @@ final class JoinOrder {
         if (applying.isEmpty()) {
             return false;
         }
-        List<Integer> columns = new ArrayList<>(state.columns());
-        columns.addAll(single(part).columns());
+        List<Integer> columns = columns(state, part);
         int before = state.columns().size();
         return applying.stream().anyMatch(conjunct -> equality(conjunct, columns, before) != null);
     }
@@ -208,10 +230,20 @@ final class JoinOrder {
     // ---- one join ----
 
     private State join(State state, int part) {
-        StoppablePlanner.checkRunning();
-        int before = state.columns().size();
+        return joined(
+                state, part, joins.convert(JoinKind.INNER, state.rows(), parts.get(part), condition(state, part)));
+    }
+
+    private List<Integer> columns(State state, int part) {
         List<Integer> columns = new ArrayList<>(state.columns());
         columns.addAll(single(part).columns());
+        return columns;
+    }
+
+    private JoinCondition condition(State state, int part) {
+        StoppablePlanner.checkRunning();
+        int before = state.columns().size();
+        List<Integer> columns = columns(state, part);
         List<Equality> equalities = new ArrayList<>();
         List<RexNode> further = new ArrayList<>();
         for (RexNode conjunct : applying(state, part)) {
@@ -222,11 +254,12 @@ final class JoinOrder {
                 equalities.add(equality);
             }
         }
-        JoinCondition condition =
-                new JoinCondition(equalities, further.isEmpty() ? null : fields -> predicate(further, columns, fields));
-        ConvertedRelation.Rows joined = joins.convert(JoinKind.INNER, state.rows(), parts.get(part), condition);
+        return new JoinCondition(equalities, further.isEmpty() ? null : fields -> predicate(further, columns, fields));
+    }
+
+    private State joined(State state, int part, ConvertedRelation.Rows joined) {
         double rows = state.cost() - unitsOf(state.rows()) + joined.rows() * ROW_UNITS;
-        return new State(state.members().set(part), joined, columns, joined.units() + Math.max(0, rows));
+        return new State(state.members().set(part), joined, columns(state, part), joined.units() + Math.max(0, rows));
     }
 
     private static double unitsOf(ConvertedRelation part) {

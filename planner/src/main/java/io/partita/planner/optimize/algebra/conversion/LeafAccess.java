@@ -8,13 +8,16 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.path.AccessChoice;
 import io.partita.planner.model.path.AccessPath;
+import io.partita.planner.model.path.Reach;
 import io.partita.planner.model.path.ScanCost;
 import io.partita.planner.model.plan.AggregateCall;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowNode.SortTerm;
 import io.partita.planner.model.predicate.AttributePaths;
+import io.partita.planner.model.predicate.ComputedKey;
 import io.partita.planner.model.predicate.KnownValues;
 import io.partita.planner.model.predicate.PredicateSimplifier;
+import io.partita.planner.model.predicate.Presence;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.SessionOptions.ScanPolicy;
 import io.partita.planner.optimize.path.ItemSource;
@@ -51,8 +54,8 @@ public final class LeafAccess {
         this.repeated = repeated;
     }
 
-    /** Rows of a table, and whether they come in the order that was wanted. */
-    record Ordered(ConvertedRelation.Rows rows, boolean isOrdered) {}
+    /** Rows, and by how many of the first wanted terms they are sorted. */
+    record Ordered(ConvertedRelation.Rows rows, int presorted) {}
 
     /** The rows of a part; of a table, by the best path to the items that qualify. */
     ConvertedRelation.Rows rows(ConvertedRelation part) {
@@ -63,11 +66,20 @@ public final class LeafAccess {
     }
 
     ConvertedRelation.Rows rows(ConvertedRelation.Leaf leaf, AccessChoice choice) {
-        if (repeated && choice.path() instanceof AccessPath.SegmentedScan) {
+        if (isHeld(leaf, choice)) {
             HeldLeaf held = HeldLeaf.of(leaf, conjuncts(leaf));
             return held.rows(read(held.leaf(), choose(held.leaf(), List.of())));
         }
         return read(leaf, choice);
+    }
+
+    /** A subquery that is executed for each outer row reads a table again only where equalities or an order keep that short. */
+    private boolean isHeld(ConvertedRelation.Leaf leaf, AccessChoice choice) {
+        return repeated
+                && choice.path().reach() != Reach.EQUALITY
+                && (choice.presorted() == 0
+                        || !leaf.subqueries().isEmpty()
+                        || conjuncts(leaf).stream().anyMatch(HeldLeaf::isOfOuter));
     }
 
     private ConvertedRelation.Rows read(ConvertedRelation.Leaf leaf, AccessChoice choice) {
@@ -76,7 +88,8 @@ public final class LeafAccess {
             node = new RowNode.Qualify(node, subquery);
         }
         boolean counted = leaf.items().source().table().description().size().items() > 0
-                || !(choice.path() instanceof AccessPath.SegmentedScan);
+                || choice.path().reach().compareTo(Reach.OPEN) < 0
+                || choice.presorted() > 0;
         double rows = counted ? Math.max(1, choice.estimate().rows()) : UNCOUNTED_ROWS;
         return new ConvertedRelation.Rows(
                 node, leaf.fields(), rows, units(leaf.items().source(), choice, counted));
@@ -85,7 +98,7 @@ public final class LeafAccess {
     private double units(ItemSource source, AccessChoice choice, boolean counted) {
         double units = choice.estimate().readUnits();
         if (!(choice.path() instanceof AccessPath.SegmentedScan scan)) {
-            return units;
+            return counted ? units : UNCOUNTED_UNITS;
         }
         ScanPolicy own = source.hints().access().scanPolicy();
         ScanPolicy policy = own == null ? options.scanPolicy() : own;
@@ -106,32 +119,77 @@ public final class LeafAccess {
 
     /** The path to items in an order, if one delivers it. */
     Ordered ordered(ConvertedRelation.Leaf leaf, List<SortTerm> terms, @Nullable Long limit) {
-        List<Scalar> sorted = terms.stream().map(SortTerm::value).toList();
-        ItemSource source = leaf.items().source();
-        AccessChoice choice = source.choose(
-                pushedDown(leaf, List.of(), sorted)
-                        .withOrder(terms, source.table(), known)
-                        .withRows(limit),
-                known);
-        return new Ordered(rows(leaf, choice), !terms.isEmpty() && choice.ordered());
+        return ordered(leaf, terms, choose(leaf, List.of(), terms, limit));
     }
 
     /**
-     * The first item of an order, where that has what the calls ask for: the least or greatest value of a sort key. Null
-     * if they ask for something else, or no path delivers the order.
+     * The same, but the order of a query does not count if it is only that of the text of timestamps.
+     *
+     * @param further conjuncts that the items satisfy too
+     */
+    Ordered orderedByValue(
+            ConvertedRelation.Leaf leaf, List<Scalar> further, List<SortTerm> terms, @Nullable Long limit) {
+        AccessChoice choice = choose(leaf, further, terms, limit);
+        boolean isByText = !(choice.path() instanceof AccessPath.KeyRange)
+                && choice.ordered()
+                && terms.stream()
+                        .map(term -> ComputedKey.attributeOf(term.value()))
+                        .anyMatch(leaf.items().source().table()::mayMixTimestamps);
+        return isByText ? new Ordered(rows(leaf, choice), 0) : ordered(leaf, terms, choice);
+    }
+
+    private AccessChoice choose(
+            ConvertedRelation.Leaf leaf, List<Scalar> further, List<SortTerm> terms, @Nullable Long limit) {
+        List<Scalar> sorted = terms.stream().map(SortTerm::value).toList();
+        ItemSource source = leaf.items().source();
+        return source.choose(
+                pushedDown(leaf, further, sorted)
+                        .withOrder(terms, source.table(), known)
+                        .withRows(limit),
+                known);
+    }
+
+    private Ordered ordered(ConvertedRelation.Leaf leaf, List<SortTerm> terms, AccessChoice choice) {
+        return new Ordered(
+                rows(leaf, choice), isHeld(leaf, choice) ? 0 : choice.ordered() ? terms.size() : choice.presorted());
+    }
+
+    /**
+     * For each call the first item of an order, where all ask for the least or greatest value of a key. Null if one asks
+     * for something else, or no path delivers its order.
      */
     ConvertedRelation.@Nullable Rows first(ConvertedRelation.Leaf leaf, List<AggregateCall> calls) {
-        if (calls.size() != 1 || !isExtreme(calls.get(0))) {
+        if (calls.isEmpty()
+                || !calls.stream().allMatch(LeafAccess::isExtreme)
+                || (calls.size() > 1 && choose(leaf, List.of()).path() instanceof AccessPath.KeyLookup)) {
             return null;
         }
-        boolean ascending = calls.get(0).function() == AggregateFunction.MIN;
-        SortTerm term = new SortTerm(calls.get(0).operands().get(0), ascending, false);
-        Ordered ordered = ordered(leaf, List.of(term), 1L);
-        if (!ordered.isOrdered()) {
-            return null;
+        List<RowNode> items = new ArrayList<>();
+        double units = 0;
+        for (AggregateCall call : calls) {
+            Scalar value = call.operands().get(0);
+            SortTerm term = new SortTerm(value, call.function() == AggregateFunction.MIN, false);
+            Ordered ordered = orderedByValue(leaf, notNull(leaf, ComputedKey.unordered(value)), List.of(term), 1L);
+            if (ordered.presorted() == 0 && calls.size() == 1) {
+                // The latest item of a collection is the one that ORDER BY gives, whatever its spelling.
+                ordered = ordered(leaf, List.of(term), 1L);
+            }
+            if (ordered.presorted() == 0) {
+                return null;
+            }
+            items.add(new RowNode.Limit(ordered.rows().node(), null, new Scalar.Constant(AttributeValue.of(1))));
+            units += ordered.rows().units();
         }
-        RowNode one = new RowNode.Limit(ordered.rows().node(), null, new Scalar.Constant(AttributeValue.of(1)));
-        return new ConvertedRelation.Rows(one, leaf.fields(), 1, ordered.rows().units());
+        RowNode node = items.size() == 1 ? items.get(0) : new RowNode.SetOperation(RowNode.SetKind.UNION, true, items);
+        return new ConvertedRelation.Rows(node, leaf.fields(), items.size(), units);
+    }
+
+    /** MIN and MAX pass over NULL, so an index that lacks those rows serves them. */
+    private List<Scalar> notNull(ConvertedRelation.Leaf leaf, Scalar value) {
+        return value instanceof Scalar.Attribute attribute
+                        && !Presence.isImplied(conjuncts(leaf), attribute.path().attribute())
+                ? List.of(ScalarFunctions.NOT.of(ScalarFunctions.IS_NULL.of(value)))
+                : List.of();
     }
 
     private static boolean isExtreme(AggregateCall call) {

@@ -4,6 +4,7 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.Spread;
 import io.partita.planner.model.path.AccessPath;
+import io.partita.planner.model.path.Reach;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowTree;
 import io.partita.planner.model.plan.TableAccess;
@@ -103,7 +104,7 @@ public final class LookedUpSubtrees {
     private boolean isKeyed(RowNode node) {
         boolean looksUp = false;
         for (TableAccess access : RowTree.accesses(node)) {
-            if (access.path() instanceof AccessPath.SegmentedScan) {
+            if (access.path().reach() != Reach.EQUALITY) {
                 return false;
             }
             if (access.hints().only() != null) {
@@ -122,6 +123,8 @@ public final class LookedUpSubtrees {
             return isLookedUp(query.range().partition());
         } else if (path instanceof AccessPath.IndexQuery query) {
             return query.range().values().stream().anyMatch(this::isLookedUp);
+        } else if (path instanceof AccessPath.KeyRange range) {
+            return range.range().equal().stream().flatMap(List::stream).anyMatch(this::isLookedUp);
         }
         return path instanceof AccessPath.FanOut fanOut
                 && fanOut.branches().stream().allMatch(this::looksUp);

@@ -79,7 +79,7 @@ public final class RelationConversion {
         return leaves.rows(visit(root));
     }
 
-    private ConvertedRelation visit(RelNode node) {
+    ConvertedRelation visit(RelNode node) {
         if (node instanceof ItemsRel items) {
             return new ConvertedRelation.Leaf(items, List.of(new Scalar.WholeItem()), List.of());
         } else if (node instanceof Project project) {
@@ -149,7 +149,10 @@ public final class RelationConversion {
         if (part instanceof ConvertedRelation.Leaf leaf) {
             return leaf.where(RexTranslation.toScalar(filter.getCondition(), leaf.fields()));
         }
-        ConvertedRelation.Rows input = leaves.rows(part);
+        return qualified(leaves.rows(part), filter);
+    }
+
+    static ConvertedRelation.Rows qualified(ConvertedRelation.Rows input, Filter filter) {
         Scalar predicate = RexTranslation.toScalar(filter.getCondition(), input.fields());
         return new ConvertedRelation.Rows(
                 new RowNode.Qualify(narrowed(input.node(), predicate), predicate),
@@ -191,13 +194,13 @@ public final class RelationConversion {
         return joins.convert(kind, side(join.getLeft()), side(join.getRight()), JoinCondition.of(join));
     }
 
-    private ConvertedRelation side(RelNode node) {
+    ConvertedRelation side(RelNode node) {
         ConvertedRelation part = visit(node);
         return part instanceof ConvertedRelation.Rows rows ? new ConvertedRelation.Subtree(node, rows) : part;
     }
 
     /** What inner joins on top of each other join, and by which conditions, whose columns count over all inputs. */
-    private static void gather(RelNode node, List<RelNode> inputs, List<RexNode> conjuncts, int first) {
+    static void gather(RelNode node, List<RelNode> inputs, List<RexNode> conjuncts, int first) {
         if (node instanceof Join join && join.getJoinType() == JoinRelType.INNER) {
             gather(join.getLeft(), inputs, conjuncts, first);
             int leftWidth = join.getLeft().getRowType().getFieldCount();
@@ -218,18 +221,21 @@ public final class RelationConversion {
             return united;
         }
         ConvertedRelation part = visit(sort.getInput());
-        List<SortTerm> terms = SortTranslation.terms(sort, part.fields());
+
         RowBounds bounds = RowCounts.of(sort);
         Long read = bounds.read();
-        ConvertedRelation.Rows input;
-        if (part instanceof ConvertedRelation.Leaf leaf) {
-            LeafAccess.Ordered ordered = leaves.ordered(leaf, terms, read);
-            input = ordered.rows();
-            terms = ordered.isOrdered() ? List.of() : terms;
-        } else {
-            input = leaves.rows(part);
-        }
-        RowNode node = bounds.sortAndCut(input.node(), terms);
+        LeafAccess.Ordered ordered = part instanceof ConvertedRelation.Leaf leaf
+                ? leaves.ordered(leaf, SortTranslation.terms(sort, part.fields()), read)
+                : new OrderedJoins(this, leaves, joins, read)
+                        .choose(
+                                sort.getInput(),
+                                SortTranslation.terms(
+                                        sort,
+                                        ConvertedRelation.columns(part.fields().size())),
+                                leaves.rows(part));
+        ConvertedRelation.Rows input = ordered.rows();
+        RowNode node =
+                bounds.sortAndCut(input.node(), SortTranslation.terms(sort, input.fields()), ordered.presorted());
         double rows = read == null ? input.rows() : Math.min(input.rows(), read);
         return new ConvertedRelation.Rows(node, input.fields(), rows, input.units());
     }

@@ -37,7 +37,7 @@ final class UnionConversion {
     /**
      * One input.
      *
-     * @param isOrdered whether its path delivers the order that is wanted
+     * @param isOrdered whether its path delivers the wanted order, or its first terms
      * @param range where what it is sorted by lies, or null
      */
     private record UnionBranch(
@@ -157,34 +157,27 @@ final class UnionConversion {
     }
 
     private UnionBranch ordered(ConvertedRelation part, Wanted wanted) {
-        List<SortTerm> terms = over(wanted.terms(), part.fields());
+        List<SortTerm> terms = OrderedJoins.over(wanted.terms(), part.fields());
         ConvertedRelation.Rows rows;
-        boolean isOrdered = false;
+        int presorted = 0;
         LiteralRange range = null;
         if (part instanceof ConvertedRelation.Leaf leaf) {
             LeafAccess.Ordered ordered = leaves.ordered(leaf, terms, wanted.read());
             rows = ordered.rows();
-            isOrdered = ordered.isOrdered();
+            presorted = ordered.presorted();
             range = range(terms.get(0), leaf);
         } else {
             rows = leaves.rows(part);
         }
         RowNode node = guarded(part, rows).node();
-        if (!isOrdered) {
-            node = new RowNode.Sort(node, terms, wanted.kept());
+        if (presorted < terms.size()) {
+            node = new RowNode.Sort(node, terms, wanted.kept(), presorted);
         }
         if (wanted.kept() != null) {
             node = new RowNode.Limit(node, null, wanted.kept());
         }
         return new UnionBranch(
-                new ConvertedRelation.Rows(node, rows.fields(), rows.rows(), rows.units()), isOrdered, range);
-    }
-
-    private static List<SortTerm> over(List<SortTerm> terms, List<Scalar> fields) {
-        return terms.stream()
-                .map(term -> new SortTerm(
-                        fields.get(((Scalar.Column) term.value()).index()), term.ascending(), term.nullsFirst()))
-                .toList();
+                new ConvertedRelation.Rows(node, rows.fields(), rows.rows(), rows.units()), presorted > 0, range);
     }
 
     private @Nullable LiteralRange range(SortTerm term, ConvertedRelation.Leaf leaf) {

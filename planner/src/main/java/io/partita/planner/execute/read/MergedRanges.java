@@ -1,0 +1,248 @@
+package io.partita.planner.execute.read;
+
+import io.partita.engine.api.expression.OrderedRange;
+import io.partita.engine.api.expression.OrderedRange.Bound;
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.engine.api.item.Item;
+import io.partita.planner.execute.memory.HeapSize;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.ItemRow;
+import io.partita.planner.model.expression.TimeKeys;
+import io.partita.planner.model.expression.TimeKeys.Kind;
+import io.partita.planner.model.expression.ValueOrder;
+import io.partita.planner.model.path.AccessPath;
+import io.partita.planner.model.path.KeyColumn;
+import io.partita.planner.model.path.RangeOrder;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The items of the ranges of one path, in its order. A queue holds the items that have been read, and for each source a
+ * horizon that none of its unread items comes before. A source is read when its horizon is first in the queue.
+ *
+ * <p>The horizon is the last item, unless the order has a timestamp. The store sorts the text of timestamps, in which
+ * {@code .123Z} comes after {@code .1234Z}, so the horizon is then the edge of the item's millisecond. Outside UTC, the
+ * texts of local times and of instants lie hours apart, and a range has a source for each kind.
+ */
+final class MergedRanges implements Cursor<Item> {
+    private final AccessPath.KeyRange path;
+    private final RangeOrder order;
+    private final Function<OrderedRange, AheadPages> reader;
+    private final Arguments arguments;
+    private final MemoryBound memory;
+    private final PriorityQueue<Entry> queue = new PriorityQueue<>(this::compare);
+    private final Set<Source> sources = new LinkedHashSet<>();
+
+    /** The attribute of the timestamp, or null. */
+    private final @Nullable String timestamp;
+
+    private final int mostTies;
+    private long entries;
+
+    /** An item, or the horizon of a source. A horizon with fewer keys comes before the items that begin with them. */
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Entry(
+            @Nullable AttributeValue[] keys,
+            long number,
+            @Nullable Item item,
+            long bytes,
+            Source source) {}
+
+    /** @param mostTies so many items of one text are read before the rest of them is put off */
+    MergedRanges(
+            AccessPath.KeyRange path, Function<OrderedRange, AheadPages> reader, int mostTies, ReadContext context) {
+        this.path = path;
+        this.order = path.order();
+        this.reader = reader;
+        this.mostTies = mostTies;
+        this.arguments = context.arguments();
+        this.timestamp = order.hasTimestamp() ? timestampOf(path).attribute().name() : null;
+        this.memory = new MemoryBound(
+                context.execution(), "to merge ranges", "ask for fewer values, or write timestamps with a T");
+    }
+
+    static KeyColumn timestampOf(AccessPath.KeyRange path) {
+        return path.key().columns().get(path.order().timestampColumn());
+    }
+
+    /** The kinds of timestamps for each of which a range is read. */
+    static List<Kind> kinds(AccessPath.KeyRange path, ReadContext context) {
+        if (!path.order().hasTimestamp() || context.options().isInUtc()) {
+            return List.of(Kind.LOCAL_TIME);
+        }
+        return timestampOf(path).holdsInstants() ? List.of(Kind.INSTANT) : List.of(Kind.values());
+    }
+
+    /** Reads the first page of each range, so many at a time. */
+    MergedRanges opened(List<OrderedRange> ranges, List<Kind> kinds, int ahead) {
+        List<Source> first = new ArrayList<>();
+        for (OrderedRange range : ranges) {
+            kinds.forEach(kind -> first.add(new Source(range, kind, kinds.size() > 1)));
+        }
+        sources.addAll(first);
+        try {
+            for (int i = 0; i < first.size(); i++) {
+                for (int next = i + 1; next < Math.min(i + ahead, first.size()); next++) {
+                    first.get(next).pages.start();
+                }
+                first.get(i).advance();
+            }
+            return this;
+        } catch (RuntimeException failure) {
+            close();
+            throw failure;
+        }
+    }
+
+    @Override
+    public @Nullable Item next() {
+        for (Entry first = queue.poll(); first != null; first = queue.poll()) {
+            if (first.item() != null) {
+                if (first.bytes() > 0) {
+                    memory.remove(first.bytes());
+                }
+                return first.item();
+            }
+            first.source().advance();
+        }
+        return null;
+    }
+
+    @Override
+    public boolean isReady() {
+        Entry first = queue.peek();
+        return first != null && (first.item() != null || first.source().items.isReady());
+    }
+
+    @Override
+    public void close() {
+        sources.forEach(source -> source.items.close());
+        memory.release();
+    }
+
+    private int compare(Entry left, Entry right) {
+        for (int i = 0; i < Math.min(left.keys().length, right.keys().length); i++) {
+            RangeOrder.Term term = order.terms().get(i);
+            int comparison = ValueOrder.compare(left.keys()[i], right.keys()[i], term.ascending(), term.nullsFirst());
+            if (comparison != 0) {
+                return comparison;
+            }
+        }
+        int byLength = Integer.compare(left.keys().length, right.keys().length);
+        return byLength != 0 ? byLength : Long.compare(left.number(), right.number());
+    }
+
+    private @Nullable AttributeValue[] keys(Item item) {
+        @Nullable AttributeValue[] keys = new AttributeValue[order.terms().size()];
+        for (int i = 0; i < keys.length; i++) {
+            AttributeValue key = path.key()
+                    .columns()
+                    .get(order.terms().get(i).column())
+                    .part()
+                    .value()
+                    .evaluate(item, arguments);
+            keys[i] = key == null || key.type() == AttributeType.NULL ? null : key;
+        }
+        return keys;
+    }
+
+    /** The values of an item's attributes up to the timestamp. */
+    private List<AttributeValue> position(Item item) {
+        return path.key().attributesUpTo(order.timestampColumn()).stream()
+                .map(attribute -> Objects.requireNonNullElse(item.get(attribute), AttributeValue.nullValue()))
+                .toList();
+    }
+
+    /** One read of a range. */
+    private final class Source {
+        private final OrderedRange range;
+        private final Kind kind;
+        private final boolean skipsOtherKind;
+        private final AheadPages pages;
+        private final PagedItems items;
+        private @Nullable String lastText;
+        private int ties;
+
+        /** The position after which this source ends, because another one goes on from there; or null. */
+        private @Nullable List<AttributeValue> end;
+
+        Source(OrderedRange range, Kind kind, boolean skipsOtherKind) {
+            this.range = range;
+            this.kind = kind;
+            this.skipsOtherKind = skipsOtherKind;
+            this.pages = reader.apply(range);
+            this.items = new PagedItems(pages);
+        }
+
+        /** Queues the next item and the horizon after it. */
+        void advance() {
+            Item item = items.next();
+            if (item == null || (end != null && !end.equals(position(item)))) {
+                finish();
+                return;
+            }
+            @Nullable AttributeValue[] keys = keys(item);
+            String text = timestamp != null && item.get(timestamp) instanceof StringValue time ? time.value() : null;
+            boolean isTaken = !skipsOtherKind || kind == (text == null ? Kind.LOCAL_TIME : Kind.of(text));
+            if (isTaken) {
+                hold(keys, item);
+            }
+            if (text == null || end != null) {
+                queueHorizon(keys);
+                return;
+            }
+            @Nullable AttributeValue[] horizon = Arrays.copyOf(keys, order.timestamp() + 1);
+            horizon[order.timestamp()] = TimeKeys.horizon(text, kind, order.ascending(), arguments);
+            ties = text.equals(lastText) ? ties + 1 : 1;
+            lastText = text;
+            if (ties < mostTies) {
+                queueHorizon(horizon);
+                return;
+            }
+            // The items of one text are in order among themselves, and a bulk load can give a whole table one text.
+            end = position(item);
+            beyond(end).queueHorizon(horizon);
+            if (isTaken) {
+                queueHorizon(keys);
+            } else {
+                finish();
+            }
+        }
+
+        private Source beyond(List<AttributeValue> position) {
+            OrderedRange rest = range.ascending()
+                    ? new OrderedRange(Bound.after(position), range.to(), true)
+                    : new OrderedRange(range.from(), Bound.before(position), false);
+            Source source = new Source(rest, kind, skipsOtherKind);
+            sources.add(source);
+            return source;
+        }
+
+        /** A few items are not measured, because their page is in memory anyway. */
+        private void hold(@Nullable AttributeValue[] keys, Item item) {
+            long bytes = queue.size() > mostTies ? HeapSize.of(new ItemRow(item)) : 0;
+            if (bytes > 0) {
+                memory.add(bytes);
+            }
+            queue.add(new Entry(keys, entries++, item, bytes, this));
+        }
+
+        private void queueHorizon(@Nullable AttributeValue[] keys) {
+            queue.add(new Entry(keys, entries++, null, 0, this));
+        }
+
+        private void finish() {
+            items.close();
+            sources.remove(this);
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package io.partita.planner.model.path;
+
+import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.KeyPart;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.predicate.ComputedKey;
+import io.partita.planner.model.predicate.KnownValues;
+import io.partita.planner.model.type.SqlType;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A column or expression by which the entries of a key are ordered.
+ *
+ * @param part its value is the one that statements compare
+ * @param attribute holds the column, alone or packed with others
+ * @param givesOrder false if long values are cut off, or the session sorts the values otherwise than the store
+ * @param holdsInstants whether every value is an instant
+ */
+public record KeyColumn(
+        KeyPart part, KeyAttribute attribute, boolean isPacked, boolean givesOrder, boolean holdsInstants) {
+    static KeyColumn plain(SqlTable table, KeyAttribute attribute, boolean isNullable) {
+        String name = attribute.name();
+        Optional<Column> column = table.column(name);
+        SqlType type = column.map(Column::type).orElse(SqlType.of(attribute.type()));
+        boolean isRequired = !isNullable || column.filter(Column::isRequired).isPresent();
+        Scalar value = compared(new Scalar.Attribute(Path.of(name)), type);
+        return new KeyColumn(
+                new KeyPart(name, value, name, type, isRequired, 0), attribute, false, true, table.holdsInstants(name));
+    }
+
+    /** A packed part with the value that statements compare. That of a column has it already. */
+    static KeyPart compared(KeyPart part) {
+        return part.column() != null
+                ? part
+                : new KeyPart(
+                        part.text(), compared(part.value(), part.type()), null, part.type(), false, part.mostBytes());
+    }
+
+    private static Scalar compared(Scalar value, SqlType type) {
+        return type.isTemporal()
+                ? ScalarFunctions.TIME_ORDER.of(
+                        value,
+                        new Scalar.Constant(AttributeValue.of(type.general().name())))
+                : value;
+    }
+
+    public SqlType type() {
+        return part.type().general();
+    }
+
+    /** Whether entries hold a date or time as it was written, and not as it is compared. */
+    public boolean isSpelt() {
+        return type().isTemporal() && (!isPacked || part.column() == null);
+    }
+
+    /** Whether a range of entries holds no more than the same range of values. */
+    boolean isExact() {
+        return !isPacked && !type().isTemporal();
+    }
+
+    /** Whether a comparison of the column with a value can be true. */
+    boolean accepts(@Nullable AttributeValue value) {
+        if (value == null || value.type() == AttributeType.NULL) {
+            return false;
+        }
+        return type().isTemporal() ? value.type() == AttributeType.S : isPacked || value.type() == attribute.type();
+    }
+
+    /** Whether a scalar of a statement is this column, as it is stored or as it is sorted. */
+    public boolean is(Scalar value, KnownValues known) {
+        Scalar bare = type().isTemporal() ? ComputedKey.unordered(value) : value;
+        return new PackedTerms(List.of(), known).isSame(ComputedKey.unordered(part.value()), bare);
+    }
+}

@@ -1,0 +1,73 @@
+package io.partita.planner.model.path;
+
+import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.KeyPart;
+import io.partita.planner.model.constraint.KeyParts;
+import io.partita.planner.model.constraint.SessionClock;
+import io.partita.planner.model.expression.PackedBytes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The columns that order the entries of an ordered table or index: those of its key, and then those of the table's key.
+ */
+public record OrderedKey(AccessTarget target, List<KeyColumn> columns) {
+    public OrderedKey {
+        columns = List.copyOf(columns);
+    }
+
+    /** The key of a target, or nothing if a session cannot read ranges of it. */
+    public static Optional<OrderedKey> of(AccessTarget target, boolean isInUtc) {
+        if (!target.key().ordered()) {
+            return Optional.empty();
+        }
+        SqlTable table = target.table();
+        Map<String, KeyParts> packed = new HashMap<>(PackedTerms.of(table, target.key()));
+        packed.putAll(PackedTerms.of(table, target.tableKey()));
+        List<KeyColumn> columns = new ArrayList<>();
+        for (KeyAttribute attribute : target.key().orderOf(target.tableKey())) {
+            KeyParts parts = packed.get(attribute.name());
+            if (parts == null) {
+                columns.add(KeyColumn.plain(
+                        table, attribute, target.key().nullable().contains(attribute.name())));
+            } else if (isInUtc || !SessionClock.isReadBy(parts, table::isTimestamp)) {
+                columns.addAll(packed(target, attribute, parts, isInUtc));
+            } else {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(new OrderedKey(target, columns));
+    }
+
+    private static List<KeyColumn> packed(AccessTarget target, KeyAttribute attribute, KeyParts key, boolean isInUtc) {
+        List<KeyColumn> columns = new ArrayList<>();
+        int bytes = 0;
+        for (KeyPart part : key.parts()) {
+            bytes += part.mostBytes();
+            boolean isWhole =
+                    bytes <= PackedBytes.KEPT_BYTES || target.tableKey().contains(attribute.name());
+            boolean holdsInstants = part.column() != null && target.table().holdsInstants(part.column());
+            boolean sortsAlike = !part.type().isTimestamp() || holdsInstants || (isInUtc && part.column() != null);
+            columns.add(new KeyColumn(KeyColumn.compared(part), attribute, true, isWhole && sortsAlike, holdsInstants));
+        }
+        return columns;
+    }
+
+    /** The name of the index, or null for the table itself. */
+    public @Nullable String index() {
+        return target.index() == null ? null : target.name();
+    }
+
+    /** The attributes of the columns up to one of them. */
+    public List<String> attributesUpTo(int last) {
+        return columns.subList(0, last + 1).stream()
+                .map(column -> column.attribute().name())
+                .distinct()
+                .toList();
+    }
+}

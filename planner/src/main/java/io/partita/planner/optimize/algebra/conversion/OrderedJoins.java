@@ -1,0 +1,199 @@
+package io.partita.planner.optimize.algebra.conversion;
+
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.path.Reach;
+import io.partita.planner.model.plan.JoinKind;
+import io.partita.planner.model.plan.RowNode.SortTerm;
+import io.partita.planner.model.plan.RowTree;
+import io.partita.planner.model.plan.TableAccess;
+import io.partita.planner.optimize.algebra.node.ItemsRel;
+import io.partita.planner.optimize.algebra.node.RexTranslation;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Filter;
+import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rex.RexNode;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Plans joins so that they need no sort: the table that the order begins with is read in that order, and the others are
+ * looked up for its rows. A limit then ends all reading. One object plans one sort.
+ */
+final class OrderedJoins {
+    /** A condition on another table keeps one of so many rows; assumed. */
+    private static final long FILTER = 10;
+
+    private final RelationConversion conversion;
+    private final LeafAccess leaves;
+    private final JoinConversion joins;
+    private final @Nullable Long limit;
+    private boolean isFiltered;
+    private LeafAccess.@Nullable Ordered first;
+
+    /** @param limit how many rows are read, or null for all */
+    OrderedJoins(RelationConversion conversion, LeafAccess leaves, JoinConversion joins, @Nullable Long limit) {
+        this.conversion = conversion;
+        this.leaves = leaves;
+        this.joins = joins;
+        this.limit = limit;
+    }
+
+    /**
+     * The rows of a node in an order if that is the better plan, and otherwise the unsorted ones.
+     *
+     * @param terms over the columns of the node
+     */
+    LeafAccess.Ordered choose(RelNode node, List<SortTerm> terms, ConvertedRelation.Rows unsorted) {
+        ConvertedRelation.Rows rows = ordered(node, terms);
+        return rows != null && first != null && isBetter(rows, first.rows(), unsorted)
+                ? new LeafAccess.Ordered(rows, first.presorted())
+                : new LeafAccess.Ordered(unsorted, 0);
+    }
+
+    /** A condition on another table may keep very few rows. A plan that finds them by keys does not depend on that guess. */
+    private boolean isBetter(
+            ConvertedRelation.Rows rows, ConvertedRelation.Rows firstTable, ConvertedRelation.Rows unsorted) {
+        return (limit == null ? rows.units() < unsorted.units() : rows.units() <= unsorted.units())
+                && (!isFiltered || tablesWithoutEquality(unsorted).containsAll(tablesWithoutEquality(firstTable)));
+    }
+
+    private static Set<String> tablesWithoutEquality(ConvertedRelation.Rows rows) {
+        return RowTree.accesses(rows.node()).stream()
+                .map(TableAccess::path)
+                .filter(path -> path.reach() != Reach.EQUALITY)
+                .flatMap(path -> path.targets().stream())
+                .map(target -> target.table().name())
+                .collect(Collectors.toSet());
+    }
+
+    private ConvertedRelation.@Nullable Rows ordered(RelNode node, List<SortTerm> terms) {
+        if (terms.isEmpty()) {
+            return null;
+        } else if (isTable(node) && conversion.visit(node) instanceof ConvertedRelation.Leaf leaf) {
+            return table(leaf, over(terms, leaf.fields()));
+        } else if (node instanceof Project project) {
+            List<Scalar> outputs = RexTranslation.toScalars(
+                    project.getProjects(), ConvertedRelation.columns(width(project.getInput())));
+            ConvertedRelation.Rows input = ordered(project.getInput(), over(terms, outputs));
+            return input == null
+                    ? null
+                    : input.withFields(RexTranslation.toScalars(project.getProjects(), input.fields()));
+        } else if (node instanceof Filter filter) {
+            isFiltered = true;
+            ConvertedRelation.Rows input = ordered(filter.getInput(), terms);
+            return input == null ? null : RelationConversion.qualified(input, filter);
+        } else if (node instanceof Join join) {
+            return join.getJoinType() == JoinRelType.INNER ? inner(join, terms) : outer(join, terms);
+        }
+        return null;
+    }
+
+    private static boolean isTable(RelNode node) {
+        return node instanceof ItemsRel
+                || ((node instanceof Project || node instanceof Filter) && isTable(node.getInput(0)));
+    }
+
+    private ConvertedRelation.@Nullable Rows table(ConvertedRelation.Leaf leaf, List<SortTerm> terms) {
+        Long read = limit == null ? null : Math.min(limit, Integer.MAX_VALUE) * (isFiltered ? FILTER : 1);
+        first = leaves.orderedByValue(leaf, List.of(), terms, read);
+        return first.presorted() == 0 ? null : first.rows();
+    }
+
+    private ConvertedRelation.@Nullable Rows inner(Join join, List<SortTerm> terms) {
+        List<RelNode> inputs = new ArrayList<>();
+        List<RexNode> conjuncts = new ArrayList<>();
+        RelationConversion.gather(join, inputs, conjuncts, 0);
+        int offset = 0;
+        for (int leading = 0; leading < inputs.size(); leading++) {
+            List<SortTerm> own = within(terms, offset, inputs.get(leading));
+            if (!own.isEmpty()) {
+                RelNode input = inputs.remove(leading);
+                isFiltered |= inputs.stream().anyMatch(OrderedJoins::hasCondition);
+                ConvertedRelation.Rows rows = ordered(input, own);
+                if (rows == null) {
+                    return null;
+                }
+                List<ConvertedRelation> parts =
+                        new ArrayList<>(inputs.stream().map(conversion::side).toList());
+                parts.add(leading, rows);
+                return new JoinOrder(parts, conjuncts, joins, leaves).inOrderOf(leading);
+            }
+            offset += width(inputs.get(leading));
+        }
+        return null;
+    }
+
+    private ConvertedRelation.@Nullable Rows outer(Join join, List<SortTerm> terms) {
+        JoinKind kind = JoinKind.valueOf(join.getJoinType().name());
+        if (kind == JoinKind.RIGHT) {
+            int offset = width(join.getLeft());
+            ConvertedRelation.Rows right = ordered(join.getRight(), within(terms, offset, join.getRight()));
+            ConvertedRelation.Rows rows = right == null
+                    ? null
+                    : joins.inOrder(
+                            JoinKind.LEFT,
+                            right,
+                            conversion.side(join.getLeft()),
+                            JoinCondition.of(join).swapped(offset));
+            return rows == null ? null : JoinConversion.turned(rows, width(join.getRight()));
+        }
+        isFiltered |= kind != JoinKind.LEFT;
+        ConvertedRelation.Rows left = ordered(join.getLeft(), within(terms, 0, join.getLeft()));
+        return left == null
+                ? null
+                : joins.inOrder(kind, left, conversion.side(join.getRight()), JoinCondition.of(join));
+    }
+
+    private static boolean hasCondition(RelNode node) {
+        return node instanceof ItemsRel items
+                ? !items.conjuncts().isEmpty()
+                : node instanceof Filter || node.getInputs().stream().anyMatch(OrderedJoins::hasCondition);
+    }
+
+    private static int width(RelNode node) {
+        return node.getRowType().getFieldCount();
+    }
+
+    /** The leading terms that read only one input of a join, over the columns of that input. */
+    private static List<SortTerm> within(List<SortTerm> terms, int offset, RelNode input) {
+        List<Scalar> fields = new ArrayList<>(Collections.nCopies(offset, new Scalar.Missing()));
+        fields.addAll(ConvertedRelation.columns(width(input)));
+        return over(
+                terms.stream()
+                        .takeWhile(term -> readsOnly(term.value(), offset, fields.size()))
+                        .toList(),
+                fields);
+    }
+
+    private static boolean readsOnly(Scalar scalar, int from, int to) {
+        if (scalar instanceof Scalar.Column column) {
+            return column.index() >= from && column.index() < to;
+        }
+        return !(scalar instanceof Scalar.Call call)
+                || call.operands().stream().allMatch(operand -> readsOnly(operand, from, to));
+    }
+
+    /** The terms with these fields in the place of their columns. */
+    static List<SortTerm> over(List<SortTerm> terms, List<Scalar> fields) {
+        return terms.stream()
+                .map(term -> new SortTerm(over(term.value(), fields), term.ascending(), term.nullsFirst()))
+                .toList();
+    }
+
+    private static Scalar over(Scalar scalar, List<Scalar> fields) {
+        if (scalar instanceof Scalar.Call call) {
+            return new Scalar.Call(
+                    call.function(),
+                    call.operands().stream()
+                            .map(operand -> over(operand, fields))
+                            .toList());
+        }
+        return scalar instanceof Scalar.Column column ? fields.get(column.index()) : scalar;
+    }
+}
