@@ -111,20 +111,11 @@ final class RangeReader {
         int megabytes = read.work() == null || read.isFrugal(target.table())
                 ? 1
                 : read.store().affordableMegabytes(1);
-        return new PageSequence(
-                pageOptions -> read.page(
-                        pageOptions,
-                        megabytes,
-                        asked -> read.store()
-                                .scan(
-                                        ScanRequest.of(
-                                                target.table().name(),
-                                                path.key().index(),
-                                                range,
-                                                asked),
-                                        isLast)),
-                options,
-                size);
+        Function<ReadOptions, Page> request = path.key().hasBuckets()
+                ? new BucketMerge(read, target, range)::next
+                : asked -> read.store()
+                        .scan(ScanRequest.of(target.table().name(), path.key().index(), range, asked), isLast);
+        return new PageSequence(pageOptions -> read.page(pageOptions, megabytes, request), options, size);
     }
 
     /** Such a request needs no snapshot, but is sent again if it does not suffice. */
@@ -192,7 +183,7 @@ final class RangeReader {
     }
 
     private Projection projection() {
-        if (!merges && !path.fetchesItems()) {
+        if (!merges && !path.fetchesItems() && !path.key().hasBuckets()) {
             return ReadPaths.filteredThere(target.table(), read.access());
         }
         ReadPaths paths =
@@ -205,7 +196,7 @@ final class RangeReader {
     }
 
     private boolean isInRange(Item item) {
-        List<AttributeValue> values = target.key().valuesOf(target.tableKey(), item);
+        List<AttributeValue> values = path.key().valuesOf(item);
         return values != null && ranges.stream().anyMatch(range -> range.contains(values));
     }
 }

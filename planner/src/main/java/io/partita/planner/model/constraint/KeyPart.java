@@ -32,7 +32,8 @@ public record KeyPart(
         return value instanceof Scalar.Call call && call.function() == FoldedCase.FOLD;
     }
 
-    static Arguments arguments() {
+    /** Those with which the values of keys are computed. */
+    public static Arguments arguments() {
         return new Arguments(List.of(), Instant.EPOCH, ZONE);
     }
 

@@ -1,6 +1,10 @@
 package io.partita.planner.model.expression;
 
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The buckets of an index that gives ranges at a store without ordered keys. The partition key of such an index is a hash of its
@@ -10,11 +14,21 @@ public final class IndexBuckets {
     /** What the name of an attribute that holds a bucket begins with. */
     public static final String ATTRIBUTE = Hidden.PREFIX + "bucket";
 
+    /** The partition keys of all buckets. */
+    public static final List<AttributeValue> ALL = IntStream.range(0, 8)
+            .mapToObj(bucket -> PackedBytes.of(List.of(AttributeValue.of(Integer.toString(bucket)))))
+            .toList();
+
     private IndexBuckets() {}
 
     /** Whether this is the key of an index of buckets. */
     public static boolean areIn(KeySchema key) {
         return isAttribute(key.partition().name());
+    }
+
+    /** The attribute of a key that holds its first column. */
+    public static KeyAttribute leading(KeySchema key) {
+        return areIn(key) ? key.sorts().get(0) : key.partition();
     }
 
     public static boolean isAttribute(String name) {

@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the columns of a primary key back from their {@link PackedBytes}. */
 public final class UnpackedKey {
@@ -25,6 +26,15 @@ public final class UnpackedKey {
             return List.of();
         }
         return PackedBytes.of(values).equals(key) ? values : List.of();
+    }
+
+    /** The value that some bytes begin with, or null if they end within it. */
+    public static @Nullable AttributeValue first(byte[] key) {
+        try {
+            return value(ByteBuffer.wrap(key));
+        } catch (BufferUnderflowException | IllegalArgumentException cutOff) {
+            return null;
+        }
     }
 
     private static AttributeValue value(ByteBuffer bytes) {

@@ -1,10 +1,14 @@
 package io.partita.planner.model.path;
 
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.planner.model.catalog.Ordering;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.KeyPart;
 import io.partita.planner.model.constraint.KeyParts;
 import io.partita.planner.model.constraint.SessionClock;
+import io.partita.planner.model.expression.IndexBuckets;
 import io.partita.planner.model.expression.PackedBytes;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The columns that order the entries of an ordered table or index: those of its key, and then those of the table's key.
+ * An index of buckets has only its own.
  */
 public record OrderedKey(AccessTarget target, List<KeyColumn> columns) {
     public OrderedKey {
@@ -23,14 +28,17 @@ public record OrderedKey(AccessTarget target, List<KeyColumn> columns) {
 
     /** The key of a target, or nothing if a session cannot read ranges of it. */
     public static Optional<OrderedKey> of(AccessTarget target, boolean isInUtc) {
-        if (!target.key().ordered()) {
+        if (!Ordering.isOrdered(target.key())) {
             return Optional.empty();
         }
         SqlTable table = target.table();
         Map<String, KeyParts> packed = new HashMap<>(PackedTerms.of(table, target.key()));
         packed.putAll(PackedTerms.of(table, target.tableKey()));
         List<KeyColumn> columns = new ArrayList<>();
-        for (KeyAttribute attribute : target.key().orderOf(target.tableKey())) {
+        List<KeyAttribute> attributes = IndexBuckets.areIn(target.key())
+                ? target.key().sorts()
+                : target.key().orderOf(target.tableKey());
+        for (KeyAttribute attribute : attributes) {
             KeyParts parts = packed.get(attribute.name());
             if (parts == null) {
                 columns.add(KeyColumn.plain(
@@ -56,6 +64,17 @@ public record OrderedKey(AccessTarget target, List<KeyColumn> columns) {
             columns.add(new KeyColumn(KeyColumn.compared(part), attribute, true, isWhole && sortsAlike, holdsInstants));
         }
         return columns;
+    }
+
+    /** Whether a range is read by a query of each bucket. */
+    public boolean hasBuckets() {
+        return IndexBuckets.areIn(target.key());
+    }
+
+    /** An item's values of the attributes that a range is about, or null if it has no entry. */
+    public @Nullable List<AttributeValue> valuesOf(Item item) {
+        List<AttributeValue> values = target.key().valuesOf(target.tableKey(), item);
+        return values != null && hasBuckets() ? values.subList(1, 2) : values;
     }
 
     /** The name of the index, or null for the table itself. */

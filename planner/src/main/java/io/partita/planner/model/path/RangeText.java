@@ -34,7 +34,7 @@ public final class RangeText {
                         ? "KeyRange " + table
                         : "IndexRange " + table + "." + path.key().index())
                 + " (" + new RangeText(path, values).conditions() + ")"
-                + (order.ascending() ? "" : " descending")
+                + (path.key().hasBuckets() ? " of buckets" : "") + (order.ascending() ? "" : " descending")
                 + (order.movesNulls() ? (order.ascending() ? ", nulls first" : ", nulls last") : "")
                 + (path.fetchesItems() ? ", then the items" : "");
     }

@@ -11,6 +11,7 @@ import io.partita.planner.model.constraint.KeyParts;
 import io.partita.planner.model.constraint.SessionClock;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.IndexBuckets;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.path.AccessChoice;
 import io.partita.planner.model.path.AccessPath;
@@ -309,8 +310,10 @@ public final class AccessPathChooser {
         }
         Map<String, KeyParts> hidden = PackedTerms.of(request.table(), target.key());
         if (!request.rules().isInUtc()
-                && hidden.values().stream()
-                        .anyMatch(key -> SessionClock.isReadBy(key, request.table()::holdsInstants))) {
+                && hidden.entrySet().stream()
+                        .anyMatch(key -> IndexBuckets.isAttribute(key.getKey())
+                                ? SessionClock.isReadBy(key.getValue().condition(), request.table()::holdsInstants)
+                                : SessionClock.isReadBy(key.getValue(), request.table()::holdsInstants))) {
             return "its expression depends on the time zone of the session";
         }
         KeyParts packed = hidden.get(target.key().partition().name());
@@ -331,6 +334,9 @@ public final class AccessPathChooser {
     }
 
     private static String withoutKeyCondition(AccessTarget target) {
+        if (IndexBuckets.areIn(target.key())) {
+            return "no condition on its first column";
+        }
         List<KeyAttribute> partitions = target.key().partitions();
         return "no condition on " + (partitions.size() > 1 ? "each attribute of " : "") + "partition key "
                 + partitions.stream()

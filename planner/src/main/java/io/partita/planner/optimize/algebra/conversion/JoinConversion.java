@@ -5,6 +5,7 @@ import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.planner.model.constraint.KeyPart;
 import io.partita.planner.model.constraint.KeyParts;
+import io.partita.planner.model.expression.IndexBuckets;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.path.AccessChoice;
@@ -144,7 +145,7 @@ final class JoinConversion {
         Lookup best = null;
         for (KeySchema key : keys(leaf.items().source())) {
             KeyParts packed = PackedTerms.of(leaf.items().source().table(), key)
-                    .get(key.partition().name());
+                    .get(IndexBuckets.leading(key).name());
             List<Equality> compared = new ArrayList<>(
                     packed == null ? List.of() : comparedWith(packed.parts().get(0), leaf, condition));
             for (KeyAttribute attribute : packed == null ? key.attributes() : List.<KeyAttribute>of()) {
