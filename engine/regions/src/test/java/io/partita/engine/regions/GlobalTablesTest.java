@@ -49,6 +49,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -249,6 +250,25 @@ final class GlobalTablesTest {
         regions.get("b").updateTable(new TableUpdate.DropIndex(TABLE, "of_a"));
         Eventually.holds(
                 () -> assertThat(regions.get("a").definition(TABLE).indexes()).hasSize(1));
+    }
+
+    @Test
+    void theOrderOfAnIndexReachesEveryRegion() throws Exception {
+        add("a", "b");
+        IndexDefinition hashed = global("by_g", "g", IndexProjection.ALL);
+        IndexDefinition ordered =
+                new IndexDefinition("by_g", hashed.scope(), hashed.key().inOrder(Set.of("g")), hashed.projection());
+        regions.get("a").updateTable(new TableUpdate.AddIndex(TABLE, ordered));
+        Eventually.holds(
+                () -> assertThat(regions.get("b").definition(TABLE).indexes()).containsExactly(ordered));
+        add("a", "c");
+        Eventually.holds(
+                () -> assertThat(regions.get("c").definition(TABLE).indexes()).containsExactly(ordered));
+
+        regions.get("a").updateTable(new TableUpdate.DropIndex(TABLE, "by_g"));
+        regions.get("a").updateTable(new TableUpdate.AddIndex(TABLE, hashed));
+        Eventually.holds(
+                () -> assertThat(regions.get("b").definition(TABLE).indexes()).containsExactly(hashed));
     }
 
     @Test

@@ -24,7 +24,10 @@ class ClusterStoreTest extends ItemStoreContract {
     protected ItemStore open() {
         LocalNodes started = LocalNodes.start(directory, LocalNodes.STEADY.withPartitionsPerTable(partitions()));
         cluster = started;
-        return started.node((started.leader() + 1) % 3).store();
+        ItemStore store = started.node((started.leader() + 1) % 3).store();
+        LocalNodes.awaitThat(
+                "the feature level has risen", () -> store.capabilities().orderedKeys());
+        return store;
     }
 
     @AfterAll

@@ -1,10 +1,13 @@
 package io.partita.faults.world;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.expression.OrderedRange;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.partitions.catalog.PartitionPlace;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.keyspace.KeyRange;
@@ -16,6 +19,7 @@ import io.partita.faults.consensus.SimulatedSet;
 import io.partita.faults.schedule.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -171,6 +175,24 @@ final class Agreement {
         byValue.values().removeIf(row -> row.value() == null);
         byValue.replaceAll((key, row) -> new Row(true, row.value(), 0, null));
         equal(Schema.BY_VALUE, byValue, rows("index " + Schema.BY_VALUE, scan(store, Schema.BY_VALUE, false)));
+        if (store.definition(Schema.TABLE).key().ordered()) {
+            checkRange(store, rows);
+        }
+    }
+
+    /** The range of an ordered index has every row, also those without a group, in order. */
+    private static void checkRange(ItemStore store, Map<ItemKey, Row> rows) {
+        TableDefinition table = Schema.ordered();
+        KeySchema key = table.index(Schema.BY_GROUP).orElseThrow().key();
+        List<Item> entries = store.scan(
+                        ScanRequest.of(Schema.TABLE, Schema.BY_GROUP, OrderedRange.ALL, ReadOptions.DEFAULT))
+                .items();
+        equal(Schema.BY_GROUP, rows, rows("range of " + Schema.BY_GROUP, entries));
+        if (!entries.equals(entries.stream()
+                .sorted(Comparator.comparing(entry -> key.valuesOf(table.key(), entry), OrderedRange::compare))
+                .toList())) {
+            throw new AssertionError("A range is out of order: " + entries);
+        }
     }
 
     /** The index that comes and goes, if it is there now. */

@@ -2,6 +2,7 @@ package io.partita.faults.world;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.cluster.node.NodeProcess;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Partition;
@@ -13,6 +14,9 @@ import io.partita.engine.partitions.command.CatalogCommand.AdvanceMove;
 import io.partita.engine.partitions.command.CatalogCommand.MovePartition;
 import io.partita.engine.partitions.command.CatalogCommand.MoveStep;
 import io.partita.engine.partitions.command.CatalogCommand.SplitPartition;
+import io.partita.engine.partitions.keyspace.HashRange;
+import io.partita.engine.partitions.keyspace.KeyPosition;
+import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
 import io.partita.faults.consensus.SimulatedSets;
@@ -63,6 +67,29 @@ final class MapMaker {
         return change.toString();
     }
 
+    /** Any hash of a partition. An ordered table is mostly split at a key that its clients use. */
+    private @Nullable KeyPosition splitOf(Table table, Partition partition) {
+        HashRange range = partition.range();
+        List<KeyPosition> keys = table.key().ordered() ? keysIn(table, partition) : List.of();
+        if (!keys.isEmpty()) {
+            return keys.get(random.nextInt(keys.size()));
+        }
+        long width = range.last() - range.first();
+        return width == 0 ? null : KeyPosition.of(range.first() + 1 + Long.remainderUnsigned(random.nextLong(), width));
+    }
+
+    private static List<KeyPosition> keysIn(Table table, Partition partition) {
+        Keyspace keyspace = table.globalIndexes().stream()
+                .filter(index -> index.partitions().partitions().contains(partition))
+                .map(Index::keyspace)
+                .findAny()
+                .orElse(table.items());
+        return ListItems.names().stream()
+                .map(list -> keyspace.positionOf(AttributeValue.of(list)))
+                .filter(partition.range()::isDividedBy)
+                .toList();
+    }
+
     private @Nullable CatalogCommand next(ClusterState state, Table table) {
         List<PartitionMap> maps = new ArrayList<>(List.of(table.partitions()));
         for (Index index : table.globalIndexes()) {
@@ -76,12 +103,8 @@ final class MapMaker {
                     ? null
                     : new AdvanceMove(partition.id(), relocation.version(), MoveStep.ABANDON);
         } else if (random.nextInt(3) == 0 && partitions.size() < MOST_PARTITIONS) {
-            long first = partition.range().first();
-            long hash = first
-                    + 1
-                    + Long.remainderUnsigned(
-                            random.nextLong(), partition.range().last() - first);
-            return new SplitPartition(table.id(), partition.id(), hash, table.version());
+            KeyPosition at = splitOf(table, partition);
+            return at == null ? null : new SplitPartition(table.id(), partition.id(), at, table.version());
         }
         List<Integer> others = state.sets().stream()
                 .filter(set -> set.state() == ReplicaSetMembers.State.ACTIVE && set.id() != SimulatedSets.METADATA)

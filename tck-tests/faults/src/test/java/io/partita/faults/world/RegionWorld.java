@@ -12,6 +12,7 @@ import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.regions.RegionalStore;
 import io.partita.engine.regions.message.RegionRequest;
 import io.partita.faults.defect.Defect;
@@ -71,9 +72,13 @@ final class RegionWorld {
         }
     }
 
+    /** Every second world has an ordered table. */
     static Trace live(long seed, UnaryOperator<RegionRequest> defect) {
         try {
-            return Scheduler.run(seed, scheduler -> new RegionWorld(scheduler, defect).live());
+            return Scheduler.run(
+                    seed,
+                    scheduler -> new RegionWorld(scheduler, defect)
+                            .live(seed % 2 == 0 ? Schema.ordered() : Schema.definition()));
         } catch (RuntimeException | AssertionError e) {
             throw new AssertionError(
                     "In the regions of the seed " + seed + " (again with -Dpartita.seed=" + seed + "): "
@@ -82,8 +87,8 @@ final class RegionWorld {
         }
     }
 
-    private void live() {
-        untilDone("a", store -> store.listTables().isEmpty() ? store.createTable(Schema.definition()) : "");
+    private void live(TableDefinition table) {
+        untilDone("a", store -> store.listTables().isEmpty() ? store.createTable(table) : "");
         write("a", 10);
         join("a", "b");
         if (!joinsLate) {

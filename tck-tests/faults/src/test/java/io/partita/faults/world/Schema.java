@@ -12,6 +12,7 @@ import io.partita.engine.api.table.TableDefinition;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The table that the clients of a world use. */
@@ -44,6 +45,19 @@ final class Schema {
                                 new KeySchema(new KeyAttribute("v", AttributeType.S), null),
                                 IndexProjection.KEYS_ONLY)),
                 Map.of());
+    }
+
+    /** The same table with ordered keys, whose indexes also have the items without a group or value. */
+    static TableDefinition ordered() {
+        TableDefinition hashed = definition();
+        return TableDefinition.of(TABLE, hashed.key().inOrder())
+                .withIndexes(hashed.indexes().stream()
+                        .map(index -> index(
+                                index.name(),
+                                index.key()
+                                        .inOrder(Set.of(index.key().partition().name())),
+                                index.projection()))
+                        .toList());
     }
 
     private static IndexDefinition index(String name, KeySchema key, IndexProjection projection) {

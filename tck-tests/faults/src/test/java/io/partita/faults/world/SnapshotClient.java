@@ -5,6 +5,7 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.KeyCondition;
+import io.partita.engine.api.expression.OrderedRange;
 import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
@@ -134,14 +135,24 @@ final class SnapshotClient {
             });
         }
 
+        /** An ordered table is read as a range, from its end. */
         void scan() {
+            if (cluster.hasOrderedTable()) {
+                pages(
+                        LISTS.withLimit(random.nextInt(6)),
+                        options -> scan(ScanRequest.of(Schema.TABLE, null, OrderedRange.ALL.reversed(), options)));
+                return;
+            }
             int segments = 1 + random.nextInt(2);
             IntStream.range(0, segments)
-                    .forEach(segment -> pages(LISTS.withLimit(random.nextBoolean() ? 0 : 4), options -> {
-                        ScanRequest scan = new ScanRequest(Schema.TABLE, null, segment, segments, options);
-                        scans.add(scan);
-                        return ask(store -> store.scan(scan));
-                    }));
+                    .forEach(segment -> pages(
+                            LISTS.withLimit(random.nextBoolean() ? 0 : 4),
+                            options -> scan(new ScanRequest(Schema.TABLE, null, segment, segments, options))));
+        }
+
+        private Page scan(ScanRequest scan) {
+            scans.add(scan);
+            return ask(store -> store.scan(scan));
         }
 
         void getAll() {

@@ -42,6 +42,7 @@ public final class World {
     private final Random random;
     private final Focus focus;
     private final Defect defect;
+    private final boolean isOrdered;
 
     /**
      * What a world came to.
@@ -52,7 +53,8 @@ public final class World {
      */
     public record Summary(Trace trace, int answered, int unknown, int transactions) {}
 
-    private World(Scheduler scheduler, Defect defect, Focus focus) {
+    private World(Scheduler scheduler, Defect defect, Focus focus, boolean isOrdered) {
+        this.isOrdered = isOrdered;
         this.focus = focus;
         this.defect = defect;
         this.scheduler = scheduler;
@@ -61,19 +63,23 @@ public final class World {
     }
 
     /**
-     * Lets a world live.
+     * Lets a world live. Every third one has an ordered table.
      *
      * @throws AssertionError if something was not as it must be; says how to have it again
      */
     public static Summary live(long seed, Defect defect) {
-        return live(seed, defect, TURNS.get(Math.floorMod(seed, TURNS.size())));
+        return live(seed, defect, TURNS.get(Math.floorMod(seed, TURNS.size())), seed % 3 == 0);
     }
 
     static Summary live(long seed, Defect defect, Focus focus) {
+        return live(seed, defect, focus, false);
+    }
+
+    private static Summary live(long seed, Defect defect, Focus focus, boolean isOrdered) {
         List<World> worlds = new ArrayList<>();
         try {
             Trace trace = Scheduler.run(seed, scheduler -> {
-                World world = new World(scheduler, defect, focus);
+                World world = new World(scheduler, defect, focus, isOrdered);
                 worlds.add(world);
                 world.live();
             });
@@ -98,7 +104,7 @@ public final class World {
 
     private void live() {
         untilDone(store -> {
-            var unused = store.createTable(Schema.definition());
+            var unused = store.createTable(isOrdered ? Schema.ordered() : Schema.definition());
         });
         if (focus == Focus.LOCKS) {
             untilDone(store -> store.createTable(LockingClient.TABLE));

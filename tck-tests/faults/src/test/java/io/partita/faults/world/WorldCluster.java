@@ -21,6 +21,7 @@ import java.util.Random;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Sites, and the replica sets that their nodes have made. Size and options follow from the seed. */
 final class WorldCluster {
@@ -178,5 +179,13 @@ final class WorldCluster {
 
     ItemStore served(BackedUpStore store) {
         return serving.apply(store);
+    }
+
+    /** Whether the table of the clients is ordered, as far as the replicas know. */
+    boolean hasOrderedTable() {
+        return sets().stream()
+                .flatMap(set -> set.replicas().stream())
+                .flatMap(replica -> Stream.ofNullable(replica.catalog().table(Schema.TABLE)))
+                .anyMatch(table -> table.key().ordered());
     }
 }

@@ -165,7 +165,8 @@ interface OrderedContract extends StoreUnderTest {
     default void rangesThatDoNotFitTheKeyAreRefused() {
         assumeOrderedKeys();
         String table = table(PK.inOrder());
-        invalid("not ordered", () -> range(table(PK), null, OrderedRange.ALL));
+        String hashed = store().createTable(TableDefinition.of(newName(), PK)).name();
+        invalid("not ordered", () -> range(hashed, null, OrderedRange.ALL));
         invalid("type does not match", () -> range(table, null, OrderedRange.of(List.of(value(1)), null)));
         invalid("has only 1", () -> range(table, null, OrderedRange.of(List.of(value("a"), value("b")), null)));
         invalid("no segments", () -> store().scan(new ScanRequest(table, null, 0, 2, STRONG, OrderedRange.ALL)));

@@ -63,8 +63,7 @@ public final class DefinitionSync {
         indexes.forEach(part -> steps.add(() -> give(global, part, null)));
         global.seen().keySet().stream()
                 .sorted(Comparator.comparing(SharedParts::isIndex))
-                .forEach(part ->
-                        steps.add(() -> give(global, part, global.shared().value(part))));
+                .forEach(part -> steps.add(() -> give(global, part, SharedParts.value(global.shared(), part))));
         StoreException first = null;
         for (Runnable step : steps) {
             try {
@@ -80,7 +79,7 @@ public final class DefinitionSync {
 
     /** Gives a part of the table a value, unless it has the wanted one, or a client has changed it meanwhile. */
     private void give(GlobalTable global, String part, @Nullable AttributeValue value) {
-        AttributeValue wanted = global.shared().value(part);
+        AttributeValue wanted = SharedParts.value(global.shared(), part);
         Table table = global.seen().get(part).size() > 1 ? settled(global) : null;
         AttributeValue actual = table == null ? null : SharedParts.of(table).get(part);
         if (table == null || !global.seen().get(part).contains(digest(actual)) || Objects.equals(actual, wanted)) {
@@ -112,11 +111,11 @@ public final class DefinitionSync {
         SortedMap<String, List<Long>> seen = new TreeMap<>(global.seen());
         for (String part : names(global, actual)) {
             AttributeValue value = actual.get(part);
-            if (!Objects.equals(value, shared.value(part))
+            if (!Objects.equals(value, SharedParts.value(shared, part))
                     && !seen.getOrDefault(part, List.of(digest(null))).contains(digest(value))) {
-                shared = shared.with(part, value, here);
+                shared = SharedParts.with(shared, part, value, here);
             }
-            if (Objects.equals(value, shared.value(part))) {
+            if (Objects.equals(value, SharedParts.value(shared, part))) {
                 seen.put(part, List.of(digest(value)));
             }
         }
@@ -127,7 +126,7 @@ public final class DefinitionSync {
     static GlobalTable expecting(GlobalTable global, Map<String, AttributeValue> actual) {
         SortedMap<String, List<Long>> seen = new TreeMap<>(global.seen());
         for (String part : names(global, actual)) {
-            AttributeValue wanted = global.shared().value(part);
+            AttributeValue wanted = SharedParts.value(global.shared(), part);
             if (!Objects.equals(actual.get(part), wanted)) {
                 seen.put(
                         part,
@@ -144,7 +143,7 @@ public final class DefinitionSync {
     /** The record after the table has got some parts of a definition. Any other value of them is then a local change. */
     static GlobalTable applied(GlobalTable global, SharedDefinition shared, List<String> parts) {
         SortedMap<String, List<Long>> seen = new TreeMap<>(global.seen());
-        parts.forEach(part -> seen.put(part, List.of(digest(shared.value(part)))));
+        parts.forEach(part -> seen.put(part, List.of(digest(SharedParts.value(shared, part)))));
         return global.withSeen(seen);
     }
 

@@ -18,6 +18,7 @@ import io.partita.engine.partitions.catalog.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,9 @@ final class SharedParts {
     private static final String SCHEMA = "schema";
     static final String EXPIRY = "expiry";
     private static final String INDEX = "index/";
+
+    /** Precedes the name of an index's part, for the same index with its order. */
+    private static final String ORDERED = "ordered/";
 
     private SharedParts() {}
 
@@ -64,6 +68,32 @@ final class SharedParts {
         return parts;
     }
 
+    /**
+     * A definition with the value of a part. An ordered index is shared twice. A region of release 0.3.0 reads only the part
+     * without the order; otherwise it would publish the index that it has built as a change, and so undo the order everywhere.
+     */
+    static SharedDefinition with(SharedDefinition shared, String name, @Nullable AttributeValue value, String author) {
+        AttributeValue plain = value != null && isIndex(name) ? withoutOrder(value) : value;
+        AttributeValue ordered = Objects.equals(plain, value) ? null : value;
+        SharedDefinition next = shared.with(name, plain, author);
+        return Objects.equals(ordered, shared.value(ORDERED + name))
+                ? next
+                : next.with(ORDERED + name, ordered, author);
+    }
+
+    /** The value that a part is to have here, or null. */
+    static @Nullable AttributeValue value(SharedDefinition shared, String name) {
+        AttributeValue ordered = shared.value(ORDERED + name);
+        return ordered != null && withoutOrder(ordered).equals(shared.value(name)) ? ordered : shared.value(name);
+    }
+
+    private static AttributeValue withoutOrder(AttributeValue part) {
+        IndexDefinition index = DefinitionEncoding.decodeIndex(item(part));
+        return AttributeValue.of(DefinitionEncoding.encode(new IndexDefinition(
+                        index.name(), index.scope(), index.key().hashed(), index.projection()))
+                .attributes());
+    }
+
     static boolean canChange(String name) {
         return name.equals(SCHEMA) || name.equals(EXPIRY) || isIndex(name);
     }
@@ -79,7 +109,7 @@ final class SharedParts {
         List<IndexDefinition> indexes = new ArrayList<>(base.indexes());
         shared.parts().forEach((name, part) -> {
             if (isIndex(name) && part.value() != null) {
-                indexes.add(DefinitionEncoding.decodeIndex(item(part.value())));
+                indexes.add(DefinitionEncoding.decodeIndex(item(value(shared, name))));
             }
         });
         return base.withName(global.name())
