@@ -129,7 +129,8 @@ final class StatementDispatch {
                         DropSequence.class,
                         (f, drop) -> f.sql.add("DROP SEQUENCE ")
                                 .addIf(drop.ifExists(), "IF EXISTS ")
-                                .name(drop.sequence()))
+                                .name(drop.sequence())
+                                .addIf(drop.cascades(), " CASCADE"))
                 .on(
                         DropView.class,
                         (f, drop) -> f.sql.add("DROP VIEW ")

@@ -337,7 +337,7 @@ final class RandomStatements {
                                 Numbering.restarting(dice.maybe(50, () -> 9L), NONE),
                                 NONE)
                         : new ShowSequences(NONE);
-            case 8 -> new DropSequence(dice.chance(50), dice.name(), NONE);
+            case 8 -> new DropSequence(dice.chance(50), dice.name(), dice.chance(50), NONE);
             default -> new DropIndex(dice.chance(50), dice.name(), dice.maybe(50, dice::name), NONE);
         };
     }

@@ -147,7 +147,7 @@ final class DefinitionBuilder {
             return new DropTable(
                     ifExists, builders.names().names(context.identifier()), dependents(context.dependents()), position);
         } else if (context.SEQUENCE() != null) {
-            return new DropSequence(ifExists, name, position);
+            return new DropSequence(ifExists, name, dependents(context.dependents()) == Dependents.CASCADE, position);
         }
         return context.INDEX() != null
                 ? new DropIndex(

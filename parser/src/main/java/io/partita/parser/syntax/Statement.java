@@ -483,7 +483,8 @@ public sealed interface Statement extends Node {
     record RenameSequence(boolean ifExists, Identifier sequence, Identifier name, Position position)
             implements Statement {}
 
-    record DropSequence(boolean ifExists, Identifier sequence, Position position) implements Statement {}
+    record DropSequence(boolean ifExists, Identifier sequence, boolean cascades, Position position)
+            implements Statement {}
 
     // ---- everything else ----
 

@@ -7,7 +7,9 @@ import io.partita.planner.execute.change.TableChanges;
 import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.execute.view.ViewSuccession;
 import io.partita.planner.execute.write.RowSource;
+import io.partita.planner.model.catalog.Sequences;
 import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.ViewTable;
 import io.partita.planner.model.column.IdentityColumn;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -18,6 +20,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Executes definitions, and lets the catalog know. */
 final class DefinitionExecutor {
@@ -99,16 +102,21 @@ final class DefinitionExecutor {
         changes.truncate(plan.tables());
         for (String table : plan.tables()) {
             catalog.samples().discard(table);
-            IdentityColumn column = plan.restartsIdentity()
-                    ? IdentityColumn.of(catalog.table(table).definition())
-                    : null;
-            if (column != null) {
-                catalog.sequences()
-                        .change(
-                                column.sequenceIn(catalog.sequences()),
-                                sequence -> sequence.at(sequence.limits().first(), false));
+            if (plan.restartsIdentity()) {
+                restartSequences(catalog.table(table));
             }
         }
+    }
+
+    /** Those of the identity column, and those that the table owns and that still exist. */
+    private void restartSequences(SqlTable table) {
+        Sequences sequences = catalog.sequences();
+        Stream.concat(
+                        Stream.ofNullable(IdentityColumn.of(table.definition()))
+                                .map(column -> column.sequenceIn(sequences)),
+                        table.rules().sequences().stream().filter(name -> sequences.find(name) != null))
+                .forEach(name -> sequences.change(
+                        name, sequence -> sequence.at(sequence.limits().first(), false)));
     }
 
     private void change(Plan.ChangingTable plan) {

@@ -91,7 +91,7 @@ public final class DefinitionBinder {
             return new TableAlteration(catalog.table(create.table()), binding).bind(create);
         } else if (statement instanceof Statement.DropIndex drop) {
             SqlTable owner = drop.table().map(catalog::table).orElseGet(() -> ownerOf(drop.index(), drop.ifExists()));
-            return changeIndex(owner, new Alteration.DropTableIndex(drop.ifExists(), drop.index(), drop.position()));
+            return owner == null ? new Plan.Unchanged() : new TableAlteration(owner, binding).bind(drop);
         } else if (statement instanceof Statement.RenameIndex rename) {
             return changeIndex(
                     ownerOf(rename.index(), rename.ifExists()),

@@ -10,6 +10,7 @@ import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.Statement.IndexDeclaration;
 import io.partita.planner.bind.context.Binding;
+import io.partita.planner.model.catalog.DefinitionText;
 import io.partita.planner.model.catalog.NameCase;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
@@ -96,6 +97,32 @@ final class TableAlteration {
         draft.existing(column);
         draft.sequences.add(sequence.toLowerCase(Locale.ROOT));
         return plan(column.position());
+    }
+
+    /** Drops the defaults of the columns that draw from a sequence, and the table's claim to it. */
+    Plan.Defining disown(String sequence, List<Identifier> drawing, Position position) {
+        drawing.forEach(column -> columns.setDefault(column, Optional.empty()));
+        draft.sequences.removeIf(sequence::equalsIgnoreCase);
+        return plan(position);
+    }
+
+    /** With its table, DROP INDEX is also MySQL's statement for dropping a unique constraint. */
+    Plan.Defining bind(Statement.DropIndex drop) {
+        String name = constraints.find(drop.index());
+        if (drop.table().isEmpty()
+                && draft.constraints.stream()
+                        .anyMatch(each -> each instanceof TableConstraint.Unique unique
+                                && !unique.isIndex()
+                                && unique.name().equals(name))) {
+            throw new QueryException(
+                    QueryErrorCode.DEPENDENT_OBJECTS,
+                    "the index " + name + " belongs to a unique constraint; to drop both, write ALTER TABLE "
+                            + DefinitionText.name(table.name()) + " DROP CONSTRAINT " + DefinitionText.name(name),
+                    drop.index().position());
+        }
+        return bind(
+                List.of(new Alteration.DropTableIndex(drop.ifExists(), drop.index(), drop.position())),
+                drop.position());
     }
 
     private Plan.Defining plan(Position position) {

@@ -82,7 +82,8 @@ final class FromBinder {
         return new BoundRelation.Constants(List.of(List.of()), 0);
     }
 
-    private Supplier<BoundRelation> source(Relation relation) {
+    private Supplier<BoundRelation> source(Relation written) {
+        Relation relation = laterals.orFunction(written);
         if (relation instanceof TableReference table) {
             return table(table);
         } else if (relation instanceof Derived derived) {
@@ -183,7 +184,7 @@ final class FromBinder {
         int earlier = scope.sources().size();
         Supplier<BoundRelation> left = source(join.left());
         int leftSources = scope.sources().size();
-        if (LateralBinder.seesLeft(join.right())) {
+        if (LateralBinder.seesLeft(laterals.orFunction(join.right()))) {
             Supplier<BoundRelation> joined = laterals.join(join, left);
             markOptional(kind(join), earlier, leftSources);
             return joined;

@@ -82,6 +82,22 @@ final class LateralBinder {
         return join.kind() != Relation.JoinKind.RIGHT && join.kind() != Relation.JoinKind.FULL;
     }
 
+    /** The parser takes the list of {@code UNNEST(ARRAY[1])} for a path. Returns any other relation unchanged. */
+    Relation orFunction(Relation relation) {
+        if (relation instanceof Unnested unnested
+                && unnested.at().isEmpty()
+                && expressions.orArray(unnested.path()) instanceof Expression.ListLiteral list) {
+            Position position = unnested.position();
+            return new TableFunction(
+                    FunctionCall.of(new Identifier("UNNEST", false, position), List.of(list), position),
+                    false,
+                    unnested.alias(),
+                    List.of(),
+                    position);
+        }
+        return relation;
+    }
+
     Supplier<BoundRelation> join(Join join, Supplier<BoundRelation> left) {
         if (!keepsOnlyLeft(join)) {
             throw BindingRefusals.invalid(

@@ -4,6 +4,7 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarNames;
 import io.partita.planner.model.expression.ScalarText;
+import io.partita.planner.model.limit.PlanningWork;
 import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.plan.ChangeSource;
 import io.partita.planner.model.plan.JoinKind;
@@ -91,6 +92,7 @@ final class RowLabels {
     }
 
     private List<String> labels(RowNode node) {
+        PlanningWork.checkRunning();
         if (node instanceof RowNode.Compute compute) {
             return texts(compute.outputs(), names(compute.input()));
         } else if (node instanceof RowNode.Project project) {
@@ -110,8 +112,9 @@ final class RowLabels {
             aggregate.calls().forEach(call -> labels.add(cut(calls.of(call))));
             return labels;
         } else if (node instanceof RowNode.Window window) {
-            CallText calls = new CallText(arguments, names(window.input()));
-            List<String> labels = new ArrayList<>(names(window.input()).columns());
+            ScalarNames input = names(window.input());
+            CallText calls = new CallText(arguments, input);
+            List<String> labels = new ArrayList<>(input.columns());
             window.calls().forEach(call -> labels.add(cut(calls.of(call))));
             return labels;
         } else if (node instanceof RowNode.Changes) {

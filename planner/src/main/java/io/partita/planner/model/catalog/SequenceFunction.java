@@ -49,7 +49,7 @@ public record SequenceFunction(Kind kind, SqlCatalog catalog) implements ScalarF
     }
 
     /** PostgreSQL reads such a text as a name, with its schema and its quotes. */
-    private static @Nullable String name(@Nullable AttributeValue value) {
+    public static @Nullable String name(@Nullable AttributeValue value) {
         if (!(value instanceof AttributeValue.StringValue text) || text.value().isEmpty()) {
             return null;
         }

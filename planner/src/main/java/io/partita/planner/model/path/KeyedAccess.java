@@ -2,6 +2,7 @@ package io.partita.planner.model.path;
 
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.limit.PlanningWork;
 import io.partita.planner.model.predicate.KeyTerm;
 import io.partita.planner.model.predicate.PredicateSimplifier;
 import java.util.ArrayList;
@@ -52,6 +53,7 @@ public record KeyedAccess(List<KeyMatch> branches, Set<Scalar> consumed) {
         Set<Scalar> consumed = new HashSet<>(others);
         boolean saysAll = true;
         for (Scalar alternative : either.operands()) {
+            PlanningWork.checkRunning();
             List<Scalar> own = PredicateSimplifier.conjunctsOf(alternative);
             List<Scalar> branch = new ArrayList<>(own);
             branch.addAll(others);

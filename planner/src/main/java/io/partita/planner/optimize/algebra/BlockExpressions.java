@@ -166,7 +166,7 @@ final class BlockExpressions {
     }
 
     private RelNode joined(BoundRelation query) {
-        return block.tree().build(query, new OuterQuery(block, null));
+        return block.tree().planner().bounds().joined(() -> block.tree().build(query, new OuterQuery(block, null)));
     }
 
     private RexNode executed(BoundField field, BoundRelation query, Form form) {

@@ -3,9 +3,11 @@ package io.partita.planner.optimize.algebra;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.limit.PlanningWork;
+import io.partita.planner.optimize.algebra.decorrelation.Decorrelation;
 import io.partita.planner.optimize.algebra.node.ComputedRel;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.function.Supplier;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rex.RexCall;
@@ -21,8 +23,15 @@ final class TreeBounds {
     /** Calcite merges projections, so that their expressions stand on each other. From this height on, it must not. */
     private static final int MOST_MERGED_HEIGHT = 300;
 
+    /** A subquery that becomes a join weighs at least this, and all of a plan together at most a hundred times as much. */
+    private static final int SUBQUERY_PARTS = 200;
+
+    private static final int MOST_JOINED_PARTS = 100 * SUBQUERY_PARTS;
+
     private final PlanningWork work = new PlanningWork(PART_BYTES);
     private final IdentityHashMap<RelNode, Measure> measures = new IdentityHashMap<>();
+    private int openSubqueries;
+    private double joinedParts;
 
     /** @param height that the expressions of a subtree have at most if they are merged */
     private record Measure(long parts, int levels, int height) {}
@@ -44,6 +53,23 @@ final class TreeBounds {
     /** Counts further uses of a tree. */
     void repeat(RelNode tree, int times) {
         work.add(times * measure(tree).parts());
+    }
+
+    /**
+     * Builds a subquery that is to become a join. Each such subquery around it may double it, as that of NOT IN does.
+     *
+     * @throws QueryException NOT_SUPPORTED_YET if the subqueries of the plan have to be executed row by row
+     */
+    RelNode joined(Supplier<RelNode> subquery) {
+        openSubqueries++;
+        RelNode tree = subquery.get();
+        openSubqueries--;
+        joinedParts += Math.pow(2, openSubqueries)
+                * Math.max(SUBQUERY_PARTS, measure(tree).parts());
+        if (joinedParts > MOST_JOINED_PARTS) {
+            throw Decorrelation.tooLarge();
+        }
+        return tree;
     }
 
     private Measure measure(RelNode node) {

@@ -15,9 +15,11 @@ import org.jspecify.annotations.Nullable;
 /** The order of ORDER BY, over the values that rows are sorted by; NULL and MISSING are both null among them. */
 public final class RowOrder implements Comparator<@Nullable AttributeValue[]> {
     private final SortTerm[] terms;
+    private final Scalar[] values;
 
     public RowOrder(List<SortTerm> terms) {
         this.terms = terms.toArray(SortTerm[]::new);
+        this.values = terms.stream().map(SortTerm::value).toArray(Scalar[]::new);
     }
 
     /** An order of so many values, for rows that only have to come together or in the order of their numbers. */
@@ -30,9 +32,9 @@ public final class RowOrder implements Comparator<@Nullable AttributeValue[]> {
     /** What a row is sorted by. */
     public @Nullable AttributeValue[] keys(Row row, Arguments arguments) {
         @Nullable AttributeValue[] keys = new AttributeValue[terms.length];
+        Columns.evaluate(values, row, arguments, keys);
         for (int i = 0; i < keys.length; i++) {
-            AttributeValue key = terms[i].value().evaluate(row, arguments);
-            keys[i] = key == NullValue.NULL ? null : key;
+            keys[i] = keys[i] == NullValue.NULL ? null : keys[i];
         }
         return keys;
     }

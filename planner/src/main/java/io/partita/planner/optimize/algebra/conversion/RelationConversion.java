@@ -84,6 +84,9 @@ public final class RelationConversion {
             return new ConvertedRelation.Leaf(items, List.of(new Scalar.WholeItem()), List.of());
         } else if (node instanceof Project project) {
             ConvertedRelation input = visit(project.getInput());
+            if (input.fields().stream().anyMatch(Scalar::isLarge)) {
+                input = leaves.rows(input).tuples();
+            }
             return input.withFields(RexTranslation.toScalars(project.getProjects(), input.fields()));
         } else if (node instanceof Filter filter) {
             return filter(filter);
@@ -254,6 +257,9 @@ public final class RelationConversion {
         }
         List<Scalar> fields = ConvertedRelation.columns(union.getRowType().getFieldCount());
         for (Project project : projects) {
+            if (fields.stream().anyMatch(Scalar::isLarge)) {
+                return null;
+            }
             fields = RexTranslation.toScalars(project.getProjects(), fields);
         }
         List<SortTerm> terms = SortTranslation.terms(sort, fields);

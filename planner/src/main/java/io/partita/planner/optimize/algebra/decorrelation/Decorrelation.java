@@ -87,13 +87,17 @@ public final class Decorrelation extends RelHomogeneousShuttle {
             throw new QueryException(
                     QueryErrorCode.NOT_SUPPORTED_YET, "a join would compute the rows around a subquery twice");
         } else if (size(rebuilt) > MOST_NODES) {
-            throw new QueryException(QueryErrorCode.NOT_SUPPORTED_YET, "joins of so many subqueries are too large");
+            throw tooLarge();
         }
         RelNode prepared = rebuilt.accept(new KeptGroups())
                 .accept(new ProjectedGroupKeys())
                 .accept(new RepeatedOuterValues());
         RelNode joined = TopDownGeneralDecorrelator.decorrelateQuery(prepared, builder);
         return joined.accept(new NullMatches());
+    }
+
+    public static QueryException tooLarge() {
+        return new QueryException(QueryErrorCode.NOT_SUPPORTED_YET, "joins of so many subqueries are too large");
     }
 
     private static int size(RelNode node) {
