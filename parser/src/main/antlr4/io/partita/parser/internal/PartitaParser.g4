@@ -403,7 +403,7 @@ arguments
 
 argumentList
     : STAR
-    | ((DISTINCT | ALL)? expressions orderBy?)?
+    | ((DISTINCT | ALL)? expressions (orderBy | TO unit=identifier)?)?
     ;
 
 withinGroup

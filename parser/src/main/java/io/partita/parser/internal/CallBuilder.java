@@ -38,11 +38,12 @@ final class CallBuilder {
 
     FunctionCall call(Token name, PartitaParser.ArgumentsContext arguments) {
         PartitaParser.ArgumentListContext list = arguments.argumentList();
+        boolean isPlain = list == null || list.unit == null;
         return new FunctionCall(
-                builders.names().name(name),
+                isPlain ? builders.names().name(name) : new Identifier("DATE_TRUNC", false, source.position(name)),
                 list != null && list.DISTINCT() != null,
                 list != null && list.STAR() != null,
-                arguments(arguments),
+                isPlain ? arguments(arguments) : unitAndTime(name, arguments),
                 order(arguments),
                 Optional.ofNullable(arguments.filter())
                         .map(filter -> expression(filter.where().expression())),
@@ -50,6 +51,17 @@ final class CallBuilder {
                 Stream.of(arguments.NULL_TREATMENT(), arguments.INNER_NULL_TREATMENT())
                         .anyMatch(word -> word != null && word.getText().equalsIgnoreCase("IGNORE")),
                 source.position(name, arguments.stop));
+    }
+
+    /** {@code FLOOR(t TO MONTH)} is another spelling of {@code DATE_TRUNC('MONTH', t)}. */
+    private List<Expression> unitAndTime(Token name, PartitaParser.ArgumentsContext context) {
+        List<Expression> times = arguments(context);
+        if (times.size() != 1 || !source.text(name).equalsIgnoreCase("FLOOR")) {
+            throw source.failure(
+                    name, "only FLOOR(time TO unit) takes a unit after TO; add an interval to it to round up");
+        }
+        Identifier unit = builders.names().name(context.argumentList().unit);
+        return List.of(new Expression.StringLiteral(unit.text(), unit.position()), times.get(0));
     }
 
     private List<Expression> arguments(PartitaParser.ArgumentsContext context) {

@@ -2,6 +2,7 @@ package io.partita.parser.internal;
 
 import java.util.BitSet;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.antlr.v4.runtime.Token;
 
 /**
@@ -30,6 +31,8 @@ final class ForeignSpellings {
     /** A longer number is the place of no element. */
     private static final int INDEX_DIGITS = 9;
 
+    private static final Pattern HEXADECIMAL = Pattern.compile("0[xX]\\p{XDigit}+");
+
     private final TokenList tokens;
     private final BitSet dropped = new BitSet();
 
@@ -47,6 +50,11 @@ final class ForeignSpellings {
             switch (tokens.type(at)) {
                 case PartitaLexer.NATIONAL_STRING, PartitaLexer.ESCAPED_STRING ->
                     tokens.setType(at, PartitaLexer.STRING);
+                case PartitaLexer.NAME_AFTER_NUMBER -> {
+                    if (HEXADECIMAL.matcher(tokens.get(at).getText()).matches()) {
+                        tokens.setType(at, PartitaLexer.BINARY);
+                    }
+                }
                 case PartitaLexer.BACKQUOTED_NAME -> tokens.setType(at, PartitaLexer.QUOTED_NAME);
                 case PartitaLexer.DOT ->
                     namesSchema |= BEFORE_TABLE.contains(tokens.type(at - 2)) && isName(at - 1, "public");
@@ -59,12 +67,23 @@ final class ForeignSpellings {
             isDefinition &= type != PartitaLexer.SELECT;
             if (type == PartitaLexer.DOT) {
                 dropSchema(at, isDefinition || namesSchema);
+            } else if (type == PartitaLexer.CHARACTER && !isDefinition) {
+                dropCharacterSet(at);
             } else if (type == PartitaLexer.LBRACKET) {
                 reduceArray(at, isDefinition);
             }
         }
         ReportWords.resolve(tokens, dropped);
         return dropped.isEmpty() ? tokens : tokens.without(dropped);
+    }
+
+    /** Calcite ends each cast to text with a character set. All text is Unicode, which includes every such set. */
+    private void dropCharacterSet(int at) {
+        if (tokens.type(at + 1) == PartitaLexer.SET
+                && (tokens.type(at + 2) == PartitaLexer.IDENTIFIER || tokens.type(at + 2) == PartitaLexer.QUOTED_NAME)
+                && tokens.type(at + 3) == PartitaLexer.RPAREN) {
+            dropped.set(at, at + 3);
+        }
     }
 
     /** Elsewhere {@code public.a} is a path into an attribute. No path ends in a call. */

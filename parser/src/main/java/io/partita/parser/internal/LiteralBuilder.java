@@ -79,7 +79,7 @@ final class LiteralBuilder {
             case PartitaParser.ZONED_TIMESTAMP ->
                 Expression.FunctionCall.of(
                         new Identifier("TO_TIMESTAMP_TZ", false, source.position(context.start)),
-                        List.of(new TemporalLiteral(TemporalKind.TIMESTAMP, secondText(context), position)),
+                        List.of(new TemporalLiteral(TemporalKind.TIMESTAMP, instant(secondText(context)), position)),
                         position);
             case PartitaParser.INTERVAL, PartitaParser.INTERVAL_TEXT -> interval(context, position);
             default ->
@@ -125,11 +125,19 @@ final class LiteralBuilder {
         }
     }
 
+    /** As an instant, the epoch does not depend on the time zone of the session. */
+    private static String instant(String text) {
+        return text.equalsIgnoreCase("epoch") ? "1970-01-01T00:00:00Z" : text;
+    }
+
     private BinaryLiteral binary(Token token) {
         String text = source.text(token);
-        String hex = text.substring(2, text.length() - 1);
+        boolean isQuoted = text.endsWith("'");
+        String hex = text.substring(2, text.length() - (isQuoted ? 1 : 0));
         if (hex.length() % 2 != 0 || !hex.chars().allMatch(c -> Character.digit(c, 16) >= 0 && c < 128)) {
-            throw source.failure(token, "X'..' takes an even number of digits 0-9 and a-f");
+            throw source.failure(
+                    token,
+                    (isQuoted ? "X'..'" : "the binary literal 0x..") + " takes an even number of digits 0-9 and a-f");
         }
         return new BinaryLiteral(hex.toLowerCase(Locale.ROOT), source.position(token));
     }

@@ -140,6 +140,12 @@ public final class ViewDefinitionBinder {
                             "\"" + named.name() + "\" is a table; rename it by ALTER TABLE",
                             position);
         }
+        if (names().colliding(rename.name()) instanceof View taken) {
+            throw new QueryException(
+                    QueryErrorCode.DUPLICATE_TABLE,
+                    "there is a view \"" + taken.name() + "\" already; choose another name",
+                    rename.name().position());
+        }
         // A view that has lost a column must not read another column of that name.
         new ViewBinder(binding, ViewQueryBinder::bind).bind(view, position, List.of());
         for (View other : views.values()) {

@@ -4,6 +4,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.type.SqlType;
 import java.time.DateTimeException;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -37,6 +38,11 @@ public final class StoredTimeText {
 
     /** The same, with the type that a failure names. */
     static Temporal parse(String text, SqlType type) {
+        if (type != SqlType.TIME && text.equalsIgnoreCase("epoch")) {
+            return type == SqlType.TIMESTAMPTZ
+                    ? Instant.EPOCH.atOffset(ZoneOffset.UTC)
+                    : LocalDate.EPOCH.atStartOfDay();
+        }
         try {
             return TemporalParser.parse(text);
         } catch (DateTimeException noDate) {

@@ -9,6 +9,7 @@ import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueJson;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -84,7 +85,12 @@ public final class LibraryFunction implements ScalarFunction {
                 return null;
             }
             unknown |= value.type() == AttributeType.NULL;
-            mismatch |= !signature.parameter(i).accepts(value.type());
+            if (!signature.parameter(i).accepts(value.type())) {
+                boolean isShown = takesAsJson(signature, i, value.type())
+                        && !operands.get(i).isConstant();
+                mismatch |= !isShown;
+                value = isShown ? AttributeValue.of(ValueJson.of(value)) : value;
+            }
             values[i] = value;
             arguments.spend(length(value));
         }
@@ -95,6 +101,19 @@ public final class LibraryFunction implements ScalarFunction {
             return null;
         }
         return body.of(new Inputs(arguments, values));
+    }
+
+    /**
+     * Whether an argument is a document in the place of the text that a function works on. Tools show it as JSON, and take it
+     * for text. Its length is left out, because a reader would expect the number of its elements.
+     */
+    private static boolean takesAsJson(Signature signature, int place, AttributeType type) {
+        return switch (type) {
+            case M, L, SS, NS, BS ->
+                signature.parameter(place).name().equals("text")
+                        && !signature.name().equals("CHAR_LENGTH");
+            default -> false;
+        };
     }
 
     private static void reportMismatches(

@@ -3,6 +3,7 @@ package io.partita.planner.model.function;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.function.LibraryFunction.Body;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 
@@ -160,6 +161,14 @@ final class StringFunctions {
                     "VERSION() STRING",
                     "the name and version of the product that executes the statement",
                     in -> BuildVersion.TEXT),
+            strict("CURRENT_SCHEMA() STRING", "always public", in -> AttributeValue.of("public")),
+            strict(
+                    "CURRENT_TIMEZONE() STRING",
+                    "the time zone of the session, also SHOW TIME ZONE",
+                    in -> AttributeValue.of(
+                            in.timeZone().equals(ZoneOffset.UTC)
+                                    ? "UTC"
+                                    : in.timeZone().getId())),
             strict(
                     "REGEXP_SUBSTR(text STRING, pattern STRING) STRING",
                     "what a regular expression finds first, or NULL",
