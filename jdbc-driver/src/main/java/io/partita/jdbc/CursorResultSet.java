@@ -18,9 +18,11 @@ import io.partita.jdbc.value.FieldSize;
 import io.partita.jdbc.value.JdbcType;
 import io.partita.jdbc.value.TypeMapping;
 import io.partita.planner.execute.RowCursor;
+import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.SqlType;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
@@ -123,6 +125,18 @@ final class CursorResultSet extends ResultSetPosition implements EditedTable.Sto
         return maxFieldSize == 0
                 ? value
                 : FieldSize.cut(value, columns.get(column).type(), maxFieldSize);
+    }
+
+    @Override
+    @Nullable
+    AttributeValue readText(int column) throws SQLException {
+        AttributeValue value = read(column);
+        // Text that the program has set and not yet written is JSON text already.
+        boolean isJson = value != null
+                && columns.get(column).type() == SqlType.JSON
+                && columns.mapping().quotesJson()
+                && (editor == null || !editor.isChanged(column - 1));
+        return isJson ? JsonCoercion.TEXT.apply(value) : value;
     }
 
     @Override

@@ -57,11 +57,14 @@ abstract class ResultSetValues implements PartitaResultSet, SelfWrapper {
 
     abstract ResultColumns columns();
 
+    /** As {@link #read}, for getters of text: a string in a JSON column has its quotes. */
+    abstract @Nullable AttributeValue readText(int column) throws SQLException;
+
     // ---- scalars ----
 
     @Override
     public final @Nullable String getString(int column) throws SQLException {
-        AttributeValue value = read(column);
+        AttributeValue value = readText(column);
         return value == null ? null : text(value);
     }
 
@@ -182,7 +185,7 @@ abstract class ResultSetValues implements PartitaResultSet, SelfWrapper {
     /** An object of the column's type; a map, list or set as JSON text unless complexTypes=native. */
     @Override
     public final @Nullable Object getObject(int column) throws SQLException {
-        AttributeValue value = read(column);
+        AttributeValue value = readText(column);
         if (value == null) {
             return null;
         }
@@ -234,7 +237,7 @@ abstract class ResultSetValues implements PartitaResultSet, SelfWrapper {
         } else if (type == Array.class) {
             return type.cast(getArray(column));
         }
-        AttributeValue value = read(column);
+        AttributeValue value = type == String.class ? readText(column) : read(column);
         try {
             return value == null ? null : TypedReading.as(value, type, times());
         } catch (RuntimeException failure) {

@@ -1,5 +1,6 @@
 package io.partita.jdbc.metadata;
 
+import io.partita.engine.api.item.AttributeType;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.refusal.SelfWrapper;
@@ -139,7 +140,7 @@ public final class ColumnMetaData implements ResultSetMetaData, SelfWrapper {
 
     @Override
     public boolean isSearchable(int column) throws SQLException {
-        return column(column).type() != SqlType.MAP;
+        return column(column).type().stored() != AttributeType.M;
     }
 
     @Override

@@ -20,7 +20,10 @@ public final class TypeListing {
     public static Listing of(TypeMapping mapping) {
         List<@Nullable Object[]> rows = new ArrayList<>();
         Arrays.stream(SqlType.values())
-                .filter(type -> type != SqlType.ANY && type != SqlType.INTERVAL && type == type.general())
+                .filter(type -> type != SqlType.ANY
+                        && type != SqlType.INTERVAL
+                        && type != SqlType.JSON
+                        && type == type.general())
                 .forEach(type -> rows.add(row(type, JdbcType.of(type, mapping))));
         for (String name : JdbcType.OTHER_NAMES) {
             SqlType type = Objects.requireNonNull(TypeNames.find(name));

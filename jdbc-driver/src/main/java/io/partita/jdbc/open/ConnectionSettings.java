@@ -28,7 +28,8 @@ public final class ConnectionSettings {
         this.values = values;
         this.typeMapping = new TypeMapping(
                 text(ConnectionProperty.COMPLEX_TYPES).equals("native"),
-                text(ConnectionProperty.NUMBER_TYPE).equals("numeric"));
+                text(ConnectionProperty.NUMBER_TYPE).equals("numeric"),
+                !text(ConnectionProperty.DIALECT).equals("partiql"));
         String zone = text(ConnectionProperty.TIME_ZONE);
         this.timeZone = zone.isEmpty() ? null : ZoneId.of(zone);
     }

@@ -34,6 +34,11 @@ public final class RowEditor {
         return isInserting || changes.containsKey(column) ? changes.get(column) : rows.value(column);
     }
 
+    /** Whether a column, from 0, has a value that is not written yet. */
+    public boolean isChanged(int column) {
+        return changes.containsKey(column);
+    }
+
     /** Changes a column, from 0. Setting a key to the value that it has changes nothing. */
     public void set(int column, @Nullable AttributeValue value) throws SQLException {
         table.requireStored(column);

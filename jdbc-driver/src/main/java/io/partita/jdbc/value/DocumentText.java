@@ -24,6 +24,7 @@ public final class DocumentText {
     public static AttributeValue read(StringValue text, SqlType expected) throws SQLException {
         return switch (expected) {
             case MAP, LIST, STRING_SET, NUMBER_SET, BINARY_SET -> document(text, expected);
+            case JSON -> document(text, SqlType.MAP);
             default -> text;
         };
     }

@@ -58,6 +58,7 @@ public record JdbcType(String name, int code, Class<?> javaClass, int precision,
             case STRING, INTERVAL -> "VARCHAR";
             case NUMBER -> "DECIMAL";
             case BINARY -> "VARBINARY";
+
             default -> type.general().sqlName();
         };
         return switch (type) {
@@ -75,7 +76,7 @@ public record JdbcType(String name, int code, Class<?> javaClass, int precision,
             case TIME -> new JdbcType(name, Types.TIME, Time.class, 18, 9);
             case TIMESTAMP, LOCAL_TIMESTAMP, TIMESTAMPTZ -> new JdbcType(name, Types.TIMESTAMP, Timestamp.class, 35, 9);
 
-            case MAP ->
+            case MAP, JSON ->
                 mapping.nativeDocuments()
                         ? new JdbcType(name, Types.OTHER, Map.class, JSON_CHARACTERS, 0)
                         : document(name);

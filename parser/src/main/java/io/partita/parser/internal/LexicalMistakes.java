@@ -11,6 +11,7 @@ final class LexicalMistakes {
     /** Refuses a token that the lexer has made of what it could not read. */
     static void check(Source source, Token token) {
         switch (token.getType()) {
+            case PartitaLexer.STRING -> checkEscapes(source, token);
             case PartitaLexer.NUMBERED_PARAMETER -> throw failure(source, token, PARAMETER);
             case PartitaLexer.NAME_AFTER_NUMBER ->
                 throw failure(
@@ -40,6 +41,16 @@ final class LexicalMistakes {
                 + (text.startsWith("$")
                         ? DollarQuotes.quote(text) + "; a name that begins so stands in double quotes"
                         : "'; a ' inside a text is written ''");
+    }
+
+    private static void checkEscapes(Source source, Token token) {
+        if (Character.toUpperCase(source.text().charAt(token.getStartIndex())) == 'E') {
+            try {
+                EscapedText.read(source.text(token));
+            } catch (IllegalArgumentException malformed) {
+                throw failure(source, token, String.valueOf(malformed.getMessage()));
+            }
+        }
     }
 
     private static SyntaxFailure failure(Source source, Token token, String problem) {

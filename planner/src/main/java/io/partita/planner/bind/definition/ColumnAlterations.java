@@ -20,6 +20,7 @@ import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.model.catalog.Sequence;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.TableTraits;
+import io.partita.planner.model.column.ColumnRules;
 import io.partita.planner.model.column.IdentityColumn;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.expression.Hidden;
@@ -232,6 +233,10 @@ final class ColumnAlterations {
                         slot.computed != null || slot.origin == null
                                 ? slot.computed
                                 : new Scalar.Attribute(Path.of(slot.origin)));
+        if (slot.computed != null) {
+            slot.computed = values.types()
+                    .asTextOfJson(slot.computed, ColumnRules.ofDeclared(changed).type());
+        }
         constraints.rebuildThoseOf(slot.name());
         indexes.layOutAgain(slot.name());
     }

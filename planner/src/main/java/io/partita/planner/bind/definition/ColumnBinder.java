@@ -11,7 +11,6 @@ import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Statement.ColumnDeclaration;
 import io.partita.parser.syntax.TypeName;
 import io.partita.planner.bind.context.Binding;
-import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.write.DefaultBinder;
 import io.partita.planner.model.column.ColumnRules;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -118,6 +117,6 @@ final class ColumnBinder {
     }
 
     Scalar value(Expression value) {
-        return new ExpressionBinder(binding.fixed(), null).bind(value);
+        return DefaultBinder.bind(value, binding.fixed());
     }
 }

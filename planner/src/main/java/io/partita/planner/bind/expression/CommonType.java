@@ -5,6 +5,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Coercion;
+import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.ScalarFunctions;
@@ -14,6 +15,7 @@ import io.partita.planner.model.expression.TimeExtreme;
 import io.partita.planner.model.function.LibraryFunction;
 import io.partita.planner.model.interval.IntervalText;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueOrigin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -55,6 +57,8 @@ public final class CommonType {
         Set<SqlType> both = Set.of(left, right);
         if (both.equals(Set.of(SqlType.INTERVAL, SqlType.STRING))) {
             return SqlType.STRING;
+        } else if (both.contains(SqlType.JSON) && (both.contains(SqlType.MAP) || both.contains(SqlType.LIST))) {
+            return SqlType.JSON;
         }
         if (!both.stream().allMatch(type -> type == SqlType.DATE || type.isTimestamp())) {
             return SqlType.ANY;
@@ -115,6 +119,14 @@ public final class CommonType {
         boolean isExtreme =
                 function.symbol().equals("GREATEST") || function.symbol().equals("LEAST");
         SqlType type = isExtreme ? comparedAs(results) : stated(results, types);
+        if (type == SqlType.JSON
+                || results.stream().anyMatch(result -> types.origin(result) == ValueOrigin.JSON_MEMBER)) {
+            List<Scalar> read = new ArrayList<>(operands);
+            places.forEach(place -> read.set(place, besideJson(operands.get(place), type)));
+            if (!read.equals(operands)) {
+                return new Scalar.Call(function, read);
+            }
+        }
         // An assignment lifts the literals of COALESCE, so its plan must not depend on their text.
         if (type == null
                 || (function == ScalarFunctions.COALESCE && coercion.isInAssignment() && type != SqlType.INTERVAL)) {
@@ -127,6 +139,15 @@ public final class CommonType {
                         ? new TimeExtreme(function.symbol().equals("GREATEST"), type)
                         : function,
                 converted);
+    }
+
+    /** Reads text as JSON. Beside a member of a JSON value, only a literal map or list is read so. */
+    private static Scalar besideJson(Scalar value, @Nullable SqlType type) {
+        String text = quotedText(value);
+        boolean isJson = text == null
+                ? type == SqlType.JSON && value instanceof Scalar.Argument
+                : TextReadings.json(text) != null && (type == SqlType.JSON || TextReadings.beginsAsDocument(text));
+        return isJson ? JsonCoercion.ASSIGNED.of(value) : value;
     }
 
     /** An attribute without a type is compared as a time if another value is one. It may have a time of day. */

@@ -6,11 +6,13 @@ import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.planner.bind.bound.BoundRelation;
 import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.FoldedCase;
+import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.expression.UntypedText;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueOrigin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -28,6 +30,14 @@ public final class ComparedOperands {
     private record Side(Expression written, Scalar scalar, SqlType type) {
         boolean isParameter() {
             return written instanceof Expression.Parameter;
+        }
+
+        /** Whether it is a path as PartiQL writes it, such as {@code address.city}. */
+        boolean endsInPlainName() {
+            return written instanceof Expression.PathExpression path
+                    && !path.steps().isEmpty()
+                    && path.steps().get(path.steps().size() - 1) instanceof Expression.NameStep last
+                    && !last.name().quoted();
         }
 
         /** The type of a quoted literal or a parameter depends on the other side. */
@@ -104,7 +114,9 @@ public final class ComparedOperands {
 
     /** Gives a value the spelling of the column beside it. A key stays as it is, so that a join can look it up.  */
     private Scalar spelt(Scalar value, Side side, Side other) {
-        TypedText text = expressions.typedText(other.scalar());
+        boolean isBesideCast =
+                value.isConstant() && other.scalar() instanceof Scalar.Call call && call.function() == TypedText.CHAR;
+        TypedText text = isBesideCast ? TypedText.CHAR : expressions.typedText(other.scalar());
         return text == null
                         || text == expressions.typedText(side.scalar())
                         || expressions.keyType(side.scalar()) != null
@@ -150,7 +162,13 @@ public final class ComparedOperands {
 
     private Scalar constant(Side side, Side other) {
         Scalar scalar = side.scalar();
+        if (!side.isParameter()
+                && types.origin(other.scalar()) == ValueOrigin.JSON_MEMBER
+                && !other.endsInPlainName()) {
+            return new Scalar.Call(UntypedText.BESIDE_JSON, List.of(scalar));
+        }
         return switch (other.type()) {
+            case JSON -> JsonCoercion.VALUE.of(scalar);
             case NUMBER, INTEGER, BIGINT, DOUBLE -> converted(Coercion.NUMBER, side, other);
             case BOOLEAN -> converted(Coercion.BOOLEAN, side, other);
             // A key refuses a parameter of another type by itself.
@@ -160,7 +178,7 @@ public final class ComparedOperands {
                         : scalar;
             case BINARY ->
                 expressions.keyType(other.scalar()) == null
-                        ? new Scalar.Call(TypedText.BYTES, List.of(scalar))
+                        ? new Scalar.Call(expressions.bytesBeside(other.scalar()), List.of(scalar))
                         : scalar;
             default ->
                 other.scalar().isConstant()

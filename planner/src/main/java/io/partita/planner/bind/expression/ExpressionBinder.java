@@ -267,13 +267,14 @@ public final class ExpressionBinder {
             case REMAINDER -> ScalarFunctions.REMAINDER;
             case CONCATENATE -> ScalarFunctions.CONCATENATE;
         };
+        if (function == ScalarFunctions.CONCATENATE) {
+            return new ConcatenationBinder(this).bind(arithmetic);
+        }
         Scalar left = bind(arithmetic.left());
         Scalar right = bind(arithmetic.right());
-        if (function != ScalarFunctions.CONCATENATE) {
-            Scalar temporal = temporal(arithmetic, left, right);
-            if (temporal != null) {
-                return temporal;
-            }
+        Scalar temporal = temporal(arithmetic, left, right);
+        if (temporal != null) {
+            return temporal;
         }
         return function.of(
                 operand(arithmetic, arithmetic.left(), left), operand(arithmetic, arithmetic.right(), right));
@@ -289,10 +290,9 @@ public final class ExpressionBinder {
     }
 
     private Scalar operand(Arithmetic arithmetic, Expression written, Scalar bound) {
-        boolean joins = arithmetic.operator() == Expression.ArithmeticOperator.CONCATENATE;
-        Scalar operand = joins ? coercion.named(written, bound) : number(written, bound);
+        Scalar operand = number(written, bound);
         checkOperand(arithmetic, written, operand);
-        binding.parameters().expect(written, joins ? SqlType.STRING : SqlType.NUMBER, null);
+        binding.parameters().expect(written, SqlType.NUMBER, null);
         return operand;
     }
 
@@ -305,15 +305,13 @@ public final class ExpressionBinder {
     /** What cannot be a number, whatever the items hold, is a mistake. */
     private void checkOperand(Arithmetic arithmetic, Expression expression, Scalar operand) {
         AttributeType type = ScalarTypes.certain(operand).stored();
-        boolean joins = arithmetic.operator() == Expression.ArithmeticOperator.CONCATENATE;
-        boolean isText = type == AttributeType.S || type == AttributeType.BOOL;
-        if (type == null || type == AttributeType.N || (joins && isText)) {
+
+        if (type == null || type == AttributeType.N) {
             return;
         }
         throw new QueryException(
                 QueryErrorCode.TYPE_MISMATCH,
-                "an operand of " + arithmetic.operator().symbol() + " is a "
-                        + (joins ? "string, number or boolean" : "number") + ", not a " + type.words(),
+                "an operand of " + arithmetic.operator().symbol() + " is a number, not a " + type.words(),
                 expression.position());
     }
 
@@ -348,9 +346,7 @@ public final class ExpressionBinder {
     }
 
     private Scalar cast(Expression.Cast cast) {
-        SqlType type = cast.type().name().equals("INTERVAL")
-                ? SqlType.INTERVAL
-                : TypeNames.find(cast.type().name());
+        SqlType type = TypeNames.ofCast(cast.type().name());
         if (type == null) {
             throw BindingRefusals.invalid(
                     "there is no type " + cast.type().name(), cast.type().position());
@@ -361,14 +357,17 @@ public final class ExpressionBinder {
         } else if (type == SqlType.INTERVAL && !cast.lenient() && cast.operand() instanceof StringLiteral text) {
             return IntervalBinder.constant(IntervalBinder.parse(text.value(), text.position()));
         }
-        Scalar operand = bind(cast.operand());
+        Scalar operand = types.asTextOfJson(bind(cast.operand()), type);
         binding.parameters().expect(cast.operand(), type, null);
         List<Scalar> operands = new ArrayList<>();
         boolean dropsZone = type == SqlType.TIMESTAMP && types.of(operand) == SqlType.TIMESTAMPTZ;
         operands.add(dropsZone ? TimestampTypes.as(operand, SqlType.LOCAL_TIMESTAMP) : operand);
         operands.add(new Scalar.Constant(AttributeValue.of(type.name())));
         operands.addAll(TypeBoundsBinder.bounds(cast.type(), type));
-        return new Scalar.Call(cast.lenient() ? ScalarFunctions.TRY_CAST : ScalarFunctions.CAST, operands);
+        Scalar converted = new Scalar.Call(cast.lenient() ? ScalarFunctions.TRY_CAST : ScalarFunctions.CAST, operands);
+        return typedText(cast.type().name()) == TypedText.CHAR
+                ? new Scalar.Call(TypedText.CHAR, List.of(converted))
+                : converted;
     }
 
     /** Records that the statement tests whether a bound path exists. Its first name may be that of a table. */
@@ -394,6 +393,14 @@ public final class ExpressionBinder {
 
     private static @Nullable TypedText typedText(@Nullable String declared) {
         return declared == null ? null : TypedText.of(DeclaredType.of(declared));
+    }
+
+    /** How text spells bytes beside a binary: with escapes if that is a BYTEA column, or a cast to BYTEA. */
+    TypedText bytesBeside(Scalar binary) {
+        boolean isCast = binary instanceof Scalar.Call call
+                && call.function() == ScalarFunctions.CAST
+                && call.operands().size() > 2;
+        return isCast || "BYTEA".equals(declaredType(binary)) ? TypedText.BYTEA : TypedText.BYTES;
     }
 
     /** Whether a scalar is a column whose text is compared and ordered without case. */

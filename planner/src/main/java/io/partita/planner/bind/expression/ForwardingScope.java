@@ -7,6 +7,7 @@ import io.partita.parser.syntax.Expression.PathStep;
 import io.partita.parser.syntax.Identifier;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueOrigin;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,11 @@ public abstract class ForwardingScope implements Scope {
     @Override
     public SqlType type(Scalar leaf) {
         return scope.type(leaf);
+    }
+
+    @Override
+    public ValueOrigin valueOrigin(Scalar leaf) {
+        return scope.valueOrigin(leaf);
     }
 
     @Override

@@ -4,9 +4,11 @@ import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.FunctionCall;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.planner.model.expression.Coercion;
+import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.SourceName;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueOrigin;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +45,9 @@ public final class OperandCoercion {
 
     /** Prepares an operand that has to be a number. A literal that is none is left for the caller to refuse. */
     Scalar number(Expression written, Scalar operand) {
+        if (types.origin(operand) == ValueOrigin.NUMBERS_AND_LITERALS) {
+            return Conversions.castOf(operand, SqlType.NUMBER);
+        }
         boolean mayBeText = operand instanceof Scalar.Argument
                 || (!(operand instanceof Scalar.Constant) && types.of(operand) == SqlType.STRING);
         Scalar named = named(written, operand);

@@ -2,14 +2,18 @@ package io.partita.planner.bind.expression;
 
 import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.parser.syntax.Expression.PathExpression;
+import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.SourceName;
+import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.function.IntervalOperator;
 import io.partita.planner.model.function.LibraryFunction;
 import io.partita.planner.model.function.Signature;
 import io.partita.planner.model.predicate.PredicateKinds;
+import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueOrigin;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -42,10 +46,41 @@ public final class ScalarTypes {
         if (scalar instanceof Scalar.Call call && call.function() instanceof ScalarFunctions function) {
             return switch (function) {
                 case CASE, COALESCE, NULLIF -> SqlType.ANY;
-                default -> new ScalarTypes(null).of(scalar);
+                case CONCATENATE ->
+                    call.operands().stream().map(ScalarTypes::certain).allMatch(SqlType.STRING::equals)
+                            ? SqlType.STRING
+                            : SqlType.ANY;
+                default -> stated(scalar);
             };
         }
-        return new ScalarTypes(null).of(scalar);
+        return stated(scalar);
+    }
+
+    private static SqlType stated(Scalar scalar) {
+        SqlType type = new ScalarTypes(null).of(scalar);
+        return type == SqlType.JSON ? SqlType.ANY : type;
+    }
+
+    /** Where the values of a scalar come from. */
+    public ValueOrigin origin(Scalar scalar) {
+        if (scalar instanceof Scalar.Call call && call.function() == ScalarFunctions.STEP) {
+            List<Scalar> before = call.operands().subList(0, call.operands().size() - 1);
+            Scalar base = before.size() == 1 ? before.get(0) : new Scalar.Call(ScalarFunctions.STEP, before);
+            return of(base) == SqlType.JSON || origin(base) == ValueOrigin.JSON_MEMBER
+                    ? ValueOrigin.JSON_MEMBER
+                    : ValueOrigin.UNKNOWN;
+        }
+        return scope == null ? ValueOrigin.UNKNOWN : scope.valueOrigin(scalar);
+    }
+
+    /** The column of a result that a computed scalar is. */
+    public ColumnDescription describe(String label, Scalar scalar) {
+        return new ColumnDescription(label, of(scalar), null, null).withOrigin(origin(scalar));
+    }
+
+    /** Prepares a scalar for a cast or an assignment to a type: a JSON string gets its quotes where they count. */
+    public Scalar asTextOfJson(Scalar value, SqlType target) {
+        return describe("", value).isQuotedFor(target) ? JsonCoercion.TEXT.of(value) : value;
     }
 
     private SqlType of(Scalar.Call call) {
@@ -57,7 +92,7 @@ public final class ScalarTypes {
             return TimestampTypes.madeOf(call.operands().get(0), this);
         } else if (fixed != null) {
             return fixed;
-        } else if (call.function() instanceof SourceName) {
+        } else if (call.function() instanceof SourceName || call.function() == TypedText.CHAR) {
             return of(call.operands().get(0));
         } else if (call.function() instanceof LibraryFunction library) {
             return library.signature().result().equals("T") ? commonOf(call) : of(library.signature(), call.operands());

@@ -1,5 +1,6 @@
 package io.partita.planner.bind.expression;
 
+import io.partita.engine.api.expression.Path;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.FunctionCall;
 import io.partita.parser.syntax.Expression.PathExpression;
@@ -8,6 +9,7 @@ import io.partita.parser.syntax.Identifier;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueOrigin;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,15 @@ public interface Scope {
 
     /** The type of a scalar that {@link #resolve} gave; ANY if nothing is known. */
     SqlType type(Scalar leaf);
+
+    /** Where the values of such a scalar come from. */
+    default ValueOrigin valueOrigin(Scalar leaf) {
+        return leaf instanceof Scalar.Attribute member
+                        && !member.path().isTopLevel()
+                        && type(new Scalar.Attribute(Path.of(member.path().attribute()))) == SqlType.JSON
+                ? ValueOrigin.JSON_MEMBER
+                : ValueOrigin.UNKNOWN;
+    }
 
     /** The type of the key attribute that a scalar is, or null if it is none of the table's own key. */
     @Nullable

@@ -4,6 +4,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.TypeName;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.TimePrecision;
 import io.partita.planner.model.type.IntegerRange;
 import io.partita.planner.model.type.SqlType;
 import java.util.List;
@@ -36,7 +37,8 @@ final class TypeBoundsBinder {
                                 && arguments.get(0) <= SINGLE_PRECISION);
                 yield isSingle ? word("REAL") : List.of();
             }
-            default -> List.of();
+            case BINARY -> written.name().equals("BYTEA") ? word("BYTEA") : List.of();
+            default -> TimePrecision.rounds(type, arguments) ? numbers(arguments) : List.of();
         };
     }
 

@@ -223,10 +223,7 @@ final class BlockBinder {
                 scope.origin(scalar)
                         .map(column -> column.as(label))
                         .orElseGet(() -> SelectListBinder.withPath(
-                                new ColumnDescription(label, types.of(scalar), null, null),
-                                output.expression(),
-                                scalar,
-                                expressions)),
+                                types.describe(label, scalar), output.expression(), scalar, expressions)),
                 output.alias());
     }
 

@@ -8,9 +8,9 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.Scalar;
-import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueOrigin;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -61,12 +61,16 @@ final class CommonColumn {
                         .equals(first))) {
             return first;
         }
+        boolean fit = texts.stream().allMatch(text -> fits(text, type));
+        boolean isMixed = (!fit && type.stored() == AttributeType.N)
+                || typed.stream().anyMatch(column -> column.origin() == ValueOrigin.NUMBERS_AND_LITERALS);
         return new ColumnDescription(
-                first.label(),
-                texts.stream().allMatch(text -> fits(text, type)) ? type : SqlType.ANY,
-                null,
-                null,
-                typed.stream().anyMatch(ColumnDescription::isSampled));
+                        first.label(),
+                        fit ? type : SqlType.ANY,
+                        null,
+                        null,
+                        typed.stream().anyMatch(ColumnDescription::isSampled))
+                .withOrigin(isMixed ? ValueOrigin.NUMBERS_AND_LITERALS : ValueOrigin.UNKNOWN);
     }
 
     private static boolean fits(AttributeValue text, SqlType type) {
@@ -86,6 +90,6 @@ final class CommonColumn {
         SqlType target = type.stored() == AttributeType.N
                 ? SqlType.NUMBER
                 : type == SqlType.LOCAL_TIMESTAMP ? SqlType.TIMESTAMP : type;
-        return ScalarFunctions.CAST.of(value, new Scalar.Constant(AttributeValue.of(target.name())));
+        return Conversions.castOf(value, target);
     }
 }

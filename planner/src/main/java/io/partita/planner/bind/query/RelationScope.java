@@ -26,6 +26,7 @@ import io.partita.planner.model.names.StatementNames;
 import io.partita.planner.model.names.UnsampledName.Use;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueOrigin;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -172,8 +173,7 @@ final class RelationScope implements Scope {
         return field(identity, meaning, new ColumnDescription("", type, null, null), written);
     }
 
-    private Scalar.Column field(
-            Object identity, Supplier<BoundField> meaning, ColumnDescription column, Expression written) {
+    Scalar.Column field(Object identity, Supplier<BoundField> meaning, ColumnDescription column, Expression written) {
         for (int i = 0; i < fields.size(); i++) {
             if (fields.get(i).identity().equals(identity)) {
                 return new Scalar.Column(i);
@@ -449,7 +449,8 @@ final class RelationScope implements Scope {
                 ? new BoundField.Outer(further.levels() + 1, further.field(), further.name())
                 : new BoundField.Outer(1, column.index(), StatementFormatter.format(written));
         ColumnDescription described = new ColumnDescription("", around.type(column), null, null)
-                .withMembers(around.describe(column).members());
+                .withMembers(around.describe(column).members())
+                .withOrigin(around.valueOrigin(column));
         return field(meaning, () -> meaning, described, written);
     }
 
@@ -516,6 +517,11 @@ final class RelationScope implements Scope {
     @Override
     public SqlType type(Scalar leaf) {
         return origin(leaf).map(ColumnDescription::certainType).orElse(SqlType.ANY);
+    }
+
+    @Override
+    public ValueOrigin valueOrigin(Scalar leaf) {
+        return origin(leaf).map(ColumnDescription::origin).orElse(ValueOrigin.UNKNOWN);
     }
 
     @Override

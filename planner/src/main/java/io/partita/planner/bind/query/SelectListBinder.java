@@ -109,9 +109,7 @@ public final class SelectListBinder {
     }
 
     ColumnDescription describe(String label, Scalar scalar) {
-        return scope == null
-                ? new ColumnDescription(label, types.of(scalar), null, null)
-                : scope.describe(label, scalar);
+        return scope == null ? types.describe(label, scalar) : scope.describe(label, scalar);
     }
 
     private String label(Expression expression, Scalar scalar) {

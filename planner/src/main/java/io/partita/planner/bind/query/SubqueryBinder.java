@@ -11,6 +11,7 @@ import io.partita.planner.bind.expression.RowPredicates;
 import io.partita.planner.bind.expression.TimeComparison;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import java.util.List;
 
@@ -29,8 +30,13 @@ final class SubqueryBinder {
     Scalar bind(Expression expression) {
         if (expression instanceof Expression.ScalarSubquery subquery) {
             BoundRelation.Query bound = query(subquery.query(), 1, subquery.position());
-            SqlType type = bound.columns().get(0).certainType();
-            return scope.field(new BoundField.Value(bound.relation()), type, expression);
+            ColumnDescription column = bound.columns().get(0);
+            BoundField value = new BoundField.Value(bound.relation());
+            return scope.field(
+                    value,
+                    () -> value,
+                    new ColumnDescription("", column.certainType(), null, null).withOrigin(column.origin()),
+                    expression);
         } else if (expression instanceof Expression.Exists exists) {
             BoundRelation.Query bound = relations.bind(exists.query(), scope);
             return scope.field(new BoundField.Exists(bound.relation()), SqlType.BOOLEAN, expression);

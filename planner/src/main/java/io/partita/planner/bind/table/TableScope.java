@@ -204,7 +204,7 @@ public final class TableScope implements Scope {
     public ColumnDescription describe(String label, Scalar scalar) {
         String attribute = attribute(scalar);
         if (attribute == null) {
-            ColumnDescription computed = new ColumnDescription(label, new ScalarTypes(this).of(scalar), null, null);
+            ColumnDescription computed = new ScalarTypes(this).describe(label, scalar);
             return scalar instanceof Scalar.Attribute nested
                     ? computed.at(nested.path().toString())
                     : computed;

@@ -88,7 +88,8 @@ final class AssignedValueBinder {
         } else if (bound instanceof Scalar.Call call
                 && expression instanceof FunctionCall function
                 && call.function() == ScalarFunctions.COALESCE
-                && function.arguments().size() == call.operands().size()) {
+                && function.arguments().size() == call.operands().size()
+                && call.operands().stream().noneMatch(this::isJson)) {
             return lifted(call, function.arguments());
         }
         return bound;
@@ -100,6 +101,11 @@ final class AssignedValueBinder {
             lifted.add(lifted(operands.get(i), call.operands().get(i)));
         }
         return new Scalar.Call(call.function(), lifted);
+    }
+
+    /** Beside JSON, the text of a literal decides how it is read. */
+    private boolean isJson(Scalar value) {
+        return expressions.types().describe("", value).isQuotedFor(SqlType.JSON);
     }
 
     private static boolean isPlain(Expression expression) {

@@ -19,11 +19,13 @@ import io.partita.planner.model.column.ColumnRule;
 import io.partita.planner.model.column.ColumnRules;
 import io.partita.planner.model.column.IdentityColumn;
 import io.partita.planner.model.column.StoredForm;
+import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.names.UnsampledName.Use;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.plan.WritePlan.Assignment;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueOrigin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -131,7 +133,23 @@ final class AssignmentBinder {
         if (UpdateValueBinder.hasStoreFunctions(clause.value())) {
             return new WritePlan.SetTo(path, values.bind(clause.value()));
         }
+        if (clause.value() instanceof Expression.StringLiteral && isJsonSubscript(path, clause.path())) {
+            return new WritePlan.SetTo(
+                    path,
+                    new WritePlan.Given(JsonCoercion.ASSIGNED.of(expressions.bindValue(clause.value()))),
+                    ColumnRule.ANY,
+                    new StoredForm(path.toString(), SqlType.ANY, StoredForm.Origin.CAST));
+        }
         return set(path, clause.value(), expressions);
+    }
+
+    /** Whether a member of a JSON column is named with brackets alone, as PostgreSQL names it. */
+    private boolean isJsonSubscript(Path path, Expression.PathExpression written) {
+        return targets.valueOrigin(new Scalar.Attribute(path)) == ValueOrigin.JSON_MEMBER
+                && written.steps().stream()
+                        .skip(written.steps().size() - (long) path.steps().size())
+                        .allMatch(step ->
+                                binding.text().startsWith("[", step.position().offset()));
     }
 
     private Assignment set(Path path, Expression written, ExpressionBinder binder) {
@@ -148,6 +166,10 @@ final class AssignmentBinder {
                 shown,
                 AssignedValueBinder.origin(written, expressions.types().of(value)));
         return new WritePlan.SetTo(
-                path, new AssignedValueBinder(binder, path, column).bind(written, value), column, form);
+                path,
+                new AssignedValueBinder(binder, path, column)
+                        .bind(written, binder.types().asTextOfJson(value, column.type())),
+                column,
+                form);
     }
 }

@@ -14,6 +14,7 @@ import io.partita.planner.model.column.RowDefaults;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.type.SqlType;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +38,13 @@ public final class DefaultBinder {
     public static Scalar bind(ColumnDefault.Value value, SqlCatalog catalog, SessionOptions options) {
         Binding own = new Binding(
                 RuleText.SELECT + value.expression(), catalog, options, new ParameterSlots(), Literals.FIXED);
-        return new ExpressionBinder(own, null).bind(RuleText.parse(value.expression()));
+        return bind(RuleText.parse(value.expression()), own);
+    }
+
+    /** A default that is a JSON string reaches its column as JSON text. */
+    public static Scalar bind(Expression value, Binding binding) {
+        ExpressionBinder expressions = new ExpressionBinder(binding, null);
+        return expressions.types().asTextOfJson(expressions.bind(value), SqlType.STRING);
     }
 
     /** The expression of a column's default, to be bound with fixed literals; null if it has none. */

@@ -55,6 +55,7 @@ public final class InsertBinder {
     private final TableScope scope;
     private final ExpressionBinder values;
     private final RowDefaults defaults;
+    private final ColumnRules rules;
 
     public InsertBinder(Binding binding, Insert insert) {
         this.binding = binding;
@@ -62,6 +63,7 @@ public final class InsertBinder {
         this.table = binding.table(insert.table());
         this.scope = new TableScope(binding, table, null);
         this.values = new ExpressionBinder(binding, null);
+        this.rules = ColumnRules.of(table.description().definition());
         RowDefaults declared = DefaultBinder.of(table, binding.catalog(), binding.options());
         IdentityColumn identity = declared.identity();
         this.defaults = identity == null || !insert.overridesIdentity()
@@ -84,7 +86,7 @@ public final class InsertBinder {
         WritePlan.Put put = new WritePlan.Put(
                 table,
                 items,
-                ColumnRules.of(table.description().definition()),
+                rules,
                 defaults,
                 conflict,
                 insert.onConflict()
@@ -214,7 +216,10 @@ public final class InsertBinder {
             expect(row.get(i), name);
             checkKey(name, row.get(i), value);
             operands.add(new Scalar.Constant(AttributeValue.of(name)));
-            operands.add(asShown(name, row.get(i), value));
+            operands.add(asShown(
+                    name,
+                    row.get(i),
+                    values.types().asTextOfJson(value, rules.of(name).type())));
         }
         checkComplete(columns, position);
         return new Scalar.Call(ScalarFunctions.MAP, operands);

@@ -13,6 +13,8 @@ import io.partita.planner.bind.query.RelationBinder;
 import io.partita.planner.bind.query.SelectListBinder;
 import io.partita.planner.bind.table.TableScope;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.column.ColumnRules;
+import io.partita.planner.model.column.RowDefaults;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
@@ -60,11 +62,16 @@ final class InsertQueryBinder {
                         "whole items are inserted as they are: name the columns of the SELECT too, or leave out the list",
                         source.columns().get(0).position());
             }
-            return write(query, this::ofItems);
+            SqlTable copied = query instanceof BoundStatement.Queried single
+                            && single.query().output() instanceof BoundQuery.Columns value
+                            && value.scalars().get(0) instanceof Scalar.WholeItem
+                    ? single.query().table()
+                    : null;
+            return write(query, rows -> ofItems(rows, copied));
         } else if (query instanceof BoundStatement.Queried single
                 && single.query().output() instanceof BoundQuery.AllAttributes) {
             if (source.columns().isEmpty() && keepsNames(single.query().table())) {
-                return write(query, this::ofItems);
+                return write(query, rows -> ofItems(rows, single.query().table()));
             }
             query = new RelationBinder(binding).statement(source.query());
         }
@@ -93,25 +100,32 @@ final class InsertQueryBinder {
         return new InsertTargets(binding, put, source.query()).of(columns, star);
     }
 
-    private WritePlan ofItems(Plan.Reading query) {
-        return new WritePlan.PutEach(put, wholeItems(query), List.of(), namesTable());
+    /** @param copied the table whose items these are, or null */
+    private WritePlan ofItems(Plan.Reading query, @Nullable SqlTable copied) {
+        List<ColumnDescription> columns = copied == null ? List.of() : SelectListBinder.known(copied);
+        WritePlan.Put each = each(columns.stream().map(ColumnDescription::label).toList(), columns, put.defaults());
+        return new WritePlan.PutEach(each, wholeItems(query), List.of(), namesTable());
     }
 
     /** A column that its own INSERT left out is NULL in SQL and MISSING in the item. Its copy must not become a default. */
     private WritePlan ofColumns(Plan.Reading query, @Nullable OpenStar star) {
         List<String> attributes = attributes(query.columns(), star);
         expectInstants(source.query().body(), attributes);
-        WritePlan.Put each = new WritePlan.Put(
+        WritePlan.Put each = each(attributes, query.columns(), put.defaults().without(attributes));
+        return new WritePlan.PutEach(
+                each, source.columns().isEmpty() ? query.revealed() : query, attributes, namesTable());
+    }
+
+    private WritePlan.Put each(List<String> attributes, List<ColumnDescription> columns, RowDefaults defaults) {
+        return new WritePlan.Put(
                 put.table(),
                 put.items(),
-                put.columns(),
-                put.defaults().without(attributes),
+                ColumnRules.ofCopies(put.table().definition(), attributes, columns),
+                defaults,
                 put.conflict(),
                 put.target(),
                 put.update(),
                 put.returned());
-        return new WritePlan.PutEach(
-                each, source.columns().isEmpty() ? query.revealed() : query, attributes, namesTable());
     }
 
     /** Notes the parameters that the query passes straight into TIMESTAMPTZ columns. */

@@ -10,7 +10,9 @@ import io.partita.planner.bind.expression.ForwardingScope;
 import io.partita.planner.bind.query.RelationBinder;
 import io.partita.planner.bind.table.TableScope;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueOrigin;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -26,7 +28,7 @@ final class WriteScope extends ForwardingScope {
     private final TableScope table;
     private final Binding binding;
     private final WrittenTable written;
-    private final IdentityHashMap<Expression, SqlType> types = new IdentityHashMap<>();
+    private final IdentityHashMap<Expression, ColumnDescription> columns = new IdentityHashMap<>();
     private final List<Expression> subqueries = new ArrayList<>();
 
     WriteScope(Binding binding, TableScope table, WrittenTable written) {
@@ -74,23 +76,32 @@ final class WriteScope extends ForwardingScope {
 
     @Override
     public SqlType type(Scalar leaf) {
+        return column(leaf).map(ColumnDescription::type).orElseGet(() -> table.type(leaf));
+    }
+
+    @Override
+    public ValueOrigin valueOrigin(Scalar leaf) {
+        return column(leaf).map(ColumnDescription::origin).orElseGet(() -> table.valueOrigin(leaf));
+    }
+
+    /** The result of the subquery that a scalar stands for. */
+    private Optional<ColumnDescription> column(Scalar leaf) {
         String attribute = table.attribute(leaf);
         for (int i = 0; i < subqueries.size(); i++) {
             if (name(i).equals(attribute)) {
-                return types.computeIfAbsent(subqueries.get(i), this::typeOf);
+                return Optional.of(columns.computeIfAbsent(subqueries.get(i), this::describe));
             }
         }
-        return table.type(leaf);
+        return Optional.empty();
     }
 
-    private SqlType typeOf(Expression subquery) {
+    private ColumnDescription describe(Expression subquery) {
         SelectItem item = new Output(subquery, Optional.empty(), subquery.position());
         return new RelationBinder(binding)
                 .statement(written.query(List.of(item), Optional.empty()))
                 .query()
                 .columns()
-                .get(0)
-                .type();
+                .get(0);
     }
 
     @Override

@@ -258,7 +258,7 @@ public final class TableChanges {
 
     private void fill(ChangeLease lease, Supplier<RowSource> query) {
         SqlTable table = lease.table();
-        ColumnRules columns = ColumnRules.of(table.definition());
+        ColumnRules columns = ColumnRules.ofCopies(table.definition());
         // The source may have one moment under two keys, as a local time and as an instant.
         WriteOptions options = table.primaryKey().stream().anyMatch(table::holdsInstants)
                 ? TableMove.ifAbsent(table)

@@ -1,7 +1,9 @@
 package io.partita.planner.execute.reduction;
 
 import io.partita.planner.model.expression.Coercion;
+import io.partita.planner.model.expression.DocumentConcatenation;
 import io.partita.planner.model.expression.FoldedCase;
+import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.ScalarFunctions;
@@ -27,6 +29,8 @@ final class PortableFunctions {
         add("", ScalarFunctions.values());
         add("coercion", Coercion.values());
         add("typed", TypedText.values());
+        add("json", JsonCoercion.values());
+        add("concatenation", DocumentConcatenation.values());
         add("folded", FoldedCase.values());
         add("untyped", UntypedText.values());
         add("interval", IntervalOperator.values());

@@ -1,6 +1,7 @@
 package io.partita.planner.model.column;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.model.expression.TimePrecision;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.IntegerRange;
 import io.partita.planner.model.type.SqlType;
@@ -8,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What a declaration allows beyond the type of a value. */
-sealed interface Bound permits LengthBound, NumberBound {
+sealed interface Bound permits LengthBound, NumberBound, TimeBound {
 
     /**
      * The value as the column stores it: rounded to its scale, or without blanks that are too many.
@@ -29,6 +30,6 @@ sealed interface Bound permits LengthBound, NumberBound {
             boolean isOne = declared.name().equals("CHAR") || declared.name().equals("CHARACTER");
             return arguments.isEmpty() && !isOne ? null : new LengthBound(arguments.isEmpty() ? 1 : arguments.get(0));
         }
-        return null;
+        return TimePrecision.rounds(type, arguments) ? new TimeBound(arguments.get(0)) : null;
     }
 }

@@ -38,6 +38,7 @@ public final class ColumnRule {
     private final Role role;
     private final @Nullable Bound bound;
     private final boolean isJson;
+    private final boolean isBytea;
     private final @Nullable TypedText canonical;
     private final @Nullable Warning ofLocalTime;
 
@@ -47,16 +48,22 @@ public final class ColumnRule {
         this.declared = DeclaredType.of(column);
         this.canonical = isOfSqlTable ? TypedText.of(declared) : null;
         this.ofLocalTime = ofLocalTime;
+        this.isBytea = isOfSqlTable && declared.name().equals("BYTEA");
         this.type = type;
         this.stored = column.type() == AttributeType.NULL ? null : column.type();
         this.role = role;
         this.bound = declared.isKept() ? Bound.of(declared, type) : null;
         this.isJson = declared.name().equals("JSON")
-                || (isOfSqlTable && declared.name().equals("JSONB"));
+                || ((isOfSqlTable || declared.isKept()) && declared.name().equals("JSONB"));
     }
 
     String name() {
         return name;
+    }
+
+    /** The type to which it converts values. */
+    public SqlType type() {
+        return isJson ? SqlType.JSON : type;
     }
 
     /** How values are stored; null if any type may be. */
@@ -80,6 +87,9 @@ public final class ColumnRule {
             return false;
         }
         return bound == null
+                || (bound instanceof TimeBound own
+                        && other.bound instanceof TimeBound others
+                        && own.digits() >= others.digits())
                 || (bound instanceof LengthBound own
                         && other.bound instanceof LengthBound others
                         && own.length() >= others.length())
@@ -118,7 +128,8 @@ public final class ColumnRule {
             return assignNull(value);
         }
         if (type.isTemporal()) {
-            return time(value, arguments);
+            AttributeValue time = time(value, arguments);
+            return bound == null ? time : fitted(value, time);
         } else if ((value.type() == stored && !isJson && canonical == null) || stored == null) {
             return bound == null ? value : fitted(value, value);
         }
@@ -176,6 +187,8 @@ public final class ColumnRule {
         try {
             if (isJson) {
                 return ValueJson.parse(((StringValue) value).value());
+            } else if (isBytea && value instanceof StringValue text) {
+                return TypedText.BYTEA.read(text.value());
             } else if (canonical != null) {
                 return canonical.read(((StringValue) Conversions.convert(value, SqlType.STRING, arguments)).value());
             }

@@ -13,13 +13,18 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Hidden;
+import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.session.Execution.Warning;
+import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** What the attributes of a table take from a write: its declared columns, and the keys of the table and its indexes. */
 public final class ColumnRules {
@@ -27,6 +32,7 @@ public final class ColumnRules {
     private final List<ColumnRule> required;
     private final String tableName;
     private final boolean isClosed;
+    private final Set<String> quoted = new HashSet<>();
 
     private ColumnRules(TableDefinition table) {
         this.tableName = table.name();
@@ -41,6 +47,32 @@ public final class ColumnRules {
 
     public static ColumnRules of(TableDefinition table) {
         return new ColumnRules(table);
+    }
+
+    /**
+     * The rules for rows of a query, whose JSON strings are values, and not JSON text.
+     *
+     * @param attributes the target of each column
+     */
+    public static ColumnRules ofCopies(
+            TableDefinition table, List<String> attributes, List<ColumnDescription> columns) {
+        ColumnRules copies = new ColumnRules(table);
+        IntStream.range(0, attributes.size())
+                .filter(place -> columns.get(place)
+                        .isQuotedFor(copies.of(attributes.get(place)).type()))
+                .mapToObj(attributes::get)
+                .forEach(copies.quoted::add);
+        return copies;
+    }
+
+    /** The same for rows whose columns have the types of this table. */
+    public static ColumnRules ofCopies(TableDefinition table) {
+        ColumnRules copies = new ColumnRules(table);
+        copies.rules.values().stream()
+                .filter(rule -> rule.type() == SqlType.JSON)
+                .map(ColumnRule::name)
+                .forEach(copies.quoted::add);
+        return copies;
     }
 
     private void addKey(TableDefinition table, KeyAttribute key, Role role) {
@@ -106,7 +138,9 @@ public final class ColumnRules {
                 throw undeclared(attribute.getKey());
             }
             AttributeValue value = attribute.getValue();
-            AttributeValue stored = rule == null ? value : rule.assign(value, arguments);
+            AttributeValue given =
+                    !quoted.isEmpty() && quoted.contains(attribute.getKey()) ? JsonCoercion.TEXT.apply(value) : value;
+            AttributeValue stored = rule == null ? value : rule.assign(given, arguments);
             if (stored != value) {
                 changed = changed == null ? new HashMap<>(item.attributes()) : changed;
                 if (stored == null) {

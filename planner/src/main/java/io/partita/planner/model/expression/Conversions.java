@@ -31,8 +31,8 @@ public final class Conversions {
     private Conversions() {}
 
     /**
-     * Operand, the name of a type, and its bounds: the length of a string, the precision and scale of a number, or the
-     * name of a narrower type.
+     * Operand, the name of a type, and its bounds: the length of a string, the precision and scale of a number, the
+     * precision of a time, or the name of a narrower type.
      */
     static @Nullable AttributeValue cast(List<Scalar> operands, Row row, Arguments arguments) {
         AttributeValue value = operands.get(0).evaluate(row, arguments);
@@ -47,11 +47,22 @@ public final class Conversions {
                     TypeBounds.integer(number(value, type), IntegerRange.valueOf(name(operands.get(2)))));
         }
         arguments.spend(ItemSize.of(value));
+        if (type == SqlType.BINARY && operands.size() > 2) {
+            return value instanceof BinaryValue ? value : TypedText.BYTEA.read(string(value, type));
+        }
         AttributeValue converted = convert(value, type, arguments);
+        if (operands.size() > 2 && type.isTemporal()) {
+            return TimePrecision.round(converted, bound(operands.get(2)));
+        }
         return operands.size() == 2
                 ? converted
                 : TypeBounds.applied(
                         converted, bound(operands.get(2)), operands.size() > 3 ? bound(operands.get(3)) : 0);
+    }
+
+    /** The call that casts a scalar to a type without bounds. */
+    public static Scalar castOf(Scalar value, SqlType type) {
+        return ScalarFunctions.CAST.of(value, new Scalar.Constant(AttributeValue.of(type.name())));
     }
 
     private static String name(Scalar name) {
@@ -93,6 +104,7 @@ public final class Conversions {
             case BINARY -> binary(value);
             case DATE, TIME, TIMESTAMP, LOCAL_TIMESTAMP, TIMESTAMPTZ -> time(value, type, arguments);
             case INTERVAL -> Interval.of(value).value();
+            case JSON -> value instanceof StringValue text ? ValueJson.parse(text.value()) : value;
             case MAP, LIST -> document(value, type);
             case STRING_SET, NUMBER_SET, BINARY_SET -> set(value, type);
         };
@@ -186,7 +198,7 @@ public final class Conversions {
         return set;
     }
 
-    private static boolean isSet(AttributeValue value) {
+    static boolean isSet(AttributeValue value) {
         return switch (value.type()) {
             case SS, NS, BS -> true;
             default -> false;

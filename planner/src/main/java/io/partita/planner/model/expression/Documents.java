@@ -165,7 +165,7 @@ final class Documents {
         return value == null ? null : Values.size(value);
     }
 
-    private static void requireSize(int elements) {
+    static void requireSize(int elements) {
         if (elements > MAX_ELEMENTS) {
             throw new QueryException(
                     QueryErrorCode.VALUE_TOO_LARGE,

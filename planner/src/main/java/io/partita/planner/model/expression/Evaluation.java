@@ -22,6 +22,11 @@ interface Evaluation {
      * @param function returns MISSING for an operand of another type
      */
     static Evaluation strict(String expected, TypeTest takes, OfTwo function) {
+        return strict(expected, takes, function, (operands, left, right, arguments) -> null);
+    }
+
+    /** The same, with a second function for the operands that the first one does not take. */
+    static Evaluation strict(String expected, TypeTest takes, OfTwo function, OfOthers otherwise) {
         return (operands, row, arguments) -> {
             AttributeValue left = operands.get(0).evaluate(row, arguments);
             AttributeValue right = operands.get(1).evaluate(row, arguments);
@@ -32,6 +37,8 @@ interface Evaluation {
                     Truth.isKnown(left) && Truth.isKnown(right) ? function.of(left, right) : Truth.UNKNOWN;
             if (result instanceof AttributeValue.StringValue text) {
                 arguments.spend(text.value().length());
+            } else if (result == null) {
+                result = otherwise.of(operands, left, right, arguments);
             }
             if (result == null && !takes.test(left)) {
                 arguments.reportType(row, List.of(function, operands), operands.get(0), left, expected);
@@ -41,6 +48,14 @@ interface Evaluation {
             }
             return result;
         };
+    }
+
+    /** A function of two known values that also sees the operands which gave them. */
+    @Immutable
+    @FunctionalInterface
+    interface OfOthers {
+        @Nullable
+        AttributeValue of(List<Scalar> operands, AttributeValue left, AttributeValue right, Arguments arguments);
     }
 
     /** Tests whether a function takes a value. */

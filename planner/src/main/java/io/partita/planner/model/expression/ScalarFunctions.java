@@ -64,7 +64,11 @@ public enum ScalarFunctions implements ScalarFunction {
     NEGATE("-", Arithmetic.unary(BigDecimal::negate)),
     CONCATENATE(
             "||",
-            Evaluation.strict("STRING", value -> StringOperators.printed(value) != null, StringOperators::concatenate)),
+            Evaluation.strict(
+                    "STRING",
+                    value -> StringOperators.printed(value) != null,
+                    StringOperators::concatenate,
+                    DocumentConcatenation::ofUndeclared)),
     /** Condition, result, condition, result, …, and the last alone is ELSE. */
     CASE("CASE", Truth.firstTrue()),
     COALESCE("COALESCE", Truth.firstKnown()),

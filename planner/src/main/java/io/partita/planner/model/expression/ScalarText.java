@@ -98,6 +98,9 @@ public final class ScalarText {
             return text(call.operands().get(1), 0) + " || "
                     + text(call.operands().get(0), 0);
         }
+        if (call.function() instanceof DocumentConcatenation) {
+            return call(new Scalar.Call(ScalarFunctions.CONCATENATE, call.operands()), surrounding);
+        }
         if (call.function() instanceof SubqueryFunction subquery) {
             return subquery(subquery, call.operands());
         }

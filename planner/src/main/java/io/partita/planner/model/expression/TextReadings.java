@@ -4,6 +4,7 @@ import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueJson;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.temporal.Temporal;
@@ -40,6 +41,26 @@ public final class TextReadings {
             case "false", "f", "no", "n", "off", "0" -> Truth.FALSE;
             default -> null;
         };
+    }
+
+    /** Reads the JSON text of any value. */
+    public static @Nullable AttributeValue json(String text) {
+        try {
+            return ValueJson.parse(text);
+        } catch (QueryException noJson) {
+            return null;
+        }
+    }
+
+    /** Reads a string in double quotes. */
+    static @Nullable AttributeValue jsonString(String text) {
+        return text.stripLeading().startsWith("\"") ? json(text) : null;
+    }
+
+    /** Whether a text begins as the JSON of a map or a list does. */
+    public static boolean beginsAsDocument(String text) {
+        String stripped = text.stripLeading();
+        return stripped.startsWith("{") || stripped.startsWith("[");
     }
 
     /** Reads a date with a time of day, which is how the driver binds a timestamp. */

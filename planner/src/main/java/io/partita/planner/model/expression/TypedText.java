@@ -5,6 +5,7 @@ import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.type.DeclaredType;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
@@ -22,7 +23,11 @@ public enum TypedText implements ScalarFunction {
     /** No blanks at the end. Text of blanks alone keeps one, because a key cannot be empty. */
     CHAR,
     /** The bytes of the text, or those that {@code \x6869} spells. */
-    BYTES;
+    BYTES,
+    /** As BYTES, with PostgreSQL's escapes: {@code \001} is a byte in octal digits, and two backslashes are one. */
+    BYTEA;
+
+    private static final Pattern BYTE_ESCAPE = Pattern.compile("\\\\(?:([0-3][0-7]{2})|\\\\)?");
 
     private static final Pattern UUID_TEXT = Pattern.compile("\\{?((?:\\p{XDigit}{4}-?){7}\\p{XDigit}{4})}?");
     private static final String UUID_FORM = "123e4567-e89b-42d3-a456-426614174000";
@@ -47,6 +52,7 @@ public enum TypedText implements ScalarFunction {
             case UUID -> AttributeValue.of(uuid(text));
             case CHAR -> AttributeValue.of(withoutPadding(text));
             case BYTES -> AttributeValue.of(bytes(text));
+            case BYTEA -> AttributeValue.of(text.startsWith("\\x") ? bytes(text) : unescaped(text));
         };
     }
 
@@ -95,6 +101,22 @@ public enum TypedText implements ScalarFunction {
             throw QueryException.of(
                     QueryErrorCode.INVALID_VALUE, "after \\x, each byte has two hexadecimal digits", malformed);
         }
+    }
+
+    private static byte[] unescaped(String text) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        int end = 0;
+        for (Matcher escape = BYTE_ESCAPE.matcher(text); escape.find(); end = escape.end()) {
+            if (escape.group().length() == 1) {
+                throw new QueryException(
+                        QueryErrorCode.INVALID_VALUE,
+                        "in a BYTEA, a backslash is doubled, or begins a byte from \\000 to \\377");
+            }
+            bytes.writeBytes(bytes(text.substring(end, escape.start())));
+            bytes.write(escape.group(1) == null ? '\\' : Integer.parseInt(escape.group(1), 8));
+        }
+        bytes.writeBytes(bytes(text.substring(end)));
+        return bytes.toByteArray();
     }
 
     @Override

@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
  * beside a number is read as seconds or milliseconds since 1970.
  */
 public enum UntypedText implements ScalarFunction {
-    MARK;
+    MARK,
+    /** Beside a member of a JSON value, text in double quotes means a JSON string, and nothing else. */
+    BESIDE_JSON;
 
     /** Marks a constant. */
     public static Scalar of(Scalar constant) {
@@ -26,7 +28,7 @@ public enum UntypedText implements ScalarFunction {
     }
 
     public static boolean isMarked(Scalar scalar) {
-        return scalar instanceof Scalar.Call call && call.function() == MARK;
+        return scalar instanceof Scalar.Call call && call.function() instanceof UntypedText;
     }
 
     /** Removes the mark from a scalar, if it has one. */
@@ -37,7 +39,9 @@ public enum UntypedText implements ScalarFunction {
     /** Tests whether a value is text that fits another type, too. */
     public static boolean isAmbiguous(@Nullable AttributeValue value) {
         return value instanceof StringValue text
-                && (!readings(text.value()).isEmpty() || TextReadings.time(text.value()) != null);
+                && (!readings(text.value()).isEmpty()
+                        || TextReadings.time(text.value()) != null
+                        || TextReadings.jsonString(text.value()) != null);
     }
 
     private static List<AttributeValue> readings(String text) {
@@ -51,10 +55,14 @@ public enum UntypedText implements ScalarFunction {
         return readings;
     }
 
-    /** Returns the values that equal one value of an operand. The value itself is the first. */
+    /** Returns the values that equal one value of an operand. The text is the first. */
     public static List<AttributeValue> equalValues(Scalar operand, AttributeValue value, Arguments arguments) {
         if (!isMarked(operand) || !(value instanceof StringValue text)) {
             return List.of(value);
+        }
+        AttributeValue string = jsonString(operand, value);
+        if (string != null) {
+            return List.of(string);
         }
         List<AttributeValue> values = readings(text.value());
         values.add(0, value);
@@ -71,10 +79,11 @@ public enum UntypedText implements ScalarFunction {
     /** Returns the value of an operand as it is compared with another value. */
     static @Nullable AttributeValue beside(
             @Nullable AttributeValue other, Scalar operand, @Nullable AttributeValue value, Arguments arguments) {
-        if (other == null
-                || other instanceof StringValue
-                || !(value instanceof StringValue text)
-                || !isMarked(operand)) {
+        if (other instanceof StringValue) {
+            AttributeValue string = jsonString(operand, value);
+            return string == null ? value : string;
+        }
+        if (other == null || !(value instanceof StringValue text) || !isMarked(operand)) {
             return value;
         }
         AttributeValue reading = TextReadings.as(other.type(), text.value());
@@ -85,6 +94,14 @@ public enum UntypedText implements ScalarFunction {
                     : AttributeValue.of(seconds.movePointRight(Moments.isMilliseconds(number.value()) ? 3 : 0));
         }
         return reading == null ? value : reading;
+    }
+
+    private static @Nullable AttributeValue jsonString(Scalar operand, @Nullable AttributeValue value) {
+        return operand instanceof Scalar.Call call
+                        && call.function() == BESIDE_JSON
+                        && value instanceof StringValue text
+                ? TextReadings.jsonString(text.value())
+                : null;
     }
 
     /** Returns the seconds since 1970 if the value is the text of a date or timestamp, and otherwise null. */

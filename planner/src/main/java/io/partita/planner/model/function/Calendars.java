@@ -20,7 +20,7 @@ final class Calendars {
     private Calendars() {}
 
     static AttributeValue date(Inputs in) {
-        return made(() -> LocalDate.of(in.integer(0), in.integer(1), in.integer(2)));
+        return made(() -> dateOf(in));
     }
 
     static AttributeValue time(Inputs in) {
@@ -28,8 +28,14 @@ final class Calendars {
     }
 
     static AttributeValue timestamp(Inputs in) {
-        return made(
-                () -> LocalDate.of(in.integer(0), in.integer(1), in.integer(2)).atTime(timeAt(in, 3)));
+        return made(() -> dateOf(in).atTime(timeAt(in, 3)));
+    }
+
+    private static LocalDate dateOf(Inputs in) {
+        if (in.integer(0) == 0) {
+            throw new DateTimeException("years count from 1");
+        }
+        return LocalDate.of(in.integer(0), in.integer(1), in.integer(2));
     }
 
     private static LocalTime timeAt(Inputs in, int hour) {

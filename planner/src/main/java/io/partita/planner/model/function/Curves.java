@@ -39,7 +39,7 @@ final class Curves {
             return Arithmetic.number(common);
         }
         double base = in.number(0).doubleValue();
-        double value = Math.log(number.doubleValue()) / Math.log(base);
+        double value = base == 0 ? Double.NaN : Math.log(number.doubleValue()) / Math.log(base);
         return Arithmetic.number(finite(
                 "LOG",
                 value,

@@ -3,13 +3,17 @@ package io.partita.planner.model.function;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.TimePrecision;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
-import java.time.LocalTime;
 import java.time.Month;
 import java.time.format.TextStyle;
+import java.time.temporal.ChronoField;
+import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,17 +29,8 @@ final class DateReader {
     private final String text;
     private int at;
 
-    private int year = 1;
-    private int month = 1;
-    private int day = 1;
-    private int dayOfYear;
-    private int hour;
-    private boolean isAfternoon;
-    private boolean hasHalf;
-    private int minute;
-    private int second;
-    private int nano;
-    private int secondOfDay = -1;
+    private final Map<ChronoField, Integer> fields = new EnumMap<>(ChronoField.class);
+    private int fractionDigits = NANO_DIGITS;
 
     private DateReader(String text, String pattern) {
         this.text = text;
@@ -94,27 +89,38 @@ final class DateReader {
     private void part(String name, int width) {
         skipSpaces();
         switch (name) {
-            case "YYYY", "IYYY" -> year = number(width);
+            case "YYYY", "IYYY" -> set(ChronoField.YEAR_OF_ERA, number(width));
             case "YY" -> {
                 int digits = number(width);
-                year = digits >= 100 ? digits : digits + (digits < TWO_DIGIT_PIVOT ? 2000 : 1900);
+                set(
+                        ChronoField.YEAR_OF_ERA,
+                        digits >= 100 ? digits : digits + (digits < TWO_DIGIT_PIVOT ? 2000 : 1900));
             }
-            case "MM" -> month = number(width);
-            case "MONTH", "MON" -> month = monthName();
-            case "DD" -> day = number(width);
-            case "DDD" -> dayOfYear = number(width);
-            case "HH24" -> hour = number(width);
-            case "HH12", "HH" -> hour = number(width);
-            case "MI" -> minute = number(width);
-            case "SS" -> second = number(width);
-            case "SSSS", "SSSSS" -> secondOfDay = number(width);
+            case "MM" -> set(ChronoField.MONTH_OF_YEAR, number(width));
+            case "MONTH", "MON" -> set(ChronoField.MONTH_OF_YEAR, monthName());
+            case "DD" -> set(ChronoField.DAY_OF_MONTH, number(width));
+            case "DDD" -> set(ChronoField.DAY_OF_YEAR, number(width));
+            case "HH24", "HH12", "HH" -> set(ChronoField.HOUR_OF_DAY, number(width));
+            case "MI" -> set(ChronoField.MINUTE_OF_HOUR, number(width));
+            case "SS" -> set(ChronoField.SECOND_OF_MINUTE, number(width));
+            case "SSSS", "SSSSS" -> set(ChronoField.SECOND_OF_DAY, number(width));
             case "AM", "PM", "A.M.", "P.M." -> half();
             case "DAY", "DY" -> letters();
-            case "MS", "US", "FF1", "FF2", "FF3", "FF4", "FF5", "FF6" -> nano = fraction(width);
+            case "MS", "US" -> set(ChronoField.NANO_OF_SECOND, fraction(width));
+            case "FF1", "FF2", "FF3", "FF4", "FF5", "FF6" -> {
+                set(ChronoField.NANO_OF_SECOND, fraction(width));
+                fractionDigits = width(name);
+            }
             default ->
                 throw new QueryException(
                         QueryErrorCode.INVALID_VALUE,
                         "the pattern '" + pattern + "' has " + name + ", which a date or time cannot be read by");
+        }
+    }
+
+    private void set(ChronoField field, int value) {
+        if (fields.computeIfAbsent(field, absent -> value) != value) {
+            throw unfit(null);
         }
     }
 
@@ -178,17 +184,26 @@ final class DateReader {
             throw unfit(null);
         }
         at += rest.charAt(1) == '.' ? 4 : 2;
-        hasHalf = true;
-        isAfternoon = !isMorning;
+        set(ChronoField.AMPM_OF_DAY, isMorning ? 0 : 1);
     }
 
+    /** Sets the fields from the year down, and refuses fields that contradict each other. */
     private LocalDateTime moment() {
-        LocalDate date = dayOfYear > 0 ? LocalDate.ofYearDay(year, dayOfYear) : LocalDate.of(year, month, day);
-        if (secondOfDay >= 0) {
-            return date.atTime(LocalTime.ofSecondOfDay(secondOfDay));
+        Integer half = fields.get(ChronoField.AMPM_OF_DAY);
+        if (half != null) {
+            fields.computeIfPresent(ChronoField.HOUR_OF_DAY, (field, hour) -> hour > 12 ? hour : hour % 12 + 12 * half);
         }
-        int ofDay = hasHalf ? hour % 12 + (isAfternoon ? 12 : 0) : hour;
-        return date.atTime(LocalTime.of(ofDay, minute, second, nano));
+        LocalDateTime moment = LocalDate.of(1, 1, 1).atStartOfDay();
+        for (ChronoField field :
+                fields.keySet().stream().sorted(Comparator.reverseOrder()).toList()) {
+            moment = moment.with(field, fields.get(field));
+        }
+        for (Map.Entry<ChronoField, Integer> field : fields.entrySet()) {
+            if (moment.get(field.getKey()) != field.getValue()) {
+                throw unfit(null);
+            }
+        }
+        return LocalDateTime.from(TimePrecision.round(moment, fractionDigits));
     }
 
     private QueryException unfit(@Nullable DateTimeException cause) {

@@ -48,8 +48,8 @@ final class DateTemplate {
             int count = digits;
             parts.put("FF" + digits, new Part(digits, '0', at -> fraction(at, count)));
         }
-        parts.put("SSSSS", new Part(5, '0', at -> text(TimeParts.of(at, ChronoField.SECOND_OF_DAY))));
-        parts.put("SSSS", new Part(5, '0', at -> text(TimeParts.of(at, ChronoField.SECOND_OF_DAY))));
+        parts.put("SSSSS", new Part(1, '0', at -> text(TimeParts.of(at, ChronoField.SECOND_OF_DAY))));
+        parts.put("SSSS", new Part(1, '0', at -> text(TimeParts.of(at, ChronoField.SECOND_OF_DAY))));
         parts.put("SS", number(2, ChronoField.SECOND_OF_MINUTE));
         parts.put("DDD", number(3, ChronoField.DAY_OF_YEAR));
         parts.put("DAY", new Part(NAME_WIDTH, ' ', at -> weekday(at, TextStyle.FULL)));

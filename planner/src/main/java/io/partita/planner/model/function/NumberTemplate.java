@@ -1,15 +1,19 @@
 package io.partita.planner.model.function;
 
+import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 
 /**
  * A pattern of numbers: 9 is a digit, 0 one that is there even if it is a leading zero; {@code .} or D the point,
- * {@code ,} or G between groups; S, MI and PR say where the sign stands; $ or L is a currency; FM leaves out what only fills up.
+ * {@code ,} or G between groups; S, SG, MI and PR say where the sign stands; $ or L is a currency; FM leaves out what only fills up.
  */
 final class NumberTemplate {
     private static final String NAMES = "9, 0, the point . or D, the comma , or G, S, MI, PR, $ or L, and FM";
+
+    /** Holds the place of SG or MI among the digits. */
+    private static final char SIGN = '~';
 
     private final String pattern;
     private final StringBuilder integer = new StringBuilder();
@@ -18,7 +22,9 @@ final class NumberTemplate {
     private boolean trimmed;
     private boolean signFirst;
     private boolean signLast;
-    private boolean minusLast;
+    private boolean hasFixedSign;
+    private boolean showsPlus;
+    private boolean signAfterFraction;
     private boolean brackets;
     private boolean dollar;
 
@@ -33,17 +39,26 @@ final class NumberTemplate {
         while (at < pattern.length()) {
             at += take(at);
         }
+        if (hasFixedSign && (signFirst || signLast || brackets)) {
+            throw misplacedSign();
+        }
     }
 
     /** Returns how many characters the part at a place has. */
     private int take(int at) {
         char sign = Character.toUpperCase(pattern.charAt(at));
+        if (pattern.regionMatches(true, at, "SG", 0, 2) || pattern.regionMatches(true, at, "MI", 0, 2)) {
+            fixSign(sign == 'S');
+            return 2;
+        } else if (signAfterFraction && Character.isDigit(sign)) {
+            throw misplacedSign();
+        }
         switch (sign) {
             case '9', '0' -> (hasPoint ? fraction : integer).append(sign);
             case ',', 'G' -> group(at);
             case '.', 'D' -> point(at);
             case 'S' -> {
-                signFirst = at == 0 || (trimmed && at == 2);
+                signFirst = !hasPoint && places() == 0;
                 signLast = !signFirst;
             }
             case '$', 'L' -> dollar = true;
@@ -52,6 +67,29 @@ final class NumberTemplate {
             }
         }
         return 1;
+    }
+
+    private void fixSign(boolean withPlus) {
+        if (hasFixedSign) {
+            throw misplacedSign();
+        }
+        hasFixedSign = true;
+        showsPlus = withPlus;
+        signAfterFraction = hasPoint;
+        if (!hasPoint) {
+            integer.append(SIGN);
+        }
+    }
+
+    private QueryException misplacedSign() {
+        return new QueryException(
+                QueryErrorCode.INVALID_VALUE,
+                "the pattern '" + pattern + "' can have one sign, before the point or after the last digit");
+    }
+
+    /** The number of digits before the point. */
+    private int places() {
+        return (int) integer.chars().filter(Character::isDigit).count();
     }
 
     private void group(int at) {
@@ -71,8 +109,7 @@ final class NumberTemplate {
     private int word(int at) {
         if (pattern.regionMatches(true, at, "FM", 0, 2)) {
             trimmed = true;
-        } else if (pattern.regionMatches(true, at, "MI", 0, 2)) {
-            minusLast = true;
+
         } else if (pattern.regionMatches(true, at, "PR", 0, 2)) {
             brackets = true;
         } else {
@@ -93,15 +130,16 @@ final class NumberTemplate {
         int dot = digits.indexOf('.');
         String whole = dot < 0 ? digits : digits.substring(0, dot);
         String before = integer(whole);
-        String after = hasPoint ? "." + fraction(dot < 0 ? "" : digits.substring(dot + 1), whole) : "";
+        String after = !fraction.isEmpty() ? "." + fraction(dot < 0 ? "" : digits.substring(dot + 1), whole) : "";
         // FM trims the zeros on both sides of the point, but a number needs one digit.
-        String body = (before.isEmpty() && after.equals(".") && !integer.isEmpty() ? "0" : before) + after;
+        boolean needsZero = after.equals(".") && places() > 0 && before.chars().allMatch(sign -> sign == SIGN);
+        String body = before + (needsZero ? "0" : "") + after + (signAfterFraction ? SIGN : "");
         return signed(body, negative);
     }
 
     /** From the right, each digit in its place. */
     private String integer(String whole) {
-        int places = (int) integer.chars().filter(sign -> sign != ',').count();
+        int places = places();
         boolean isZero = whole.equals("0");
         boolean tooLong = whole.length() > places && !isZero;
         // A zero before the point is written only where the pattern has one, or nothing else.
@@ -111,7 +149,10 @@ final class NumberTemplate {
         boolean begun = false;
         int place = 0;
         for (int i = 0; i < integer.length(); i++) {
-            if (integer.charAt(i) == ',') {
+            if (integer.charAt(i) == SIGN) {
+                text.append(SIGN);
+                continue;
+            } else if (integer.charAt(i) == ',') {
                 text.append(begun ? "," : filler());
                 continue;
             }
@@ -135,8 +176,7 @@ final class NumberTemplate {
     }
 
     private String fraction(String digits, String whole) {
-        int places = (int) integer.chars().filter(sign -> sign != ',').count();
-        if (whole.length() > places && !whole.equals("0")) {
+        if (whole.length() > places() && !whole.equals("0")) {
             return "#".repeat(fraction.length());
         } else if (!trimmed) {
             return digits;
@@ -155,8 +195,8 @@ final class NumberTemplate {
             return negative ? before(body, "<") + ">" : before(body, trimmed ? "" : " ") + filler();
         } else if (signLast) {
             return before(body, "") + (negative ? "-" : "+");
-        } else if (minusLast) {
-            return before(body, "") + (negative ? "-" : filler());
+        } else if (hasFixedSign) {
+            return before(body, "").replace(String.valueOf(SIGN), negative ? "-" : showsPlus ? "+" : filler());
         } else if (signFirst) {
             return before(body, negative ? "-" : "+");
         }
@@ -165,7 +205,7 @@ final class NumberTemplate {
 
     private String before(String body, String sign) {
         int first = 0;
-        while (first < body.length() && body.charAt(first) == ' ') {
+        while (first < body.length() && (body.charAt(first) == ' ' || body.charAt(first) == SIGN)) {
             first++;
         }
         return body.substring(0, first) + sign + (dollar ? "$" : "") + body.substring(first);

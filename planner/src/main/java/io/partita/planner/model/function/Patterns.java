@@ -104,21 +104,23 @@ final class Patterns {
     private static int flags(String letters) {
         int flags = 0;
         for (int i = 0; i < letters.length(); i++) {
-            flags |= flag(letters.charAt(i));
+            flags = withFlag(flags, letters.charAt(i));
         }
         return flags;
     }
 
-    private static int flag(char letter) {
+    /** Of two letters that contradict each other, the later one holds. */
+    private static int withFlag(int flags, char letter) {
         return switch (letter) {
-            case 'i' -> Pattern.CASE_INSENSITIVE;
-            case 'c' -> 0;
-            case 'm' -> Pattern.MULTILINE;
-            case 's', 'n' -> Pattern.DOTALL;
+            case 'i' -> flags | Pattern.CASE_INSENSITIVE;
+            case 'c' -> flags & ~Pattern.CASE_INSENSITIVE;
+            case 'm' -> flags | Pattern.MULTILINE;
+            case 'n' -> (flags | Pattern.MULTILINE) & ~Pattern.DOTALL;
+            case 's' -> flags | Pattern.DOTALL;
             default ->
                 throw new QueryException(
                         QueryErrorCode.INVALID_VALUE,
-                        "a flag of a regular expression is one of i, c, m, s, not '" + letter + "'");
+                        "a flag of a regular expression is one of i, c, m, n, s, not '" + letter + "'");
         };
     }
 

@@ -21,7 +21,11 @@ final class Roots {
                     QueryErrorCode.INVALID_VALUE,
                     "there is no square root of a negative number: " + number.toPlainString());
         }
-        return number.sqrt(PRECISION);
+        // BigDecimal.sqrt of Java 17 loses digits of some long numbers. The root of a whole number is exact.
+        int scale = Numbers.MAX_DIGITS + 2 + number.scale() / 2;
+        return new BigDecimal(
+                        number.movePointRight(2 * scale).toBigIntegerExact().sqrt(), scale)
+                .round(PRECISION);
     }
 
     /** Exact to 38 digits for integral exponents, as exact as a double for others. */

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param members of a map that holds columns of a table; null for any other column
  * @param source what metadata names in place of the table and the attribute, or null
  * @param isRequired whether no row of the result has NULL in it
+ * @param origin what the binder knows of its values if the type is ANY
  */
 public record ColumnDescription(
         String label,
@@ -22,7 +23,8 @@ public record ColumnDescription(
         boolean isSampled,
         @Nullable Members members,
         @Nullable Source source,
-        boolean isRequired) {
+        boolean isRequired,
+        ValueOrigin origin) {
 
     /**
      * A column of a view, or a path into a document. A tool writes an edited cell to the column of this name.
@@ -35,7 +37,7 @@ public record ColumnDescription(
 
     public ColumnDescription(
             String label, SqlType type, @Nullable String table, @Nullable String attribute, boolean isSampled) {
-        this(label, type, table, attribute, isSampled, null, null, false);
+        this(label, type, table, attribute, isSampled, null, null, false, ValueOrigin.UNKNOWN);
     }
 
     /** A column whose type is declared or computed. */
@@ -45,15 +47,15 @@ public record ColumnDescription(
 
     /** The same column under another name. */
     public ColumnDescription as(String newLabel) {
-        return new ColumnDescription(newLabel, type, table, attribute, isSampled, members, source, isRequired);
+        return new ColumnDescription(newLabel, type, table, attribute, isSampled, members, source, isRequired, origin);
     }
 
     public ColumnDescription withMembers(@Nullable Members others) {
-        return new ColumnDescription(label, type, table, attribute, isSampled, others, source, isRequired);
+        return new ColumnDescription(label, type, table, attribute, isSampled, others, source, isRequired, origin);
     }
 
     public ColumnDescription from(@Nullable Source other) {
-        return new ColumnDescription(label, type, table, attribute, isSampled, members, other, isRequired);
+        return new ColumnDescription(label, type, table, attribute, isSampled, members, other, isRequired, origin);
     }
 
     /** The same column as the value at a path into a document. */
@@ -62,7 +64,18 @@ public record ColumnDescription(
     }
 
     public ColumnDescription required(boolean value) {
-        return new ColumnDescription(label, type, table, attribute, isSampled, members, source, value);
+        return new ColumnDescription(label, type, table, attribute, isSampled, members, source, value, origin);
+    }
+
+    public ColumnDescription withOrigin(ValueOrigin other) {
+        return new ColumnDescription(label, type, table, attribute, isSampled, members, source, isRequired, other);
+    }
+
+    /** Whether its strings are JSON strings that need their quotes to be converted to a type. */
+    public boolean isQuotedFor(SqlType target) {
+        return type == SqlType.JSON
+                ? target == SqlType.JSON || target == SqlType.STRING
+                : origin == ValueOrigin.JSON_MEMBER && target == SqlType.JSON;
     }
 
     /** The type that expressions may rely on. */

@@ -24,6 +24,8 @@ public enum SqlType {
     /** A duration, held as text. Expressions have this type; columns cannot declare it. */
     INTERVAL(AttributeType.S),
     MAP(AttributeType.M),
+    /** JSON and JSONB in a SQL table, and casts to them. Most values are maps. The text of a string has its quotes. */
+    JSON(AttributeType.M),
     LIST(AttributeType.L),
     STRING_SET(AttributeType.SS),
     NUMBER_SET(AttributeType.NS),

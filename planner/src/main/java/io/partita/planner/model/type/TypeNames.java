@@ -93,6 +93,15 @@ public final class TypeNames {
         if (!isOfSqlTable) {
             return type.general();
         }
-        return type == SqlType.TIMESTAMP ? SqlType.LOCAL_TIMESTAMP : type;
+        return type == SqlType.TIMESTAMP ? SqlType.LOCAL_TIMESTAMP : isJson(column.typeName()) ? SqlType.JSON : type;
+    }
+
+    /** The type of a cast to this name, or null. */
+    public static @Nullable SqlType ofCast(String name) {
+        return name.equals("INTERVAL") ? SqlType.INTERVAL : isJson(name) ? SqlType.JSON : find(name);
+    }
+
+    private static boolean isJson(String name) {
+        return name.equals("JSON") || name.equals("JSONB");
     }
 }

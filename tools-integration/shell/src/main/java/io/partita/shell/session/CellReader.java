@@ -45,6 +45,10 @@ public final class CellReader {
         if (stored == null) {
             return rows.wasMissing() ? Cell.MISSING : Cell.NULL;
         }
+        if (stored instanceof String) {
+            // A string in a JSON column gets its quotes.
+            return Cell.of(rows.getString(column));
+        }
         boolean isEncodedTime = stored instanceof Number && temporal.get(column - 1);
         return Cell.of(isEncodedTime ? rows.getObject(column) : stored);
     }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
@@ -78,6 +79,12 @@ public record DatabaseAddress(String url, Map<String, String> properties) {
     /** The store below the connections to this address. The caller closes the lease. */
     public StoreLease lease() throws SQLException {
         return SharedStores.OF_THIS_JVM.lease(ConnectionUrl.parse(url, values()).target());
+    }
+
+    /** Whether its connections have the dialect partiql. */
+    public boolean isPartiql() throws SQLException {
+        return Arrays.stream(DriverManager.getDriver(url).getPropertyInfo(url, values()))
+                .anyMatch(property -> property.name.equals("dialect") && "partiql".equalsIgnoreCase(property.value));
     }
 
     private Properties values() {

@@ -114,8 +114,9 @@ public final class Exporter {
         } else {
             List<String> columns = attributes(table);
             printer.columns(columns);
+            JsonColumns json = JsonColumns.of(connection, table);
             forEachItem(table, item -> {
-                printer.row(cells(item, columns));
+                printer.row(cells(json.quoted(item), columns));
                 item.forEach((name, value) -> losses.add(String.valueOf(name), value));
                 wroteRow();
             });

@@ -25,11 +25,11 @@ final class ImportLane implements AutoCloseable {
     /**
      * @param connection is closed with the lane
      */
-    ImportLane(Connection connection, ImportOptions options, ImportTally tally, Executor executor) {
+    ImportLane(Connection connection, ImportOptions options, JsonColumns json, ImportTally tally, Executor executor) {
         this.connection = connection;
         this.batchItems = options.batchItems();
         String statement = options.conflict().statement(options.table());
-        this.worker = new FutureTask<>(new ImportWorker(connection, statement, batches, tally), null);
+        this.worker = new FutureTask<>(new ImportWorker(connection, statement, json, batches, tally), null);
         executor.execute(worker);
     }
 

@@ -16,12 +16,19 @@ import java.util.concurrent.BlockingQueue;
 final class ImportWorker implements Runnable {
     private final Connection connection;
     private final String statement;
+    private final JsonColumns json;
     private final BlockingQueue<List<Item>> batches;
     private final ImportTally tally;
 
-    ImportWorker(Connection connection, String statement, BlockingQueue<List<Item>> batches, ImportTally tally) {
+    ImportWorker(
+            Connection connection,
+            String statement,
+            JsonColumns json,
+            BlockingQueue<List<Item>> batches,
+            ImportTally tally) {
         this.connection = connection;
         this.statement = statement;
+        this.json = json;
         this.batches = batches;
         this.tally = tally;
     }
@@ -43,7 +50,7 @@ final class ImportWorker implements Runnable {
         int[] counts;
         try {
             for (Item item : batch) {
-                insert.setObject(1, item.attributes());
+                insert.setObject(1, json.quoted(item.attributes()));
                 insert.addBatch();
             }
             counts = insert.executeBatch();
@@ -64,7 +71,7 @@ final class ImportWorker implements Runnable {
     private void writeOne(PreparedStatement insert, Item item) {
         try {
             insert.clearBatch();
-            insert.setObject(1, item.attributes());
+            insert.setObject(1, json.quoted(item.attributes()));
             count(insert.executeUpdate());
         } catch (SQLException e) {
             tally.failed(item.line(), e.getMessage() + advice(e));

@@ -9,12 +9,14 @@ import io.partita.shell.source.SourceRecord.Item;
 import io.partita.shell.source.SourceRecord.Malformed;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -55,11 +57,12 @@ public final class Importer {
     public ImportSummary run(RecordSource records, SourceFile file)
             throws SQLException, IOException, InterruptedException {
         places = file::place;
+        JsonColumns json = jsonColumns();
         ExecutorService threads = Executors.newFixedThreadPool(options.connections());
         List<ImportLane> lanes = new ArrayList<>();
         try {
             for (int i = 0; i < options.connections(); i++) {
-                lanes.add(new ImportLane(address.connect(), options, tally, threads));
+                lanes.add(new ImportLane(address.connect(), options, json, tally, threads));
             }
             boolean stopped = dispatch(records, file, lanes);
             finish(lanes);
@@ -72,6 +75,13 @@ public final class Importer {
             }
             reportTheRest();
             progress.end(tally.done());
+        }
+    }
+
+    /** The dialect partiql stores text unchanged, so it needs no quotes. */
+    private JsonColumns jsonColumns() throws SQLException {
+        try (Connection connection = address.connect()) {
+            return address.isPartiql() ? new JsonColumns(Set.of()) : JsonColumns.of(connection, options.table());
         }
     }
 

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What an export writes, an import reads back: every item, with all its types. */
 class RoundTripTest {
@@ -100,6 +101,18 @@ class RoundTripTest {
             case "BINARY" -> new byte[] {(byte) number, (byte) (number >> 8), 0};
             default -> number + random.text();
         };
+    }
+
+    @ParameterizedTest
+    @EnumSource(FileForm.class)
+    void keepsStringsOfJsonColumns(FileForm form) throws Exception {
+        execute("CREATE TABLE things (id INT PRIMARY KEY, d JSONB)");
+        execute("CREATE TABLE copies (id INT PRIMARY KEY, d JSONB)");
+        execute("INSERT INTO things VALUES (1, '\"12\"'), (2, '12'), (3, '\"[x\"'), (4, '{\"a\": \"b\"}')");
+        StringWriter file = new StringWriter();
+        new Exporter(connection, new PrintWriter(file), Progress.NONE, false).table("things", form);
+        assertThat(read(file.toString(), form).failed()).isZero();
+        assertThat(stored("copies")).containsExactlyInAnyOrderElementsOf(stored("things"));
     }
 
     private void assertSurvives(List<Map<String, @Nullable Object>> items, FileForm form, String keyType)

@@ -1,0 +1,55 @@
+package io.partita.planner.model.expression;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueJson;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Conversions between JSON values and their text, which the binder adds. They change only strings. */
+public enum JsonCoercion implements ScalarFunction {
+    /** Reads JSON text. Text that is not JSON stays a string. */
+    VALUE,
+    /** As VALUE, and refuses malformed text that begins as a map or a list. */
+    ASSIGNED,
+    /** Gives a string its quotes, so that a conversion of text to JSON returns that string. */
+    TEXT;
+
+    public Scalar of(Scalar operand) {
+        return new Scalar.Call(this, List.of(operand));
+    }
+
+    /** The converted value. */
+    public AttributeValue apply(AttributeValue value) {
+        if (!(value instanceof StringValue text)) {
+            return value;
+        } else if (this == TEXT) {
+            return AttributeValue.of(ValueJson.of(text));
+        }
+        return this == ASSIGNED && TextReadings.beginsAsDocument(text.value())
+                ? ValueJson.parse(text.value())
+                : Objects.requireNonNullElse(TextReadings.json(text.value()), value);
+    }
+
+    @Override
+    public String symbol() {
+        return name();
+    }
+
+    @Override
+    public SqlType resultType() {
+        return this == TEXT ? SqlType.ANY : SqlType.JSON;
+    }
+
+    @Override
+    public boolean isImplicit() {
+        return true;
+    }
+
+    @Override
+    public @Nullable AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
+        return Spread.map(operands.get(0), row, arguments, this::apply);
+    }
+}

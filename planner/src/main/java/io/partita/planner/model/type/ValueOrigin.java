@@ -1,0 +1,10 @@
+package io.partita.planner.model.type;
+
+/** What is known of the values of an expression whose type is ANY. */
+public enum ValueOrigin {
+    UNKNOWN,
+    /** They lie within a value of the type JSON. */
+    JSON_MEMBER,
+    /** They are numbers and quoted literals of a set operation or of VALUES, and one of the literals is no number. */
+    NUMBERS_AND_LITERALS
+}

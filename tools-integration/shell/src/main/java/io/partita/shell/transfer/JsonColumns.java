@@ -1,0 +1,45 @@
+package io.partita.shell.transfer;
+
+import io.partita.shell.json.JsonValues;
+import io.partita.shell.print.JsonText;
+import io.partita.shell.session.NamePattern;
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The JSON columns of a table. They take text as JSON text, so a string needs its quotes to stay one. */
+record JsonColumns(Set<String> names) {
+
+    static JsonColumns of(Connection connection, String table) throws SQLException {
+        DatabaseMetaData metadata = connection.getMetaData();
+        Set<String> names = new HashSet<>();
+        try (ResultSet rows = metadata.getColumns(null, null, NamePattern.of(table, metadata), "%")) {
+            while (rows.next()) {
+                if (rows.getString("TYPE_NAME").startsWith("JSON")) {
+                    names.add(rows.getString("COLUMN_NAME"));
+                }
+            }
+        }
+        return new JsonColumns(names);
+    }
+
+    /** The item with quotes around its strings in these columns. The text of a map or a list is JSON text already. */
+    Map<?, ?> quoted(Map<?, ?> item) {
+        if (names.isEmpty()) {
+            return item;
+        }
+        Map<Object, @Nullable Object> quoted = new LinkedHashMap<>(item);
+        for (String name : names) {
+            if (item.get(name) instanceof String text && !JsonValues.isDocument(text)) {
+                quoted.put(name, JsonText.of(text));
+            }
+        }
+        return quoted;
+    }
+}
