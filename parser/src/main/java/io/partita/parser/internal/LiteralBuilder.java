@@ -26,15 +26,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.tree.TerminalNode;
 
 /** Literals, parameters, and the escapes of JDBC that look like maps. */
 final class LiteralBuilder {
-    private static final Pattern ESCAPE =
-            Pattern.compile("''|\\\\([0-7]{1,3}|x\\p{XDigit}{1,2}|u\\p{XDigit}{4}|.)", Pattern.DOTALL);
 
     /** Far beyond any number that can be stored, and small enough to be calculated with. */
     private static final int MAXIMUM_EXPONENT = 1000;
@@ -60,7 +56,9 @@ final class LiteralBuilder {
             return DollarQuotes.unquote(literal);
         }
         if (literal.charAt(0) != '\'') {
-            return Character.toUpperCase(literal.charAt(0)) == 'E' ? unescape(literal) : unquote(literal.substring(1));
+            return Character.toUpperCase(literal.charAt(0)) == 'E'
+                    ? EscapedText.read(literal)
+                    : unquote(literal.substring(1));
         }
         String text = literal.substring(1, literal.length() - 1);
         return text.indexOf('\'') < 0 ? text : text.replace("''", "'");
@@ -212,23 +210,5 @@ final class LiteralBuilder {
                 word,
                 "unknown escape " + source.text(word)
                         + "; expected {d '..'}, {t '..'}, {ts '..'}, {fn ..} or a map {'name': value}");
-    }
-
-    /** The text of PostgreSQL's {@code E'a\\nb'}. */
-    private static String unescape(String literal) {
-        return ESCAPE.matcher(literal.substring(2, literal.length() - 1)).replaceAll(found -> {
-            String escape = found.group().substring(1);
-            int control = "bfnrt".indexOf(escape);
-            if (control >= 0) {
-                return "\b\f\n\r\t".substring(control, control + 1);
-            }
-            boolean isOctal = escape.charAt(0) >= '0' && escape.charAt(0) <= '7';
-            return Matcher.quoteReplacement(
-                    isOctal
-                            ? Character.toString(Integer.parseInt(escape, 8))
-                            : escape.length() > 2 || escape.matches("x.")
-                                    ? Character.toString(Integer.parseInt(escape.substring(1), 16))
-                                    : escape);
-        });
     }
 }

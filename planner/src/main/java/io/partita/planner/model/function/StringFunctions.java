@@ -150,7 +150,7 @@ final class StringFunctions {
                     ScalarFunctions.BEGINS_WITH),
             strict(
                     "REGEXP_LIKE(text STRING, pattern STRING [, flags STRING]) BOOLEAN",
-                    "whether a regular expression (RE2) is found in it; flags are of i, m, s",
+                    "whether a regular expression (RE2) is found in it; flags are of i, c, m, n, s",
                     Patterns::like),
             strict(
                     "REGEXP_REPLACE(text STRING, pattern STRING, other STRING [, flags STRING]) STRING",

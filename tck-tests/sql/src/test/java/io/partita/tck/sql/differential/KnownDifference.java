@@ -35,7 +35,31 @@ enum KnownDifference {
     /** Every statement commits by itself. */
     ERRORS_IN_TRANSACTIONS("An error in a transaction"),
     /** One connection writes at a time. */
-    WAITING_TRANSACTIONS("Two transactions that change one item");
+    WAITING_TRANSACTIONS("Two transactions that change one item"),
+    STORED_QUOTIENTS("A quotient stored as a whole number"),
+    OVERFLOW("Overflow"),
+    FLOATS("`DOUBLE PRECISION` and `REAL`"),
+    CURVES("`EXP`, `LN`, `LOG` and fractional powers"),
+    MONEY("`MONEY`, `OID` and `L` in `TO_CHAR`"),
+    MIXED_COLUMNS("A quoted literal that does not fit in `UNION` or `VALUES`"),
+    OFFSETS("An offset in a `TIMESTAMP` or `TIME`"),
+    ZONES("Time zones"),
+    FRACTIONS("Fractions of a second"),
+    EPOCH("A number as a time"),
+    REGULAR_EXPRESSIONS("Regular expressions"),
+    SUBSCRIPTS("Subscripts"),
+    ARRAYS("Arrays"),
+    ARRAY_POSITION("`ARRAY_POSITION`"),
+    JSON_NULL("JSON's `null`"),
+    JSON_MEMBERS("A member of a JSON value"),
+    JSON_TEXT("The text of JSON"),
+    JSON_OBJECT("`JSON_OBJECT(a, b)`"),
+    WHOLE_ROWS("The name of a table as a value"),
+    UNKNOWN_NAMES("An unknown name, also a system column or a table that is not in `FROM`"),
+    OPEN_ORDER("An order that the statement leaves open"),
+    RETURNING("`RETURNING *` after `FROM` or `USING`"),
+    CONFLICT_TARGETS("The target of `ON CONFLICT`"),
+    IDENTITIES("Identity columns");
 
     private final String title;
 
