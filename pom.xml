@@ -31,6 +31,7 @@
     <module>engine/accelerator</module>
     <module>engine/regions</module>
     <module>planner</module>
+    <module>sessions</module>
     <module>jdbc-driver</module>
     <module>tools-integration/flyway</module>
     <module>tools-integration/hibernate</module>
@@ -198,6 +199,11 @@
       <dependency>
         <groupId>io.partita</groupId>
         <artifactId>partita-engine-cache</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.partita</groupId>
+        <artifactId>partita-sessions</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -23,6 +23,10 @@
     </dependency>
     <dependency>
       <groupId>io.partita</groupId>
+      <artifactId>partita-sessions</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.partita</groupId>
       <artifactId>partita-planner</artifactId>
     </dependency>
     <dependency>

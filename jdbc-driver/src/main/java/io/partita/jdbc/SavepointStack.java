@@ -2,7 +2,7 @@ package io.partita.jdbc;
 
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
-import io.partita.planner.execute.transaction.Transaction;
+import io.partita.session.SessionTransaction;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.util.ArrayList;
@@ -11,17 +11,22 @@ import org.jspecify.annotations.Nullable;
 
 /** The savepoints of one transaction, in the order in which they were set. */
 final class SavepointStack {
-    private final Transaction transaction;
+    private final SessionTransaction transaction;
     private final List<Entry> entries = new ArrayList<>();
     private int lastId;
 
-    SavepointStack(Transaction transaction) {
+    SavepointStack(SessionTransaction transaction) {
         this.transaction = transaction;
     }
 
     /** @param name null for one that has a number only */
-    Savepoint set(@Nullable String name) {
-        Entry entry = new Entry(++lastId, name, transaction.save());
+    Savepoint set(@Nullable String name) throws SQLException {
+        try {
+            transaction.save(entries.size());
+        } catch (RuntimeException failure) {
+            throw SqlErrors.of(failure);
+        }
+        Entry entry = new Entry(++lastId, name);
         entries.add(entry);
         return entry;
     }
@@ -29,7 +34,11 @@ final class SavepointStack {
     /** Takes back what was written since; the savepoint stays, later ones go. */
     void rollback(Savepoint savepoint) throws SQLException {
         int index = index(savepoint);
-        transaction.restore(entries.get(index).saved);
+        try {
+            transaction.restore(index);
+        } catch (RuntimeException failure) {
+            throw SqlErrors.of(failure);
+        }
         entries.subList(index + 1, entries.size()).clear();
     }
 
@@ -63,12 +72,10 @@ final class SavepointStack {
     private static final class Entry implements Savepoint {
         private final int id;
         private final @Nullable String name;
-        private final io.partita.planner.execute.transaction.Savepoint saved;
 
-        Entry(int id, @Nullable String name, io.partita.planner.execute.transaction.Savepoint saved) {
+        Entry(int id, @Nullable String name) {
             this.id = id;
             this.name = name;
-            this.saved = saved;
         }
 
         @Override

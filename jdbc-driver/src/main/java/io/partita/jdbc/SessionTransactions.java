@@ -8,9 +8,7 @@ import io.partita.planner.PreparedQuery;
 import io.partita.planner.QueryEngine;
 import io.partita.planner.execute.BatchResult;
 import io.partita.planner.execute.Outcome;
-import io.partita.planner.execute.transaction.Commit;
 import io.partita.planner.execute.transaction.Resolution;
-import io.partita.planner.execute.transaction.Transaction;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
@@ -18,6 +16,10 @@ import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.session.Session;
+import io.partita.session.SessionCommit;
+import io.partita.session.SessionTransaction;
+import io.partita.session.StatementRunner;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
@@ -32,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * for what is being executed in it, so that nobody closes a connection in the middle of a commit.
  */
 final class SessionTransactions {
+    private final Session session;
     private final QueryEngine engine;
     private final StoreTarget target;
     private final LongSupplier nanoClock;
@@ -51,13 +54,15 @@ final class SessionTransactions {
      *
      * @param isExplicit whether BEGIN began it
      */
-    private record Current(Transaction transaction, SavepointStack savepoints, boolean isExplicit, boolean isReadOnly) {
+    private record Current(
+            SessionTransaction transaction, SavepointStack savepoints, boolean isExplicit, boolean isReadOnly) {
         boolean isEmpty() {
             return !isExplicit && !transaction.hasWork();
         }
     }
 
-    SessionTransactions(QueryEngine engine, StoreTarget target, LongSupplier nanoClock) {
+    SessionTransactions(Session session, QueryEngine engine, StoreTarget target, LongSupplier nanoClock) {
+        this.session = session;
         this.engine = engine;
         this.target = target;
         this.nanoClock = nanoClock;
@@ -76,12 +81,9 @@ final class SessionTransactions {
             return new Outcome.Done();
         } else if (isDefinition(plan)) {
             commitBefore(execution);
-            return query.execute(parameters, execution);
+            return session.execute(query, parameters, execution);
         }
-        Transaction transaction = transaction();
-        return transaction == null
-                ? query.execute(parameters, execution)
-                : query.execute(parameters, execution, transaction);
+        return runner().execute(query, parameters, execution);
     }
 
     /** Executes a statement once for each list of parameters, in the transaction if there is one. */
@@ -91,12 +93,9 @@ final class SessionTransactions {
         options = execution.options();
         if (isDefinition(query.plan())) {
             commitBefore(execution);
-            return query.executeEach(parameters, execution);
+            return session.executeEach(query, parameters, execution);
         }
-        Transaction transaction = transaction();
-        return transaction == null
-                ? query.executeEach(parameters, execution)
-                : query.executeEach(parameters, execution, transaction);
+        return runner().executeEach(query, parameters, execution);
     }
 
     private static boolean isDefinition(Plan plan) {
@@ -120,13 +119,13 @@ final class SessionTransactions {
         }
     }
 
-    private @Nullable Transaction transaction() {
+    private StatementRunner runner() {
         Current known = current;
         if (known == null && !autoCommit) {
             known = begun();
         }
         if (known == null) {
-            return null;
+            return session;
         }
         known.transaction().setReadOnly(known.isReadOnly() || isConnectionReadOnly.getAsBoolean());
         return known.transaction();
@@ -149,7 +148,7 @@ final class SessionTransactions {
 
     private Current begin(boolean isExplicit, boolean isReadOnly, Isolation level) {
         rollback();
-        Transaction transaction = engine.begin(level);
+        SessionTransaction transaction = session.begin(level);
         Current begun = new Current(transaction, new SavepointStack(transaction), isExplicit, isReadOnly);
         current = begun;
         return begun;
@@ -240,7 +239,8 @@ final class SessionTransactions {
             Current ending = current;
             current = null;
             if (ending != null) {
-                Commit commit = ending.transaction().end(UUID.randomUUID().toString());
+                SessionCommit commit =
+                        ending.transaction().end(UUID.randomUUID().toString());
                 if (commit != null) {
                     send(commit);
                 }
@@ -252,15 +252,15 @@ final class SessionTransactions {
         }
     }
 
-    private void send(Commit commit) throws SQLException {
+    private void send(SessionCommit commit) throws SQLException {
         long sent = nanoClock.getAsLong();
         try {
-            engine.send(commit, options);
+            commit.send(options);
         } catch (QueryException failure) {
             // Most often the answer was lost, and not the request: then the store knows the token.
             if (failure.code() != QueryErrorCode.OUTCOME_UNKNOWN) {
                 throw failure;
-            } else if (engine.resolve(commit) != Resolution.COMMITTED) {
+            } else if (commit.resolve(engine) != Resolution.COMMITTED) {
                 UnresolvedCommits.OF_THIS_JVM.add(commit, target, sent);
                 throw new UnknownOutcomeException(String.valueOf(failure.getMessage()), commit.token(), failure);
             }
@@ -287,6 +287,7 @@ final class SessionTransactions {
         try {
             isClosed = true;
             rollback();
+            session.close();
         } finally {
             lock.unlock();
         }

@@ -2,8 +2,8 @@ package io.partita.jdbc;
 
 import io.partita.jdbc.open.StoreTarget;
 import io.partita.planner.QueryEngine;
-import io.partita.planner.execute.transaction.Commit;
 import io.partita.planner.execute.transaction.Resolution;
+import io.partita.session.SessionCommit;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -30,12 +30,12 @@ final class UnresolvedCommits {
 
     /** @param sent when it was sent first, by the clock of the connection */
     private record Unresolved(
-            Commit commit,
+            SessionCommit commit,
             StoreTarget target,
             long sent,
             @Nullable TransactionOutcome answer) {}
 
-    synchronized void add(Commit commit, StoreTarget target, long sent) {
+    synchronized void add(SessionCommit commit, StoreTarget target, long sent) {
         commits.put(commit.token(), new Unresolved(commit, target, sent, null));
         if (commits.size() > MOST) {
             commits.remove(commits.keySet().iterator().next());
@@ -60,7 +60,7 @@ final class UnresolvedCommits {
             } else if (nanoClock.getAsLong() - known.sent() > RESOLVABLE_NANOS) {
                 return TransactionOutcome.UNKNOWN;
             }
-            TransactionOutcome answer = of(engine.resolve(known.commit()));
+            TransactionOutcome answer = of(known.commit().resolve(engine));
             if (answer != TransactionOutcome.UNKNOWN) {
                 keep(new Unresolved(known.commit(), known.target(), known.sent(), answer));
             }

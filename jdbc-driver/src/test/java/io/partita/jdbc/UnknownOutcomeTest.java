@@ -8,6 +8,7 @@ import io.partita.planner.QueryEngine;
 import io.partita.planner.execute.Outcome;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.session.LocalSession;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -23,8 +24,10 @@ final class UnknownOutcomeTest {
     private final LostAnswers store = new LostAnswers();
     private final QueryEngine engine = new QueryEngine(store);
     private final AtomicLong nanos = new AtomicLong();
-    private final SessionTransactions connection = new SessionTransactions(engine, TARGET, nanos::get);
-    private final SessionTransactions other = new SessionTransactions(engine, TARGET, nanos::get);
+    private final SessionTransactions connection =
+            new SessionTransactions(new LocalSession(engine), engine, TARGET, nanos::get);
+    private final SessionTransactions other =
+            new SessionTransactions(new LocalSession(engine), engine, TARGET, nanos::get);
 
     @BeforeEach
     void begin() throws SQLException {
@@ -145,8 +148,8 @@ final class UnknownOutcomeTest {
     void anotherStoreKnowsNothingOfIt() {
         store.lose(0, 2);
         String token = unknownCommit();
-        SessionTransactions elsewhere =
-                new SessionTransactions(engine, new StoreTarget.NamedMemory("elsewhere", false), nanos::get);
+        SessionTransactions elsewhere = new SessionTransactions(
+                new LocalSession(engine), engine, new StoreTarget.NamedMemory("elsewhere", false), nanos::get);
         assertThat(elsewhere.resolve(token)).isEqualTo(TransactionOutcome.UNKNOWN);
         assertThat(other.resolve("no token")).isEqualTo(TransactionOutcome.UNKNOWN);
         assertThat(store.received()).isEqualTo(2);

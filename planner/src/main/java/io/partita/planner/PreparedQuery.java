@@ -88,6 +88,19 @@ public final class PreparedQuery {
         }
     }
 
+    /** What another query layer needs to prepare the same statement. */
+    public record Source(String text, SessionOptions options, List<String> returned, Map<Integer, SqlType> times) {
+        public PreparedQuery prepareIn(QueryEngine other) {
+            PreparedQuery query = new PreparedQuery(other, text, options, returned);
+            query.setTimeParameters(times);
+            return query;
+        }
+    }
+
+    public Source source() {
+        return new Source(text, options, returned, times);
+    }
+
     /** The plan without a look at the catalog. It may be outdated, but it has the right kind. */
     public Plan lastPlan() {
         return compiled.plan();

@@ -2,6 +2,7 @@ package io.partita.planner;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.lease.Leases;
+import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.parser.StatementParser;
 import io.partita.planner.bind.ViewDefinitionBinder;
 import io.partita.planner.bind.definition.RulesBinder;
@@ -139,6 +140,11 @@ public final class QueryEngine implements AutoCloseable {
     /** Asks what became of a commit, as {@link Commit#resolve} says. */
     public Resolution resolve(Commit commit) {
         return commit.resolve(store);
+    }
+
+    /** The same for the {@linkplain Commit#request request} of a commit that another process has sent. */
+    public Resolution resolve(TransactWriteRequest request) {
+        return Commit.resolve(request, store);
     }
 
     /** Whether several items are written all or nothing. */

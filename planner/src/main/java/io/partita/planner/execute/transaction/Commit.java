@@ -75,6 +75,10 @@ public final class Commit {
         this.validation = onlyReads && ReadValidation.fits(items) ? new ReadValidation(items) : null;
     }
 
+    public TransactWriteRequest request() {
+        return request;
+    }
+
     public String token() {
         return token;
     }
@@ -133,7 +137,7 @@ public final class Commit {
             }
             return consumed;
         } catch (StoreException failure) {
-            if (isOfRanges(failure)) {
+            if (isOfRanges(request, failure)) {
                 throw QueryException.of(
                         QueryErrorCode.TRANSACTION_CONFLICT, failure.getMessage() + CommitFailures.AGAIN, failure);
             }
@@ -151,7 +155,7 @@ public final class Commit {
     }
 
     /** Whether the store has refused it for its ranges. It checks them only after it has found the token unused. */
-    private boolean isOfRanges(StoreException failure) {
+    private static boolean isOfRanges(TransactWriteRequest request, StoreException failure) {
         return request.reads() != null
                 && (failure.code() == ErrorCode.TRANSACTION_CONFLICT || failure.code() == ErrorCode.SNAPSHOT_GONE);
     }
@@ -161,14 +165,16 @@ public final class Commit {
      * A copy that is still on its way in the network may be done after the answer NOT_COMMITTED.
      */
     public Resolution resolve(ItemStore store) {
-        if (!isRepeatable) {
-            return Resolution.UNKNOWN;
-        }
+        return isRepeatable ? resolve(request, store) : Resolution.UNKNOWN;
+    }
+
+    /** The same for the request of a commit, at a store that has transactions. */
+    public static Resolution resolve(TransactWriteRequest request, ItemStore store) {
         try {
             store.commit(request);
             return Resolution.COMMITTED;
         } catch (StoreException failure) {
-            return CommitFailures.isProof(failure) || isOfRanges(failure)
+            return CommitFailures.isProof(failure) || isOfRanges(request, failure)
                     ? Resolution.NOT_COMMITTED
                     : Resolution.UNKNOWN;
         }

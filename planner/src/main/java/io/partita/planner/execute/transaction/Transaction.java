@@ -131,6 +131,11 @@ public final class Transaction {
         maxHeapBytes = heapBytes;
     }
 
+    /** An estimate of the heap that its items take. */
+    public long heapBytes() {
+        return items.heapBytes();
+    }
+
     /** Whether a statement has been executed in it. */
     public boolean hasBegun() {
         return statements > 0;

@@ -32,6 +32,7 @@ record House(String root) {
         ACCELERATOR("engine/accelerator", "engine.accelerator"),
         REGIONS("engine/regions", "engine.regions"),
         PLANNER("planner", "planner"),
+        SESSIONS("sessions", "session"),
         DRIVER("jdbc-driver", "jdbc"),
         WORKBENCH("tools-integration/workbench", "workbench"),
         SHELL("tools-integration/shell", "shell"),
@@ -60,7 +61,8 @@ record House(String root) {
                 case CONSENSUS, REGIONS -> Set.of(API, STORAGE, PARTITIONS);
                 case CLUSTER -> Set.of(API, STORAGE, PARTITIONS, MESSAGING, CONSENSUS);
                 case PLANNER -> Set.of(PARSER, API);
-                case DRIVER -> Set.of(PLANNER, CACHE, API);
+                case SESSIONS -> Set.of(PLANNER, PARSER, API);
+                case DRIVER -> Set.of(SESSIONS, PLANNER, CACHE, API);
                 case WORKBENCH -> Set.of(DRIVER, API);
                 case SHELL ->
                     Set.of(

@@ -1,0 +1,35 @@
+package io.partita.session;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.PreparedQuery;
+import io.partita.planner.QueryEngine;
+import io.partita.planner.execute.BatchResult;
+import io.partita.planner.execute.Outcome;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Isolation;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A session whose statements run in this process. */
+public record LocalSession(QueryEngine engine) implements Session {
+    @Override
+    public Outcome execute(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution) {
+        return query.execute(parameters, execution);
+    }
+
+    @Override
+    public List<BatchResult> executeEach(
+            PreparedQuery query, List<List<@Nullable AttributeValue>> parameters, Execution execution) {
+        return query.executeEach(parameters, execution);
+    }
+
+    @Override
+    public LocalTransaction begin(Isolation isolation) {
+        return new LocalTransaction(engine, engine.begin(isolation));
+    }
+
+    @Override
+    public void close() {
+        // Other sessions share the query layer.
+    }
+}

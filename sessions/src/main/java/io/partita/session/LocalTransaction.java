@@ -1,0 +1,80 @@
+package io.partita.session;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.PreparedQuery;
+import io.partita.planner.QueryEngine;
+import io.partita.planner.execute.BatchResult;
+import io.partita.planner.execute.Outcome;
+import io.partita.planner.execute.transaction.Commit;
+import io.partita.planner.execute.transaction.Savepoint;
+import io.partita.planner.execute.transaction.Transaction;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Isolation;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A transaction in this process, with its savepoints. */
+public final class LocalTransaction implements SessionTransaction {
+    private final QueryEngine engine;
+    private final Transaction transaction;
+    private final List<Savepoint> savepoints = new ArrayList<>();
+
+    LocalTransaction(QueryEngine engine, Transaction transaction) {
+        this.engine = engine;
+        this.transaction = transaction;
+    }
+
+    @Override
+    public Outcome execute(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution) {
+        return query.execute(parameters, execution, transaction);
+    }
+
+    @Override
+    public List<BatchResult> executeEach(
+            PreparedQuery query, List<List<@Nullable AttributeValue>> parameters, Execution execution) {
+        return query.executeEach(parameters, execution, transaction);
+    }
+
+    @Override
+    public boolean hasBegun() {
+        return transaction.hasBegun();
+    }
+
+    @Override
+    public boolean hasWork() {
+        return transaction.hasWork();
+    }
+
+    @Override
+    public void setIsolation(Isolation isolation) {
+        transaction.setIsolation(isolation);
+    }
+
+    @Override
+    public void setReadOnly(boolean readOnly) {
+        transaction.setReadOnly(readOnly);
+    }
+
+    @Override
+    public void save(int position) {
+        savepoints.subList(position, savepoints.size()).clear();
+        savepoints.add(transaction.save());
+    }
+
+    @Override
+    public void restore(int position) {
+        transaction.restore(savepoints.get(position));
+    }
+
+    @Override
+    public @Nullable LocalCommit end(String token) {
+        Commit commit = transaction.end(token);
+        return commit == null ? null : new LocalCommit(engine, commit);
+    }
+
+    @Override
+    public void discard() {
+        transaction.discard();
+    }
+}

@@ -1,0 +1,27 @@
+package io.partita.session;
+
+import io.partita.planner.model.session.Isolation;
+import org.jspecify.annotations.Nullable;
+
+/** A transaction of a session. Its methods have the meaning of those of the planner's transaction. */
+public interface SessionTransaction extends StatementRunner {
+    boolean hasBegun();
+
+    boolean hasWork();
+
+    void setIsolation(Isolation isolation);
+
+    void setReadOnly(boolean readOnly);
+
+    /** Sets the savepoint at a position of the stack, from 0. It replaces the savepoints from there on. */
+    void save(int position);
+
+    /** Takes back what was written since the savepoint at a position. */
+    void restore(int position);
+
+    /** Ends the transaction, and returns what has to be sent, or null if there is nothing to write or check. */
+    @Nullable
+    SessionCommit end(String token);
+
+    void discard();
+}
