@@ -13,7 +13,9 @@ import io.partita.planner.model.expression.TimeKeys;
 import io.partita.planner.model.expression.TimeKeys.Kind;
 import io.partita.planner.model.expression.ValueOrder;
 import io.partita.planner.model.path.AccessPath;
+import io.partita.planner.model.path.AccessTarget;
 import io.partita.planner.model.path.KeyColumn;
+import io.partita.planner.model.path.RangeBounds;
 import io.partita.planner.model.path.RangeOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  * texts of local times and of instants lie hours apart, and a range has a source for each kind.
  */
 final class MergedRanges implements Cursor<Item> {
+    /** So many items of one text are held at most, before the others are put off. */
+    static final int MOST_TIES = 1_000;
+
     private final AccessPath.KeyRange path;
     private final RangeOrder order;
     private final Function<OrderedRange, AheadPages> reader;
@@ -45,8 +50,9 @@ final class MergedRanges implements Cursor<Item> {
     /** The attribute of the timestamp, or null. */
     private final @Nullable String timestamp;
 
-    private final int mostTies;
+    private final int firstPage;
     private long entries;
+    private long returned;
 
     /** An item, or the horizon of a source. A horizon with fewer keys comes before the items that begin with them. */
     @SuppressWarnings("ArrayRecordComponent")
@@ -57,13 +63,13 @@ final class MergedRanges implements Cursor<Item> {
             long bytes,
             Source source) {}
 
-    /** @param mostTies so many items of one text are read before the rest of them is put off */
+    /** @param firstPage how many items the first page of a range has */
     MergedRanges(
-            AccessPath.KeyRange path, Function<OrderedRange, AheadPages> reader, int mostTies, ReadContext context) {
+            AccessPath.KeyRange path, Function<OrderedRange, AheadPages> reader, int firstPage, ReadContext context) {
         this.path = path;
         this.order = path.order();
         this.reader = reader;
-        this.mostTies = mostTies;
+        this.firstPage = firstPage;
         this.arguments = context.arguments();
         this.timestamp = order.hasTimestamp() ? timestampOf(path).attribute().name() : null;
         this.memory = new MemoryBound(
@@ -110,6 +116,7 @@ final class MergedRanges implements Cursor<Item> {
                 if (first.bytes() > 0) {
                     memory.remove(first.bytes());
                 }
+                returned++;
                 return first.item();
             }
             first.source().advance();
@@ -204,32 +211,50 @@ final class MergedRanges implements Cursor<Item> {
             horizon[order.timestamp()] = TimeKeys.horizon(text, kind, order.ascending(), arguments);
             ties = text.equals(lastText) ? ties + 1 : 1;
             lastText = text;
-            if (ties < mostTies) {
+            // Putting ties off costs a request, so a long read holds more of them first.
+            if (ties < Math.min(MOST_TIES, Math.max(firstPage, returned))) {
                 queueHorizon(horizon);
                 return;
             }
             // The items of one text are in order among themselves, and a bulk load can give a whole table one text.
             end = position(item);
-            beyond(end).queueHorizon(horizon);
+            branch(from(range.ascending() ? Bound.after(end) : Bound.before(end)), null)
+                    .queueHorizon(horizon);
             if (isTaken) {
-                queueHorizon(keys);
+                ofTies(item, end, keys[order.timestamp()]).queueHorizon(keys);
             } else {
                 finish();
             }
         }
 
-        private Source beyond(List<AttributeValue> position) {
-            OrderedRange rest = range.ascending()
-                    ? new OrderedRange(Bound.after(position), range.to(), true)
-                    : new OrderedRange(range.from(), Bound.before(position), false);
-            Source source = new Source(rest, kind, skipsOtherKind);
+        /** The source of the items with the text of this one. It skips those that a bound such as {@code (at, id) > (?, ?)} excludes. */
+        private Source ofTies(Item item, List<AttributeValue> position, @Nullable AttributeValue time) {
+            Bound start = RangeBounds.startAmong(path, position, time, arguments);
+            AccessTarget target = path.key().target();
+            if (start == null
+                    || from(start).contains(Objects.requireNonNull(target.key().valuesOf(target.tableKey(), item)))) {
+                return this;
+            }
+            finish();
+            return branch(from(start), position);
+        }
+
+        private OrderedRange from(Bound start) {
+            return range.ascending()
+                    ? new OrderedRange(start, range.to(), true)
+                    : new OrderedRange(range.from(), start, false);
+        }
+
+        private Source branch(OrderedRange part, @Nullable List<AttributeValue> itsEnd) {
+            Source source = new Source(part, kind, skipsOtherKind);
+            source.end = itsEnd;
             sources.add(source);
             return source;
         }
 
         /** A few items are not measured, because their page is in memory anyway. */
         private void hold(@Nullable AttributeValue[] keys, Item item) {
-            long bytes = queue.size() > mostTies ? HeapSize.of(new ItemRow(item)) : 0;
+            long bytes = queue.size() > firstPage ? HeapSize.of(new ItemRow(item)) : 0;
             if (bytes > 0) {
                 memory.add(bytes);
             }

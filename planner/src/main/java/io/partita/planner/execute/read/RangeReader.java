@@ -26,9 +26,6 @@ final class RangeReader {
     /** The first page where it is unknown how many items the wanted rows take. */
     private static final int FIRST_ITEMS = 32;
 
-    /** So many items of one timestamp are held at most. */
-    private static final int MOST_TIES = 1_000;
-
     private final AccessRead read;
     private final AccessPath.KeyRange path;
     private final AccessTarget target;
@@ -86,7 +83,7 @@ final class RangeReader {
         Function<OrderedRange, AheadPages> pages = range -> new AheadPages(
                 sequence(range, options, size), read.workers(), read.demand().isAll() && !merges);
         if (merges) {
-            return new MergedRanges(path, pages, mostTies(), read.context()).opened(ranges, kinds, ahead());
+            return new MergedRanges(path, pages, firstMergedPage(), read.context()).opened(ranges, kinds, ahead());
         }
         return ranges.size() == 1
                 ? new PagedItems(pages.apply(ranges.get(0))).opened()
@@ -132,7 +129,7 @@ final class RangeReader {
     private boolean isEnough(Page page) {
         long wanted = read.demand().items();
         if (page.lastKey() == null || page.count() < wanted) {
-            return page.lastKey() == null && (!merges || page.count() < mostTies());
+            return page.lastKey() == null && (!merges || page.count() < firstMergedPage());
         }
         int taken = 0;
         for (long found = 0; found < wanted; taken++) {
@@ -148,9 +145,8 @@ final class RangeReader {
                         MergedRanges.timestampOf(path).attribute().name());
     }
 
-    /** Ties are put off once they fill a first page. */
-    private int mostTies() {
-        return read.demand().isAll() ? MOST_TIES : Math.min(MOST_TIES, firstPage());
+    private int firstMergedPage() {
+        return Math.min(MergedRanges.MOST_TIES, read.demand().isAll() ? Integer.MAX_VALUE : firstPage());
     }
 
     private int firstPage() {
@@ -171,7 +167,7 @@ final class RangeReader {
             most = Math.min(most, fetchSize);
         }
         if (merges) {
-            most = Math.min(most, Math.min(MOST_TIES, QueryReader.itemsOfMergedPage(ranges.size())));
+            most = Math.min(most, Math.min(MergedRanges.MOST_TIES, QueryReader.itemsOfMergedPage(ranges.size())));
         }
 
         return new PageSize(

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,15 +39,50 @@ public final class RangeBounds {
     private record Span(Bound low, Bound high) {}
 
     private RangeBounds(AccessPath.KeyRange path, Arguments arguments) {
+        this(path, path.key().columns(), path.range().equal().size(), arguments);
+    }
+
+    private RangeBounds(AccessPath.KeyRange path, List<KeyColumn> columns, int equalColumns, Arguments arguments) {
         this.path = path;
-        this.columns = path.key().columns();
-        this.equalColumns = path.range().equal().size();
+        this.columns = columns;
+        this.equalColumns = equalColumns;
         this.arguments = arguments;
     }
 
     /** The ranges of the store, which do not overlap. A range of NULLs has its place in the order of the path. */
     public static List<OrderedRange> of(AccessPath.KeyRange path, Arguments arguments) {
         return new RangeBounds(path, arguments).ranges();
+    }
+
+    /**
+     * Where the read begins among the entries of one timestamp, or null if it needs them all. The ranges cannot say that,
+     * because they hold every spelling of the time.
+     *
+     * @param position the attributes of those entries, up to the timestamp
+     * @param time the timestamp as it is compared
+     */
+    public static @Nullable Bound startAmong(
+            AccessPath.KeyRange path,
+            List<AttributeValue> position,
+            @Nullable AttributeValue time,
+            Arguments arguments) {
+        boolean isLow = path.order().ascending();
+        RangeBounds bounds = new RangeBounds(path, arguments);
+        Bound start =
+                bounds.innermost(isLow ? path.range().lows() : path.range().highs(), isLow);
+        if (path.order().timestampColumn() != bounds.equalColumns
+                || start.values().isEmpty()
+                || !start.values().get(0).equals(time)) {
+            return null;
+        }
+        RangeBounds later = new RangeBounds(
+                path, bounds.columns.subList(bounds.equalColumns + 1, bounds.columns.size()), 0, arguments);
+        Bound rest = later.packed(
+                List.of(),
+                later.stored(new Bound(start.values().subList(1, start.values().size()), start.side()), isLow),
+                isLow);
+        return new Bound(
+                Stream.concat(position.stream(), rest.values().stream()).toList(), rest.side());
     }
 
     private List<OrderedRange> ranges() {

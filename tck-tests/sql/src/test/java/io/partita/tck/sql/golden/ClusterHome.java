@@ -1,6 +1,7 @@
 package io.partita.tck.sql.golden;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.cluster.node.NodeOptions;
 import io.partita.engine.server.PartitaServer;
 import io.partita.engine.server.ServerOptions;
 import io.partita.engine.server.protocol.Authentication;
@@ -23,17 +24,21 @@ public final class ClusterHome implements Home {
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private final List<ItemStore> stores = new ArrayList<>();
     private final Path directory;
-    private final int partitionsPerTable;
+    private final NodeOptions options;
     private @Nullable String url;
 
     /** A cluster that keeps its data in a directory, and is started by whoever opens it first. */
     public ClusterHome(Path directory, int partitionsPerTable) {
+        this(directory, LocalNodes.STEADY.withPartitionsPerTable(partitionsPerTable));
+    }
+
+    public ClusterHome(Path directory, NodeOptions options) {
         this.directory = directory;
-        this.partitionsPerTable = partitionsPerTable;
+        this.options = options;
     }
 
     private String start() {
-        LocalNodes cluster = LocalNodes.start(directory, LocalNodes.STEADY.withPartitionsPerTable(partitionsPerTable));
+        LocalNodes cluster = LocalNodes.start(directory, options);
         opened.push(cluster);
         List<String> servers = new ArrayList<>();
         for (int i = 0; i < NODES; i++) {
