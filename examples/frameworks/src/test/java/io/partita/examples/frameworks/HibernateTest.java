@@ -300,6 +300,8 @@ class HibernateTest extends SharedDatabase {
                                     factory,
                                     "select array_get(steps, 1), array_get(steps, 3), array_length(steps), array_get(array(5), 1) from Note"))
                     .containsExactly("first", null, 2, 5);
+            assertThatThrownBy(() -> values(factory, "select array_get(serialized, 1) from Note"))
+                    .hasMessageContaining("SqlTypes.ARRAY");
         }
         assertThat(column("SELECT TYPEOF(labels) || TYPEOF(marks) || TYPEOF(steps) || TYPEOF(serialized) FROM Note"))
                 .containsExactly("MLLB");
@@ -328,7 +330,7 @@ class HibernateTest extends SharedDatabase {
             assertThat(
                             values(
                                     factory,
-                                    "select e.day + 1 day, e.date - 2 month, e.made + 90 second, e.date + e.length, e.time + 1 hour, e.day + 1 week from Event e"))
+                                    "select e.day + 1 day, e.date - 2 month, e.made + 90 second, e.date + (e.length by second) second, e.time + 1 hour, e.day + 1 week from Event e"))
                     .containsExactly(
                             event.day.plusDays(1),
                             event.date.minusMonths(2),

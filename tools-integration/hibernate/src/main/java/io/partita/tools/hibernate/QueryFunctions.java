@@ -1,15 +1,17 @@
 package io.partita.tools.hibernate;
 
+import java.util.List;
 import org.hibernate.boot.model.FunctionContributions;
 import org.hibernate.dialect.function.CommonFunctionFactory;
-import org.hibernate.dialect.function.array.ArrayArgumentValidator;
 import org.hibernate.dialect.function.array.ArrayConstructorFunction;
 import org.hibernate.dialect.function.array.ElementViaArrayArgumentReturnTypeResolver;
 import org.hibernate.query.sqm.function.SqmFunctionRegistry;
 import org.hibernate.query.sqm.produce.function.ArgumentsValidator;
+import org.hibernate.query.sqm.produce.function.FunctionArgumentException;
 import org.hibernate.query.sqm.produce.function.FunctionParameterType;
-import org.hibernate.query.sqm.produce.function.StandardArgumentsValidators;
 import org.hibernate.query.sqm.produce.function.StandardFunctionArgumentTypeResolvers;
+import org.hibernate.sql.ast.tree.SqlAstNode;
+import org.hibernate.sql.ast.tree.expression.Expression;
 import org.hibernate.type.BasicTypeRegistry;
 import org.hibernate.type.StandardBasicTypes;
 
@@ -32,19 +34,34 @@ final class QueryFunctions {
         functions
                 .patternDescriptorBuilder("array_get", "element_at(?1,?2)")
                 .setReturnTypeResolver(ElementViaArrayArgumentReturnTypeResolver.DEFAULT_INSTANCE)
-                .setArgumentsValidator(ofArray(2))
+                .setArgumentsValidator(new OfList(2))
                 .setArgumentTypeResolver(StandardFunctionArgumentTypeResolvers.invariant(
                         FunctionParameterType.ANY, FunctionParameterType.INTEGER))
                 .register();
         functions
                 .namedDescriptorBuilder("array_length")
                 .setInvariantType(types.resolve(StandardBasicTypes.INTEGER))
-                .setArgumentsValidator(ofArray(1))
+                .setArgumentsValidator(new OfList(1))
                 .register();
     }
 
-    private static ArgumentsValidator ofArray(int arguments) {
-        return StandardArgumentsValidators.composite(
-                StandardArgumentsValidators.exactly(arguments), ArrayArgumentValidator.DEFAULT_INSTANCE);
+    /** Refuses a serialized array, of which the function would give NULL. */
+    private record OfList(int count) implements ArgumentsValidator {
+        @Override
+        public void validateSqlTypes(List<? extends SqlAstNode> arguments, String function) {
+            if (arguments.size() != count) {
+                throw new FunctionArgumentException(
+                        function + " takes " + count + " arguments, not " + arguments.size());
+            } else if (arguments.get(0) instanceof Expression array
+                    && array.getExpressionType() != null
+                    && array.getColumnReference() != null
+                    && array.getExpressionType()
+                            .getSingleJdbcMapping()
+                            .getJdbcType()
+                            .isBinary()) {
+                throw new FunctionArgumentException(
+                        function + " cannot read a serialized array; map the field with @JdbcTypeCode(SqlTypes.ARRAY)");
+            }
+        }
     }
 }

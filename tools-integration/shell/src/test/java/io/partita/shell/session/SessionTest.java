@@ -343,4 +343,12 @@ class SessionTest {
     private boolean type(String text) {
         return session.run(StatementAssembler.split(text));
     }
+
+    @Test
+    void skipsTheGuardsOfPgDump() {
+        assertThat(type("--\n\\restrict aB3\n\nSELECT 4711;\n\\unrestrict aB3\n"))
+                .isTrue();
+        assertThat(output.toString()).contains("4711");
+        assertThat(errors.toString()).isEmpty();
+    }
 }
