@@ -304,6 +304,12 @@ public final class ExpressionBinder {
 
     /** What cannot be a number, whatever the items hold, is a mistake. */
     private void checkOperand(Arithmetic arithmetic, Expression expression, Scalar operand) {
+        if (new ScalarTypes(null).of(operand) == SqlType.JSON) {
+            throw new QueryException(
+                    QueryErrorCode.TYPE_MISMATCH,
+                    "an operand of " + arithmetic.operator().symbol() + " is a number, not JSON; cast it to a number",
+                    expression.position());
+        }
         AttributeType type = ScalarTypes.certain(operand).stored();
 
         if (type == null || type == AttributeType.N) {

@@ -44,6 +44,7 @@ enum KnownDifference {
     MIXED_COLUMNS("A quoted literal that does not fit in `UNION` or `VALUES`"),
     OFFSETS("An offset in a `TIMESTAMP` or `TIME`"),
     ZONES("Time zones"),
+    LOCAL_TIMESTAMP("`LOCALTIMESTAMP`"),
     FRACTIONS("Fractions of a second"),
     EPOCH("A number as a time"),
     REGULAR_EXPRESSIONS("Regular expressions"),
