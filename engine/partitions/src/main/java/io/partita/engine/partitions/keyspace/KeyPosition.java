@@ -2,7 +2,6 @@ package io.partita.engine.partitions.keyspace;
 
 import io.partita.engine.api.encoding.ByteReader;
 import io.partita.engine.api.encoding.ByteWriter;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
@@ -42,11 +41,11 @@ public record KeyPosition(long hash, byte[] key) implements Comparable<KeyPositi
 
     /** This place as a storage key, in the keyspace with whose space and id some bytes begin. */
     public byte[] in(byte[] keyspace) {
-        return ByteBuffer.allocate(Keyspace.KEY_AT + key.length)
-                .put(keyspace, 0, Keyspace.HASH_AT)
-                .putLong(hash)
-                .put(key)
-                .array();
+        byte[] storageKey = new byte[Keyspace.KEY_AT + key.length];
+        System.arraycopy(keyspace, 0, storageKey, 0, Keyspace.HASH_AT);
+        Keyspace.setHash(storageKey, hash);
+        System.arraycopy(key, 0, storageKey, Keyspace.KEY_AT, key.length);
+        return storageKey;
     }
 
     /** Writes the hash, and the key only if the reader expects one: releases before 0.4.0 know none. */

@@ -256,6 +256,10 @@ public final class Keyspace {
         return (int) INTS.get(storageKey, ID_AT);
     }
 
+    static void setHash(byte[] storageKey, long hash) {
+        LONGS.set(storageKey, HASH_AT, hash);
+    }
+
     /** The hash in a storage key of any keyspace. */
     public static long hashOf(byte[] storageKey) {
         return (long) LONGS.get(storageKey, HASH_AT);

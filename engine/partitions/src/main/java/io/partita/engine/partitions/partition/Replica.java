@@ -63,6 +63,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,6 +98,9 @@ public final class Replica implements StateMachine {
     private final Measurements measurements;
     private volatile Runnable onChanges = () -> {};
     private volatile long appliedIndex;
+
+    /** Odd from before a batch goes to the store until it is published, and another number afterwards. */
+    private final AtomicLong commits = new AtomicLong();
 
     /** Whether a split that is in the catalog is in the statistics, too. */
     private volatile boolean settled = true;
@@ -263,6 +267,11 @@ public final class Replica implements StateMachine {
                 .reduce(now, Math::min);
     }
 
+    /** A number that is odd during a commit. While it stays even and equal, nothing changes. */
+    public long commits() {
+        return commits.get();
+    }
+
     /** Opens a view of what is committed. The caller closes it. */
     public ReplicaView openView(KeyRanges ranges) {
         return views.open(ranges);
@@ -384,6 +393,7 @@ public final class Replica implements StateMachine {
             catalog.writeTo(writes.batch());
             putIndex(index);
             views.committing(index);
+            commits.incrementAndGet();
             try {
                 if (lazily) {
                     store.commitLazily(writes.batch());
@@ -435,10 +445,15 @@ public final class Replica implements StateMachine {
         // After the locks, so that a reader that sees a time also sees the shares that were prepared before it.
         time.publish();
         settled = true;
-        views.ended();
+        endCommit();
         if (waiting || otherMetadata) {
             onChanges.run();
         }
+    }
+
+    private void endCommit() {
+        views.ended();
+        commits.addAndGet(commits.get() & 1);
     }
 
     @Override
@@ -448,7 +463,7 @@ public final class Replica implements StateMachine {
         prepared.discard();
         shares.discard();
         time.discard();
-        views.ended();
+        endCommit();
         changes.discard();
         catalog.discard();
         cluster.discard();

@@ -348,6 +348,17 @@ public final class LocalReplicaSet implements ReplicaSet {
     }
 
     @Override
+    public <T> @Nullable T readAtRest(int table, Supplier<T> reading) {
+        Replica now = replica.get();
+        long before = now.commits();
+        if (before % 2 != 0 || now.prepared().count() > 0 || !backlog.catchUp(table) || now.commits() != before) {
+            return null;
+        }
+        T read = reading.get();
+        return now.commits() == before ? read : null;
+    }
+
+    @Override
     public void awaitIndexes(int table) {
         backlog.beforeRead(table);
     }

@@ -13,6 +13,7 @@ import io.partita.engine.partitions.partition.shards.ShardPage;
 import io.partita.engine.partitions.partition.shards.ShardRead;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,4 +99,14 @@ public interface ReplicaSet extends SetReads {
 
     /** How much is hosted of a table and of its indexes, by the ids of the table and of the indexes. */
     Map<Integer, Size> sizes(int table);
+
+    /**
+     * Reads global indexes of a table while they have exactly its committed items, which spares the reader a snapshot. Only the
+     * one replica set of an embedded store can know that.
+     *
+     * @return null if a write may have overlapped the reading
+     */
+    default <T> @Nullable T readAtRest(int table, Supplier<T> reading) {
+        return null;
+    }
 }

@@ -16,11 +16,13 @@ import io.partita.engine.partitions.keyspace.CollectionRange;
 import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.partition.pages.PageRequest;
+import io.partita.engine.partitions.replicaset.ReplicaSet;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import io.partita.engine.partitions.replicaset.SetReads;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
@@ -36,9 +38,14 @@ final class PageReads {
     private final Tables tables;
     private final Snapshots snapshots;
     private final boolean freshIndexes;
+
+    /** The replica set of an embedded store, or null in a cluster. */
+    private final @Nullable ReplicaSet onlySet;
+
     private final IndexCatchUp indexWaits;
 
-    PageReads(Tables tables, ReplicaSets sets, Snapshots snapshots, boolean freshIndexes) {
+    PageReads(Tables tables, ReplicaSets sets, Snapshots snapshots, boolean freshIndexes, boolean isEmbedded) {
+        this.onlySet = isEmbedded ? sets.set(0) : null;
         this.tables = tables;
         this.snapshots = snapshots;
         this.freshIndexes = freshIndexes;
@@ -91,6 +98,16 @@ final class PageReads {
     }
 
     Page scan(ScanRequest request) {
+        OrderedRange range = request.range();
+        Page page =
+                range != null && Snapshot.OF_REQUEST.equals(request.options().snapshot())
+                        ? snapshots
+                                .read(null, sets -> withoutSnapshot(request, range, sets))
+                                .orElse(null)
+                        : null;
+        if (page != null) {
+            return page;
+        }
         Function<@Nullable Snapshot, Page> reading = snapshot -> snapshots.read(
                 snapshot,
                 sets -> scanOnce(
@@ -98,15 +115,25 @@ final class PageReads {
                         request.withOptions(request.options().in(snapshot)),
                         sets));
         Snapshot snapshot = request.options().snapshot();
-        return Snapshot.OF_REQUEST.equals(snapshot) && !isOfOneCollection(request)
+        return Snapshot.OF_REQUEST.equals(snapshot)
                 ? briefly(request.table(), request.index(), reading)
                 : reading.apply(snapshot);
     }
 
-    /** One replica has all of an item collection of a table, and reads it from one state. */
-    private boolean isOfOneCollection(ScanRequest request) {
-        return request.index() == null
-                && request.collection(tables.table(request.table()).key()) != null;
+    /** Reads a range from one committed state, where that is possible without opening a snapshot, which costs more than a short page. */
+    private Optional<Page> withoutSnapshot(ScanRequest request, OrderedRange range, IntFunction<SetReads> sets) {
+        checkSegments(request);
+        ReadTarget target = ReadTarget.of(tables.table(request.table()), request.index());
+        target.check(request.options());
+        Supplier<Page> reading = () -> rangeOnce(target, range, request.options(), sets, true);
+        if (target.isGlobalIndex()) {
+            return Optional.ofNullable(
+                    onlySet == null ? null : onlySet.readAtRest(target.table().id(), reading));
+        }
+        // One replica reads a page of a table from one state.
+        return onlySet != null || range.collection(target.key()) != null
+                ? Optional.of(reading.get())
+                : Optional.empty();
     }
 
     Page scan(Table table, Cut cut, @Nullable Item startKey) {
@@ -121,7 +148,7 @@ final class PageReads {
         ReadOptions options = request.options();
         target.check(options);
         if (request.range() != null) {
-            return rangeOnce(target, request.range(), options, sets);
+            return rangeOnce(target, request.range(), options, sets, prepare(target, options));
         }
         HashRange segment = HashRange.part(request.segment(), request.totalSegments());
         byte[] start =
@@ -157,15 +184,14 @@ final class PageReads {
                 : List.of(all);
     }
 
-    private Page rangeOnce(ReadTarget target, OrderedRange range, ReadOptions options, IntFunction<SetReads> sets) {
+    private Page rangeOnce(
+            ReadTarget target, OrderedRange range, ReadOptions options, IntFunction<SetReads> sets, boolean strong) {
         QueryCheck.check(target, range);
         byte[] start = options.startKey() == null ? null : StartKey.storageKey(target, options.startKey());
         List<KeyRange> buckets = BucketRanges.of(target.keyspace(), range, start);
         PageAssembly page = assembly(target, options, false);
         if (!buckets.isEmpty()) {
-            page.add(new BucketReads(
-                            target.partitions(), sets, prepare(target, options), page.next(buckets, !range.ascending()))
-                    .page());
+            page.add(new BucketReads(target.partitions(), sets, strong, page.next(buckets, !range.ascending())).page());
         }
         return page.finished();
     }

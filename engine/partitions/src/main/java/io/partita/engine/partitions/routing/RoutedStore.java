@@ -72,7 +72,7 @@ public final class RoutedStore implements ItemStore {
         WriteProposals proposals = new WriteProposals(sets);
         this.snapshots = new Snapshots(named, sets, snapshotIds, tables::now);
         this.itemReads = new ItemReads(named, sets, snapshots);
-        this.pageReads = new PageReads(named, sets, snapshots, freshIndexes);
+        this.pageReads = new PageReads(named, sets, snapshots, freshIndexes, coordinator.isAlone());
         this.itemWrites = new ItemWrites(named, proposals);
         this.independentWrites = new IndependentWrites(named, proposals, itemWrites);
         this.transactionWrites =
