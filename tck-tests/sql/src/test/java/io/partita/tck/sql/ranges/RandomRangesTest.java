@@ -70,7 +70,7 @@ class RandomRangesTest {
     @Tag("postgresql")
     void giveTheRowsOfPostgreSql() throws IOException, SQLException {
         try (PostgreSqlServer server = PostgreSqlServer.start();
-                Connection reference = server.connect("preferQueryMode=simple");
+                Connection reference = server.connect("prepareThreshold=0");
                 Connection keyed =
                         DriverManager.getConnection("jdbc:partita:mem:ranges-beside-postgresql?timeZone=UTC")) {
             execute(reference, "SET TIME ZONE 'UTC'");
