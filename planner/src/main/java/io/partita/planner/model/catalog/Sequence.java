@@ -74,13 +74,17 @@ public record Sequence(String name, long start, long increment, long taken, Limi
      * @throws QueryException NUMBER_OUT_OF_RANGE
      */
     public Sequence at(long number, boolean isTaken) {
+        requireInRange(number);
+        return new Sequence(name, number, increment, isTaken ? 1 : 0, limits);
+    }
+
+    private void requireInRange(long number) {
         if (number < limits.min() || number > limits.max()) {
             throw new QueryException(
                     QueryErrorCode.NUMBER_OUT_OF_RANGE,
                     number + " is outside the range of the sequence " + name + ", " + limits.min() + " to "
                             + limits.max());
         }
-        return new Sequence(name, number, increment, isTaken ? 1 : 0, limits);
     }
 
     /** The same with the options of ALTER SEQUENCE. It goes on after the last number that it has given out. */
@@ -91,6 +95,7 @@ public record Sequence(String name, long start, long increment, long taken, Limi
                 options.max().orElse(limits.max()),
                 options.cycles().orElse(limits.cycles()));
         Sequence other = new Sequence(name, start, options.increment().orElse(increment), 0, changed);
+        options.start().ifPresent(other::requireInRange);
         if (options.restarts()) {
             return other.at(options.restart().orElse(changed.first()), false);
         }

@@ -13,6 +13,7 @@ import io.partita.planner.model.predicate.PredicateKinds;
 import io.partita.planner.optimize.algebra.node.ScalarOperator;
 import io.partita.planner.optimize.algebra.node.StandardOperators;
 import io.partita.planner.optimize.algebra.node.Types;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
@@ -21,6 +22,7 @@ import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.fun.SqlQuantifyOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
@@ -28,6 +30,9 @@ import org.apache.calcite.sql.type.SqlTypeName;
 
 /** Scalars over the fields of a SELECT as Calcite's expressions, subqueries among them. */
 final class BlockExpressions {
+    /** Calcite compares each conjunct with each other, and cannot be stopped meanwhile. It sees those beyond this number as one. */
+    private static final int MOST_CONJUNCTS = 1_000;
+
     private final BlockTree block;
     private final SubqueryStrategy subqueries;
 
@@ -94,7 +99,18 @@ final class BlockExpressions {
 
     /** The same as a condition, which Calcite wants to have the type of one. */
     RexNode condition(Scalar scalar) {
-        return condition(scalar, Reach.CONJUNCT);
+        RexNode condition = condition(scalar, Reach.CONJUNCT);
+        List<RexNode> conjuncts = RelOptUtil.conjunctions(condition);
+        if (conjuncts.size() <= MOST_CONJUNCTS) {
+            return condition;
+        }
+        List<RexNode> bundled = new ArrayList<>(conjuncts.subList(0, MOST_CONJUNCTS));
+        bundled.add(block.rex()
+                .makeCall(
+                        Types.TRUTH,
+                        ScalarOperator.of(ScalarFunctions.AND),
+                        conjuncts.subList(MOST_CONJUNCTS, conjuncts.size())));
+        return RexUtil.composeConjunction(block.rex(), bundled);
     }
 
     private RexNode condition(Scalar scalar, Reach reach) {

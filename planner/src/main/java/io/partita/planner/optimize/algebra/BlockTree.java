@@ -17,6 +17,7 @@ import io.partita.planner.model.plan.AggregateCall;
 import io.partita.planner.model.plan.JoinKind;
 import io.partita.planner.model.plan.RowNode.SortTerm;
 import io.partita.planner.model.plan.WindowCall;
+import io.partita.planner.model.predicate.PredicateSimplifier;
 import io.partita.planner.optimize.algebra.node.ComputedRel;
 import io.partita.planner.optimize.algebra.node.RexTranslation;
 import io.partita.planner.optimize.algebra.node.ScalarOperator;
@@ -28,7 +29,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.calcite.rel.RelCollation;
 import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelFieldCollation;
@@ -241,7 +245,25 @@ final class BlockTree {
         stage = new Stage(rows.getRowType(), 0, grouped, base);
     }
 
+    /** A condition that draws a value does so for each of these rows. It must not move below a join, a group or a series. */
     private RelNode filter(RelNode rows, Scalar predicate, boolean grouped, int base) {
+        if (!predicate.isVolatile() || (!grouped && block.from() instanceof BoundRelation.Items)) {
+            return movableFilter(rows, predicate, grouped, base);
+        }
+        Map<Boolean, List<Scalar>> draws = conjuncts(predicate).collect(Collectors.partitioningBy(Scalar::isVolatile));
+        Scalar others = PredicateSimplifier.conjunction(draws.get(false));
+        RelNode input = new ComputedRel(others == null ? rows : movableFilter(rows, others, grouped, base));
+        return movableFilter(
+                input, Objects.requireNonNull(PredicateSimplifier.conjunction(draws.get(true))), grouped, base);
+    }
+
+    private static Stream<Scalar> conjuncts(Scalar predicate) {
+        return predicate instanceof Scalar.Call call && call.function() == ScalarFunctions.AND
+                ? call.operands().stream().flatMap(BlockTree::conjuncts)
+                : Stream.of(predicate);
+    }
+
+    private RelNode movableFilter(RelNode rows, Scalar predicate, boolean grouped, int base) {
         at(rows, grouped, base);
         RexNode condition = factored(conditions.condition(predicate));
         return LogicalFilter.create(rows, condition, ImmutableSet.copyOf(stage.correlations(List.of(condition))));

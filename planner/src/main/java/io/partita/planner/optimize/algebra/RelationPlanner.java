@@ -5,6 +5,7 @@ import io.partita.planner.bind.bound.CommonIdentity;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.SubqueryFunction;
+import io.partita.planner.model.limit.PlanningWork;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.predicate.KnownValues;
@@ -16,7 +17,6 @@ import io.partita.planner.optimize.algebra.conversion.RelationConversion.Convert
 import io.partita.planner.optimize.algebra.decorrelation.Decorrelation;
 import io.partita.planner.optimize.algebra.node.RelBuilders;
 import io.partita.planner.optimize.algebra.rule.Rewrites;
-import io.partita.planner.optimize.algebra.rule.StoppablePlanner;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -84,7 +84,7 @@ public final class RelationPlanner {
                     rows(query.relation(), readsOnce, known, options), query.columns(), query.star() != null);
         } catch (RuntimeException failure) {
             // Calcite wraps a time-out or cancellation that is thrown inside a rule.
-            StoppablePlanner.checkRunning();
+            PlanningWork.checkRunning();
             throw failure;
         }
     }

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes a path of what is said of a key. */
 final class KeyedPath {
+    /** Lists of values multiply. No query reads so many ranges, even if most of them are equal. */
+    private static final int MOST_RANGES = 200_000;
+
     private final AccessTarget target;
     private final KeyedAccess access;
 
@@ -64,7 +67,7 @@ final class KeyedPath {
         return new AccessPath.BatchKeyLookup(target.table(), groups);
     }
 
-    /** The ranges to query; none if one would have to spread over a sort key, which a query cannot. */
+    /** The ranges to query; none if they are too many, or if one would have to spread over a sort key, which a query cannot. */
     Optional<List<QueryRange>> ranges() {
         List<QueryRange> ranges = new ArrayList<>();
         for (KeyMatch branch : access.branches()) {
@@ -75,6 +78,9 @@ final class KeyedPath {
             for (Scalar partition : branch.partitions()) {
                 for (List<Scalar> further : Combinations.of(branch.further())) {
                     sortRanges(branch).forEach(sort -> ranges.add(new QueryRange(partition, further, sort)));
+                    if (ranges.size() > MOST_RANGES) {
+                        return Optional.empty();
+                    }
                 }
             }
         }

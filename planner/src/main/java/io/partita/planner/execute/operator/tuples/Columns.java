@@ -45,9 +45,4 @@ public final class Columns {
         }
         arguments.checkIfLong(size);
     }
-
-    /** The value of one of them; null for MISSING. */
-    public @Nullable AttributeValue value(int column, Row row) {
-        return scalars[column].evaluate(row, arguments);
-    }
 }

@@ -17,11 +17,11 @@ public final class ListedTuples implements Cursor<Row> {
         this.tuples = tuples.iterator();
     }
 
-    /** Rows of constant scalars. */
+    /** Rows of constant scalars, each computed when it is read. */
     public static ListedTuples of(List<List<Scalar>> rows, Arguments arguments) {
-        return new ListedTuples(rows.stream()
+        return new ListedTuples((Iterable<Tuple>) () -> rows.stream()
                 .map(row -> new Columns(row, arguments).of(Row.EMPTY))
-                .toList());
+                .iterator());
     }
 
     @Override

@@ -2,11 +2,11 @@ package io.partita.planner.optimize.algebra.conversion;
 
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.limit.PlanningWork;
 import io.partita.planner.model.plan.JoinKind;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.optimize.algebra.conversion.JoinCondition.Equality;
 import io.partita.planner.optimize.algebra.node.RexTranslation;
-import io.partita.planner.optimize.algebra.rule.StoppablePlanner;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -241,7 +241,7 @@ final class JoinOrder {
     }
 
     private JoinCondition condition(State state, int part) {
-        StoppablePlanner.checkRunning();
+        PlanningWork.checkRunning();
         int before = state.columns().size();
         List<Integer> columns = columns(state, part);
         List<Equality> equalities = new ArrayList<>();

@@ -2,9 +2,9 @@ package io.partita.planner.optimize.algebra.decorrelation;
 
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.limit.PlanningWork;
 import io.partita.planner.optimize.algebra.node.ComputedRel;
 import io.partita.planner.optimize.algebra.node.ItemsRel;
-import io.partita.planner.optimize.algebra.rule.StoppablePlanner;
 import java.util.function.Predicate;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelHomogeneousShuttle;
@@ -75,7 +75,7 @@ public final class Decorrelation extends RelHomogeneousShuttle {
      */
     @Override
     public RelNode visit(RelNode node) {
-        StoppablePlanner.checkRunning();
+        PlanningWork.checkRunning();
         RelNode rebuilt = super.visit(node);
         if (!(rebuilt instanceof Correlate)
                 || !RelOptUtil.getVariablesUsed(rebuilt).isEmpty()) {

@@ -1,5 +1,6 @@
 package io.partita.planner.optimize.algebra.rule;
 
+import io.partita.planner.model.limit.PlanningWork;
 import java.util.List;
 import org.apache.calcite.plan.RelOptPredicateList;
 import org.apache.calcite.rel.RelNode;
@@ -33,7 +34,7 @@ final class PlannerMetadata {
         @Override
         public RelOptPredicateList getPredicates(RelNode relation, RelMetadataQuery query) {
             // Calcite asks this at each step of its search for unique columns, which can take seconds.
-            StoppablePlanner.checkRunning();
+            PlanningWork.checkRunning();
             return RelOptPredicateList.EMPTY;
         }
 

@@ -1,5 +1,6 @@
 package io.partita.planner.optimize.algebra.rule;
 
+import io.partita.planner.model.limit.PlanningWork;
 import io.partita.planner.optimize.algebra.node.RelBuilders;
 import io.partita.planner.optimize.algebra.node.Types;
 import java.util.ArrayList;
@@ -69,7 +70,7 @@ public final class Rewrites {
     }
 
     private static RelNode trimmed(RelNode tree, RelBuilder builder) {
-        StoppablePlanner.checkRunning();
+        PlanningWork.checkRunning();
         return new RelFieldTrimmer(null, builder).trim(tree.accept(new EmptyInputs()));
     }
 

@@ -1,5 +1,9 @@
 package io.partita.tck.sql.badinput;
 
+import static io.partita.tck.sql.badinput.ExtremeStatements.commonTables;
+import static io.partita.tck.sql.badinput.ExtremeStatements.list;
+import static io.partita.tck.sql.badinput.ExtremeStatements.nested;
+import static io.partita.tck.sql.badinput.ExtremeStatements.views;
 import static io.partita.tck.sql.badinput.Refusals.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -18,6 +22,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -28,17 +33,37 @@ import org.junit.jupiter.api.io.TempDir;
 class SmallHeapTest {
     @Test
     void noStatementRunsOutOfMemory(@TempDir Path directory) throws Exception {
+        run(
+                directory,
+                Integer.getInteger("heap.megabytes", 64),
+                Statements.class,
+                "jdbc:partita:file:" + directory.resolve("data") + "?scanPolicy=allow",
+                System.getProperty("heap.rows", "60000"));
+    }
+
+    @Test
+    void whatDoublesEndsWithoutATimeOut(@TempDir Path directory) throws Exception {
+        run(directory, 96, Doubling.class);
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "heap.extremes", matches = "true")
+    void extremeStatementsEnd(@TempDir Path directory) throws Exception {
+        run(directory, 256, Extremes.class);
+    }
+
+    private static void run(Path directory, int megabytes, Class<?> program, String... arguments) throws Exception {
         Path log = directory.resolve("log");
+        Stream<String> java = Stream.of(
+                System.getProperty("java.home") + "/bin/java",
+                "-Xmx" + megabytes + "m",
+                "-XX:+ExitOnOutOfMemoryError",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                program.getName());
         Process process = new ProcessBuilder(
-                        System.getProperty("java.home") + "/bin/java",
-                        "-Xmx" + Integer.getInteger("heap.megabytes", 64) + "m",
-                        "-XX:+ExitOnOutOfMemoryError",
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Statements.class.getName(),
-                        "jdbc:partita:file:" + directory.resolve("data") + "?scanPolicy=allow",
-                        System.getProperty("heap.rows", "60000"))
+                        Stream.concat(java, Stream.of(arguments)).toList())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
@@ -164,6 +189,92 @@ class SmallHeapTest {
                 }
             }
             return count;
+        }
+    }
+
+    /** Runs statements on a new database, and returns the number of rows of the last one. */
+    private static int rows(List<String> script, int timeOut) throws SQLException {
+        try (Connection connection = DriverManager.getConnection("jdbc:partita:mem:");
+                Statement statement = connection.createStatement()) {
+            statement.setQueryTimeout(timeOut);
+            int count = 0;
+            for (String text : Stream.concat(ExtremeStatements.SCHEMA.stream(), script.stream())
+                    .toList()) {
+                if (statement.execute(text)) {
+                    ResultSet rows = statement.getResultSet();
+                    for (count = 0; rows.next(); count++) {
+                        rows.getString(1);
+                    }
+                }
+            }
+            return count;
+        }
+    }
+
+    /** Each of these would take years or all memory if its work doubled at each level. */
+    static final class Doubling {
+        private Doubling() {}
+
+        public static void main(String[] arguments) throws SQLException {
+            for (String link : List.of(
+                    ExtremeStatements.TRIPLING,
+                    "SELECT a + SUM(a) OVER (ORDER BY a) AS a FROM @ x",
+                    "SELECT a FROM tab WHERE a NOT IN (SELECT -a FROM @ x)")) {
+                assertThat(rows(List.of("EXPLAIN " + commonTables(link, 30), commonTables(link, 30)), 0))
+                        .as(link)
+                        .isEqualTo(3);
+            }
+            assertThat(rows(views(ExtremeStatements.TRIPLING), 0)).isEqualTo(3);
+            assertThat(rows(
+                            List.of("SELECT a FROM tab WHERE "
+                                    + nested("(@ NOT BETWEEN FALSE AND (a > 5))", "(a > 1)", 48)),
+                            0))
+                    .isEqualTo(2);
+            assertThat(rows(
+                            List.of("SELECT x.a FROM tab x, tab y WHERE " + list("x.a + # > y.a", " AND ", 1_000)
+                                    + " AND x.a = 2"),
+                            0))
+                    .isEqualTo(2);
+            assertThat(rows(
+                            List.of("SELECT a FROM tab WHERE a IN (" + list("#", ",", 3_000) + ") AND s IN ('x', "
+                                    + list("'#'", ",", 3_000) + ")"),
+                            0))
+                    .isOne();
+            assertThat(rows(
+                            List.of("SELECT LENGTH(s) FROM (VALUES " + list("(REPEAT('x', 999000 + #))", ",", 200)
+                                    + ") v (s)"),
+                            0))
+                    .isEqualTo(200);
+            ExtremeStatements.GROWING_VALUES.forEach(
+                    step -> fails(ExtremeStatements.recursion(step), "22001", "would make"));
+            fails("SELECT DISTINCT " + list("REPEAT(s, 999000 + #)", ",", 200) + " FROM tab", "22001", "bytes");
+            fails("SELECT " + nested("(@ IS DISTINCT FROM NULL)", "a", 48) + " FROM tab", "54001", "parts");
+            fails(commonTables("SELECT *, x.* FROM @ x", 40), "54001", "parts");
+            fails(commonTables("SELECT a FROM @ x GROUP BY GROUPING SETS ((a), (a))", 40), "54001", "parts");
+            fails("SELECT * FROM (SELECT " + list("a", ",", 10_001) + " FROM tab) x", "54001", "columns");
+            fails("SELECT a FROM tab WHERE a IN (" + list("1", ",", 500_000) + ")", "42601", "words and signs");
+        }
+
+        private static void fails(String text, String sqlState, String words) {
+            refused(() -> rows(List.of(text), 0), sqlState, words);
+        }
+    }
+
+    /** A script may end with rows, a refusal or its time-out. */
+    static final class Extremes {
+        private Extremes() {}
+
+        public static void main(String[] arguments) {
+            for (ExtremeStatements.Script script : ExtremeStatements.all()) {
+                System.out.println(script.name());
+                try {
+                    rows(script.statements(), 10);
+                } catch (SQLException refusal) {
+                    if (refusal.getSQLState().startsWith("XX") || refusal.getCause() instanceof Error) {
+                        throw new AssertionError(refusal);
+                    }
+                }
+            }
         }
     }
 }
