@@ -52,7 +52,7 @@ class BucketIndexTest {
         TIMESTAMP | '2026-01-01 00:00:00Z'; '2026-01-01 09:00:00'; '2026-01-01 08:00:00.123'; '2026-01-02 10:00:00'
         """)
     void randomRangesGiveTheRowsOfAScan(String type, String literals) throws SQLException {
-        Random random = new Random(Seeds.fresh());
+        Random random = new Random(Seeds.orElse(type.hashCode()));
         String[] values = literals.replace(" + ", " || ").split("; ");
         statement.execute("CREATE TABLE things (id INT PRIMARY KEY, a " + type + ", b INT, INDEX by_a "
                 + any(random, "(a)", "(a, b)") + any(random, "", " PROJECTION KEYS") + " WITH (ordered = true))");
