@@ -179,6 +179,7 @@ final class SessionTransactions {
                         rollback();
                     }
                 }
+                case NONE -> {}
                 case SAVEPOINT -> savepoints().set(step.savepoint());
                 case ROLLBACK_TO -> {
                     SavepointStack savepoints = savepoints();

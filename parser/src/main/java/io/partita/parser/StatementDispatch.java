@@ -99,6 +99,7 @@ final class StatementDispatch {
                 .on(
                         Statement.CreateTableAs.class,
                         (f, table) -> f.formatters.definitions().createTableAs(table))
+                .on(Statement.Empty.class, (f, empty) -> f.sql.add("/* */"))
                 .on(
                         Statement.RenameIndex.class,
                         (f, rename) -> f.formatters

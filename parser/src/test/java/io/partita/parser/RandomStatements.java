@@ -298,7 +298,10 @@ final class RandomStatements {
                                 ? new Statement.AlterIndex(
                                         dice.chance(30), dice.name(), dice.list(1, 3, this::option), NONE)
                                 : rename();
-            case 12 -> new Statement.WithoutEffect("SET client_encoding = 'UTF8'", NONE);
+            case 12 ->
+                dice.chance(50)
+                        ? new Statement.Empty(NONE)
+                        : new Statement.WithoutEffect("SET client_encoding = 'UTF8'", NONE);
             case 0, 1 ->
                 new CreateTable(
                         dice.chance(30),

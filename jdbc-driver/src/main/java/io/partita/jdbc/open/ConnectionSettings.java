@@ -101,6 +101,7 @@ public final class ConnectionSettings {
                 number(ConnectionProperty.MAX_READ_UNITS),
                 is(ConnectionProperty.CONSISTENT_READS),
                 number(ConnectionProperty.MAX_INTERMEDIATE_BYTES),
+                text(ConnectionProperty.USER),
                 SessionOptions.UnknownNames.valueOf(
                         text(ConnectionProperty.UNKNOWN_NAMES).toUpperCase(Locale.ROOT)),
                 new TransactionOptions(

@@ -120,6 +120,7 @@ class ConnectionUrlTest {
                         12,
                         true,
                         99,
+                        "",
                         SessionOptions.UnknownNames.AUTO,
                         TransactionOptions.DEFAULT,
                         false,

@@ -77,6 +77,9 @@ final class ForeignStatements {
      */
     static @Nullable Statement recognize(Source source, TokenList tokens) {
         int first = tokens.type(0);
+        if (first == Token.EOF && !source.text().isBlank()) {
+            return new Statement.Empty(new Position(1, 1, 0, source.text().length()));
+        }
         if (QUICK.contains(first) || (first == PartitaLexer.SELECT && tokens.type(3) != PartitaLexer.STRING)) {
             return null;
         }

@@ -596,4 +596,7 @@ public sealed interface Statement extends Node {
     record RollbackTo(Identifier name, Position position) implements Statement {}
 
     record ReleaseSavepoint(Identifier name, Position position) implements Statement {}
+
+    /** A text that has only comments, with which clients test a connection. */
+    record Empty(Position position) implements Statement {}
 }

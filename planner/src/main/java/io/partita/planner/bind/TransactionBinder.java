@@ -29,6 +29,8 @@ final class TransactionBinder {
                             .orElse(TransactionStep.SET_ISOLATION),
                     null,
                     set.isolation().map(TransactionBinder::isolation).orElse(null));
+        } else if (statement instanceof Statement.Empty) {
+            return new Plan.Transacting(TransactionStep.NONE, null);
         } else if (statement instanceof Statement.Commit) {
             return new Plan.Transacting(TransactionStep.COMMIT, null);
         } else if (statement instanceof Statement.Rollback) {

@@ -121,6 +121,7 @@ public final class Relations {
                 0,
                 false,
                 maxBytes,
+                "",
                 SessionOptions.UnknownNames.AUTO,
                 TransactionOptions.DEFAULT,
                 false,

@@ -258,7 +258,7 @@ final class TableDraft {
         Scalar bound = isCondition ? binder.condition(expression) : binder.bind(expression);
         if (varies(bound, isStored)) {
             throw Refusal.invalid(
-                    "this expression must always give the same value for a row, so it cannot draw numbers"
+                    "this expression must always give the same value for a row, so it cannot draw numbers or name the user"
                             + (isStored ? " or read the clock" : ""),
                     expression.position());
         }

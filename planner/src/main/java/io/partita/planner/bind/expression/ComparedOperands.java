@@ -162,6 +162,7 @@ public final class ComparedOperands {
 
     private Scalar constant(Side side, Side other) {
         Scalar scalar = side.scalar();
+        expressions.searches().compared(other.scalar(), scalar);
         if (!side.isParameter()
                 && types.origin(other.scalar()) == ValueOrigin.JSON_MEMBER
                 && !other.endsInPlainName()) {

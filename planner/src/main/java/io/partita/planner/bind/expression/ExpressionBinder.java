@@ -31,10 +31,14 @@ import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Expressions over the attributes of one table, or over none. */
 public final class ExpressionBinder {
+
+    private static final Set<String> OF_SESSION = Set.of("CURRENT_USER", "SESSION_USER", "CURRENT_SCHEMA");
 
     private final Binding binding;
     private final @Nullable Scope scope;
@@ -91,6 +95,10 @@ public final class ExpressionBinder {
 
     public ComparedOperands compared() {
         return compared;
+    }
+
+    TextSearchWarnings searches() {
+        return new TextSearchWarnings(binding, scope);
     }
 
     public CommonType common() {
@@ -177,7 +185,22 @@ public final class ExpressionBinder {
                 : literals.set((Expression.SetLiteral) expression);
     }
 
+    /** A function of the session needs no parentheses where its name cannot be that of a column or an attribute. */
     private Scalar path(PathExpression path) {
+        try {
+            return column(path);
+        } catch (QueryException unknown) {
+            if (unknown.code() != QueryErrorCode.UNKNOWN_COLUMN
+                    || !path.steps().isEmpty()
+                    || path.root().quoted()
+                    || !OF_SESSION.contains(path.root().text().toUpperCase(Locale.ROOT))) {
+                throw unknown;
+            }
+            return functions.bind(Expression.FunctionCall.of(path.root(), List.of(), path.position()));
+        }
+    }
+
+    private Scalar column(PathExpression path) {
         if (scope == null) {
             throw new QueryException(
                     QueryErrorCode.UNKNOWN_COLUMN,

@@ -75,9 +75,12 @@ public final class FunctionBinder {
         if (named.isNow()) {
             return new Scalar.Now(SqlType.valueOf(named.signature().result()));
         }
+        if (named.operator() instanceof LibraryFunction function) {
+            return bind(call, function);
+        }
         return named.operator() instanceof ScalarFunctions operator
                 ? bind(call, operator)
-                : bind(call, (LibraryFunction) named.operator());
+                : new Scalar.Call(named.operator(), expressions.bindAll(call.arguments()));
     }
 
     /** The call of a function that gives another value each time; null for any other. */

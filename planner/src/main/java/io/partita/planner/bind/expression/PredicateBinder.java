@@ -259,6 +259,7 @@ final class PredicateBinder {
         operands.add(expressions.bind(like.operand()));
         operands.add(expressions.bind(like.pattern()));
         binding.parameters().expect(like.pattern(), SqlType.STRING, null);
+        expressions.searches().like(operands.get(0));
         Optional<Expression> escape = like.escape();
         escape.ifPresent(character -> operands.add(expressions.bind(character)));
         return new Scalar.Call(

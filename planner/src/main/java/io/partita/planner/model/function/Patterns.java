@@ -10,6 +10,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.TextLength;
+import java.util.stream.Stream;
 
 /**
  * Regular expressions, in the syntax of <a href="https://github.com/google/re2/wiki/Syntax">RE2</a>: it has no
@@ -129,7 +130,12 @@ final class Patterns {
             return Pattern.compile(key.pattern(), key.flags());
         } catch (PatternSyntaxException malformed) {
             throw QueryException.of(
-                    QueryErrorCode.INVALID_VALUE, "no regular expression: " + malformed.getMessage(), malformed);
+                    QueryErrorCode.INVALID_VALUE,
+                    Stream.of("(?=", "(?!", "(?<=", "(?<!").anyMatch(key.pattern()::contains)
+                            ? "looking behind and looking ahead are not supported in a regular expression; match that text too,"
+                                    + " and put the wanted part into a group, as in '@([^.]+)'"
+                            : "no regular expression: " + malformed.getMessage(),
+                    malformed);
         }
     }
 }

@@ -161,6 +161,12 @@ final class StringFunctions {
                     "VERSION() STRING",
                     "the name and version of the product that executes the statement",
                     in -> BuildVersion.TEXT),
+            NamedFunction.operator(
+                    Theme.STRING,
+                    "CURRENT_USER() STRING",
+                    "the property user of the connection, or empty text",
+                    SessionUser.CURRENT_USER,
+                    "SESSION_USER"),
             strict("CURRENT_SCHEMA() STRING", "always public", in -> AttributeValue.of("public")),
             strict(
                     "CURRENT_TIMEZONE() STRING",

@@ -291,7 +291,9 @@ public sealed interface Plan {
         ROLLBACK,
         SAVEPOINT,
         ROLLBACK_TO,
-        RELEASE
+        RELEASE,
+        /** A statement that is only a comment. */
+        NONE
     }
 
     /** What SHOW and DESCRIBE print. */

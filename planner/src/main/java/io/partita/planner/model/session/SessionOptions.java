@@ -17,6 +17,7 @@ import java.util.function.Consumer;
  * @param maxReadUnits the budget of one statement; 0 for none
  * @param consistentReads whether reads of tables and local indexes are strongly consistent
  * @param maxIntermediateBytes bound on rows that are held in memory, for instance to sort them
+ * @param user what CURRENT_USER gives
  * @param unknownNames whether a name that no column and no item has is refused
  * @param hidesExpired whether reads pass over items that have expired and are not deleted yet
  * @param pushesDown whether Partita's engine computes conditions, partial aggregates and the like where the items are
@@ -32,6 +33,7 @@ public record SessionOptions(
         double maxReadUnits,
         boolean consistentReads,
         long maxIntermediateBytes,
+        String user,
         UnknownNames unknownNames,
         TransactionOptions transactions,
         boolean hidesExpired,
@@ -50,6 +52,7 @@ public record SessionOptions(
             0,
             false,
             defaultIntermediateBytes(),
+            "",
             UnknownNames.AUTO,
             TransactionOptions.DEFAULT,
             false,
@@ -152,6 +155,7 @@ public record SessionOptions(
                 copy.maxReadUnits,
                 copy.consistentReads,
                 copy.maxIntermediateBytes,
+                user,
                 unknownNames,
                 copy.transactions,
                 copy.hidesExpired,

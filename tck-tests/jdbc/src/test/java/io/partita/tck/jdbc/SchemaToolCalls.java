@@ -71,6 +71,27 @@ final class SchemaToolCalls extends Section {
     }
 
     @Check
+    void probesLeaveATransactionOpen() throws SQLException {
+        connection.setAutoCommit(false);
+        update("DELETE FROM people");
+        no(statement.execute("-- ping"));
+        connection.rollback();
+        equal(query("SELECT COUNT(*) FROM people"), "5");
+    }
+
+    @Check
+    void eachSessionHasItsUser() throws SQLException {
+        update("CREATE TABLE visits (id INT PRIMARY KEY, who TEXT DEFAULT current_user)");
+        for (String user : List.of("ada", "bo")) {
+            Connection own = connect("&password=unused&user=" + user);
+            equal(query(own, "SELECT current_user"), user);
+            equal(query(own, "UPSERT INTO visits (id) VALUES (1) RETURNING who"), user);
+            equal(query(own, "SELECT COUNT(*) FROM visits WHERE who = current_user()"), "1");
+        }
+        update("DROP TABLE visits");
+    }
+
+    @Check
     void nullability() throws SQLException {
         equal(nulls("SELECT id, name, pay, pay + 1 FROM people"), "no no yes unknown");
         equal(nulls("SELECT * FROM people"), "no no yes yes yes yes");

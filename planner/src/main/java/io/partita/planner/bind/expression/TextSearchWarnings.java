@@ -1,0 +1,74 @@
+package io.partita.planner.bind.expression;
+
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.DefinitionText;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.column.JsonColumnValue;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.session.Execution.Warning;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Warns of searches for text that cannot find what a tool shows as text. The store evaluates these conditions, so the
+ * execution does not see the values that they miss.
+ */
+final class TextSearchWarnings {
+    private final Binding binding;
+    private final @Nullable Scope scope;
+
+    TextSearchWarnings(Binding binding, @Nullable Scope scope) {
+        this.binding = binding;
+        this.scope = scope;
+    }
+
+    /** Checks the operand of LIKE. */
+    void like(Scalar searched) {
+        check(
+                searched,
+                "has values that are not text, which LIKE never matches",
+                (table, attribute) -> table.column(attribute)
+                        .map(column ->
+                                column.type().stored() != null && column.type().stored() != AttributeType.S)
+                        .orElseGet(() ->
+                                binding.catalog().samples().showsOtherType(table.name(), attribute, AttributeType.S)));
+    }
+
+    /** Checks a value that is compared with a quoted literal or a parameter. */
+    void compared(Scalar value, Scalar text) {
+        check(
+                value,
+                "has sets or binaries inside its documents, which JSON text never equals",
+                (table, attribute) -> hasDocuments(table, attribute)
+                        && mayBeJson(text)
+                        && binding.catalog().samples().shapeOf(table, attribute).exceedsJson());
+    }
+
+    private boolean hasDocuments(SqlTable table, String attribute) {
+        return table.column(attribute)
+                .map(Column::isDocument)
+                .orElseGet(() -> binding.catalog().samples().showsDocument(table, attribute));
+    }
+
+    private boolean mayBeJson(Scalar text) {
+        return !(binding.literals().value(text) instanceof StringValue literal)
+                || JsonColumnValue.outermost(literal.value()) != null;
+    }
+
+    private void check(Scalar value, String fault, BiPredicate<SqlTable, String> hasFault) {
+        String table = scope == null ? null : scope.table(value);
+        String attribute = scope == null ? null : scope.attribute(value);
+        if (table != null
+                && attribute != null
+                && hasFault.test(binding.catalog().table(table), attribute)) {
+            binding.warnings()
+                    .add(new Warning(
+                            Warning.OTHER_TYPE,
+                            attribute + " " + fault + "; CAST(" + DefinitionText.name(attribute)
+                                    + " AS VARCHAR) gives their text"));
+        }
+    }
+}
