@@ -114,8 +114,7 @@ public final class ComparedOperands {
 
     /** Gives a value the spelling of the column beside it. A key stays as it is, so that a join can look it up.  */
     private Scalar spelt(Scalar value, Side side, Side other) {
-        boolean isBesideCast =
-                value.isConstant() && other.scalar() instanceof Scalar.Call call && call.function() == TypedText.CHAR;
+        boolean isBesideCast = value.isConstant() && types.origin(other.scalar()) == ValueOrigin.CHAR_CAST;
         TypedText text = isBesideCast ? TypedText.CHAR : expressions.typedText(other.scalar());
         return text == null
                         || text == expressions.typedText(side.scalar())
@@ -165,6 +164,7 @@ public final class ComparedOperands {
         expressions.searches().compared(other.scalar(), scalar);
         if (!side.isParameter()
                 && types.origin(other.scalar()) == ValueOrigin.JSON_MEMBER
+                && other.type() != SqlType.JSON
                 && !other.endsInPlainName()) {
             return new Scalar.Call(UntypedText.BESIDE_JSON, List.of(scalar));
         }

@@ -280,6 +280,8 @@ public final class FunctionBinder {
         Parameter parameter = signature.parameter(place);
         Scalar operand = switch (parameter.type()) {
             case "NUMBER" -> expressions.number(argument, bound);
+            case "STRING|NUMBER|BOOLEAN" ->
+                expressions.coercion().named(argument, expressions.types().asTextOfJson(bound, SqlType.STRING));
             case "BOOLEAN" -> expressions.coercion().truth(argument, bound);
             default -> expressions.coercion().named(argument, bound);
         };

@@ -6,6 +6,7 @@ import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.SourceName;
+import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.function.IntervalOperator;
 import io.partita.planner.model.function.LibraryFunction;
@@ -63,14 +64,37 @@ public final class ScalarTypes {
 
     /** Where the values of a scalar come from. */
     public ValueOrigin origin(Scalar scalar) {
-        if (scalar instanceof Scalar.Call call && call.function() == ScalarFunctions.STEP) {
-            List<Scalar> before = call.operands().subList(0, call.operands().size() - 1);
-            Scalar base = before.size() == 1 ? before.get(0) : new Scalar.Call(ScalarFunctions.STEP, before);
-            return of(base) == SqlType.JSON || origin(base) == ValueOrigin.JSON_MEMBER
-                    ? ValueOrigin.JSON_MEMBER
-                    : ValueOrigin.UNKNOWN;
+        if (!(scalar instanceof Scalar.Call call)) {
+            return scope == null ? ValueOrigin.UNKNOWN : scope.valueOrigin(scalar);
+        } else if (call.function() == TypedText.CHAR) {
+            return ValueOrigin.CHAR_CAST;
         }
-        return scope == null ? ValueOrigin.UNKNOWN : scope.valueOrigin(scalar);
+        List<Scalar> sources = sources(call);
+        return !sources.isEmpty() && sources.stream().allMatch(this::holdsJson)
+                ? ValueOrigin.JSON_MEMBER
+                : ValueOrigin.UNKNOWN;
+    }
+
+    /** The values that a call chooses from or steps into. */
+    private static List<Scalar> sources(Scalar.Call call) {
+        List<Scalar> operands = call.operands();
+        if (call.function() == ScalarFunctions.STEP) {
+            return List.of(
+                    operands.size() <= 2
+                            ? operands.get(0)
+                            : new Scalar.Call(ScalarFunctions.STEP, operands.subList(0, operands.size() - 1)));
+        } else if (call.function() != ScalarFunctions.COALESCE && call.function() != ScalarFunctions.CASE) {
+            return List.of();
+        }
+        return CommonType.resultPlaces(call.function(), operands.size()).stream()
+                .map(operands::get)
+                .filter(value -> !(value instanceof Scalar.Constant constant) || Truth.isKnown(constant.value()))
+                .toList();
+    }
+
+    /** Whether the values of a scalar are JSON, or lie within JSON. */
+    public boolean holdsJson(Scalar scalar) {
+        return origin(scalar) == ValueOrigin.JSON_MEMBER || of(scalar) == SqlType.JSON;
     }
 
     /** The column of a result that a computed scalar is. */

@@ -62,6 +62,7 @@ final class CommonColumn {
             return first;
         }
         boolean fit = texts.stream().allMatch(text -> fits(text, type));
+        boolean isJson = texts.isEmpty() && !typed.isEmpty() && typed.stream().allMatch(ColumnDescription::holdsJson);
         boolean isMixed = (!fit && type.stored() == AttributeType.N)
                 || typed.stream().anyMatch(column -> column.origin() == ValueOrigin.NUMBERS_AND_LITERALS);
         return new ColumnDescription(
@@ -70,7 +71,10 @@ final class CommonColumn {
                         null,
                         null,
                         typed.stream().anyMatch(ColumnDescription::isSampled))
-                .withOrigin(isMixed ? ValueOrigin.NUMBERS_AND_LITERALS : ValueOrigin.UNKNOWN);
+                .withOrigin(
+                        isMixed
+                                ? ValueOrigin.NUMBERS_AND_LITERALS
+                                : isJson ? ValueOrigin.JSON_MEMBER : ValueOrigin.UNKNOWN);
     }
 
     private static boolean fits(AttributeValue text, SqlType type) {

@@ -89,7 +89,8 @@ final class AssignedValueBinder {
                 && expression instanceof FunctionCall function
                 && call.function() == ScalarFunctions.COALESCE
                 && function.arguments().size() == call.operands().size()
-                && call.operands().stream().noneMatch(this::isJson)) {
+                && call.operands().stream().noneMatch(expressions.types()::holdsJson)) {
+            // Beside JSON, the text of a literal decides how it is read, so it stays in the plan.
             return lifted(call, function.arguments());
         }
         return bound;
@@ -101,11 +102,6 @@ final class AssignedValueBinder {
             lifted.add(lifted(operands.get(i), call.operands().get(i)));
         }
         return new Scalar.Call(call.function(), lifted);
-    }
-
-    /** Beside JSON, the text of a literal decides how it is read. */
-    private boolean isJson(Scalar value) {
-        return expressions.types().describe("", value).isQuotedFor(SqlType.JSON);
     }
 
     private static boolean isPlain(Expression expression) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param members of a map that holds columns of a table; null for any other column
  * @param source what metadata names in place of the table and the attribute, or null
  * @param isRequired whether no row of the result has NULL in it
- * @param origin what the binder knows of its values if the type is ANY
+ * @param origin what the binder knows of its values beyond the type
  */
 public record ColumnDescription(
         String label,
@@ -71,11 +71,14 @@ public record ColumnDescription(
         return new ColumnDescription(label, type, table, attribute, isSampled, members, source, isRequired, other);
     }
 
+    /** Whether its values are JSON, or lie within JSON. */
+    public boolean holdsJson() {
+        return type == SqlType.JSON || origin == ValueOrigin.JSON_MEMBER;
+    }
+
     /** Whether its strings are JSON strings that need their quotes to be converted to a type. */
     public boolean isQuotedFor(SqlType target) {
-        return type == SqlType.JSON
-                ? target == SqlType.JSON || target == SqlType.STRING
-                : origin == ValueOrigin.JSON_MEMBER && target == SqlType.JSON;
+        return target == SqlType.JSON ? holdsJson() : target == SqlType.STRING && type == SqlType.JSON;
     }
 
     /** The type that expressions may rely on. */

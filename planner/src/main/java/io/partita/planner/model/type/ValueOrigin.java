@@ -1,10 +1,12 @@
 package io.partita.planner.model.type;
 
-/** What is known of the values of an expression whose type is ANY. */
+/** What is known of the values of an expression beyond its type. */
 public enum ValueOrigin {
     UNKNOWN,
     /** They lie within a value of the type JSON. */
     JSON_MEMBER,
+    /** They were cast to CHAR(n), so blanks at the end of a compared constant do not count. */
+    CHAR_CAST,
     /** They are numbers and quoted literals of a set operation or of VALUES, and one of the literals is no number. */
     NUMBERS_AND_LITERALS
 }

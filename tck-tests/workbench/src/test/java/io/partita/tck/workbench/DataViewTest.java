@@ -76,6 +76,17 @@ final class DataViewTest {
     }
 
     @Test
+    void anEditedJsonStringStaysAString() throws Exception {
+        scene.sql("CREATE TABLE docs (id INT PRIMARY KEY, d JSONB)", "INSERT INTO docs VALUES (1, '\"12\"')");
+        scene.open("Data")
+                .shows("1 item")
+                .click("Edit")
+                .type("Value of d", "13")
+                .confirm("Save");
+        assertThat(scene.sql("SELECT d FROM docs")).isEqualTo("\"13\"");
+    }
+
+    @Test
     void anEditKeepsTypesDigitsAndText() throws Exception {
         scene.sql(
                 "CREATE TABLE things (id STRING PARTITION KEY)",

@@ -31,6 +31,25 @@ export function addItem(table, options = {}) {
   );
 }
 
+/**
+ * A JSON column takes text as JSON text, so a string that stays one gets its quotes.
+ *
+ * @param {Table} table
+ * @param {Item} before
+ * @param {Item} after
+ */
+function withJsonText(table, before, after) {
+  const values = { ...after };
+  for (const { name, type } of table.columns) {
+    const former = attribute(before, name);
+    const value = attribute(after, name);
+    if (type.startsWith("JSON") && former && "S" in former && value && "S" in value) {
+      values[name] = { S: JSON.stringify(value.S) };
+    }
+  }
+  return values;
+}
+
 /** @param {unknown} a @param {unknown} b */
 function same(a, b) {
   return JSON.stringify(a) === JSON.stringify(b);
@@ -78,11 +97,12 @@ export async function editItem(table, shown, session) {
     const changed = Object.keys({ ...before, ...after }).filter((each) => !same(attribute(before, each), attribute(after, each)));
     const set = changed.filter((each) => attribute(after, each));
     const removed = changed.filter((each) => !attribute(after, each));
+    const values = withJsonText(table, before, after);
     if (table.key.length > 0 && set.some((each) => !table.columns.some((column) => column.name === each && column.isDeclared))) {
-      await writeUnlessChanged(`UPSERT INTO ${name} VALUE ?`, [{ M: after }]);
+      await writeUnlessChanged(`UPSERT INTO ${name} VALUE ?`, [{ M: values }]);
     } else if (changed.length) {
       const clauses = [...set.map((each) => `SET ${quotedName(each)} = ?`), ...removed.map((each) => `REMOVE ${quotedName(each)}`)];
-      await writeUnlessChanged(`UPDATE ${name} ${clauses.join(" ")} ${where}`, [...set.map((each) => after[each]), ...key]);
+      await writeUnlessChanged(`UPDATE ${name} ${clauses.join(" ")} ${where}`, [...set.map((each) => values[each]), ...key]);
     }
   }
 
