@@ -5,6 +5,7 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Statement.ExplainFormat;
+import io.partita.planner.execute.advice.OrderAdvice;
 import io.partita.planner.execute.change.TableChanges;
 import io.partita.planner.execute.constraint.ConstrainedWrites;
 import io.partita.planner.execute.explain.Actual;
@@ -442,7 +443,8 @@ public final class PlanExecutor {
         Forecast forecast = Forecast.of(plan.plan(), arguments, execution.options(), evidence);
         Actual actual = plan.analyze() ? analyze(plan.plan(), arguments, execution) : null;
         PlanExplanation explanation = PlanExplanation.of(plan.plan(), arguments, forecast, actual)
-                .with(PlannedScans.verdicts(plan.plan(), forecast, context(arguments, execution)));
+                .with("scan policy", PlannedScans.verdicts(plan.plan(), forecast, context(arguments, execution)))
+                .with("advice", OrderAdvice.of(plan.plan(), context(arguments, execution)));
         List<String> lines = plan.format() == ExplainFormat.JSON
                 ? List.of(explanation.json())
                 : explanation.text().lines().toList();

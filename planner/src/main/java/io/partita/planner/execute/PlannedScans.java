@@ -1,16 +1,20 @@
 package io.partita.planner.execute;
 
+import io.partita.planner.execute.advice.OrderAdvice;
 import io.partita.planner.execute.forecast.AccessCost;
 import io.partita.planner.execute.forecast.Amount;
 import io.partita.planner.execute.forecast.Forecast;
 import io.partita.planner.execute.operator.grouping.RowCount;
 import io.partita.planner.execute.read.Demand;
+import io.partita.planner.execute.read.RangeGate;
 import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.execute.read.ReadState;
 import io.partita.planner.execute.read.ScanGate;
 import io.partita.planner.execute.read.TableReader;
+import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.SubqueryFunction;
 import io.partita.planner.model.path.AccessPath.SegmentedScan;
+import io.partita.planner.model.path.Reach;
 import io.partita.planner.model.path.ScanRefusal;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.RowNode;
@@ -20,21 +24,25 @@ import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.session.SessionOptions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** What the scan policy says of a whole statement, before its first request. */
 final class PlannedScans {
-    private final boolean explains;
+    /** What EXPLAIN has found out, or null before an execution. */
+    private final @Nullable Forecast shown;
+
     private final ReadContext context;
     private final List<ScanGate> gates = new ArrayList<>();
 
     private final Forecast forecast;
 
-    /** The scans that pass because of their cost. */
+    /** The scans that pass because of their cost, and in EXPLAIN the ranges that may be wide. */
     private final List<TableAccess> admitted = new ArrayList<>();
 
-    private PlannedScans(Plan plan, Demand demand, boolean explains, ReadContext context) {
+    private PlannedScans(Plan plan, Demand demand, @Nullable Forecast shown, ReadContext context) {
         this.forecast = Forecast.forPolicy(plan, demand, context);
-        this.explains = explains;
+        this.shown = shown;
         this.context = new ReadContext(
                 context.store(),
                 context.workers(),
@@ -52,10 +60,14 @@ final class PlannedScans {
      */
     static void check(Plan.Reading query, Demand demand, ReadContext context) {
         if (query.accesses().hasScan()) {
-            PlannedScans scans = new PlannedScans(query, demand, false, context);
+            PlannedScans scans = new PlannedScans(query, demand, null, context);
             scans.add(query.root(), demand.bounded());
             scans.addTotal();
-            scans.gates.forEach(gate -> gate.pass(context));
+            try {
+                scans.gates.forEach(gate -> gate.pass(context));
+            } catch (QueryException refusal) {
+                throw OrderAdvice.addedTo(refusal, query, context);
+            }
         }
     }
 
@@ -67,7 +79,7 @@ final class PlannedScans {
     static List<String> verdicts(Plan plan, Forecast shown, ReadContext context) {
         long maxRows = context.execution().maxRows();
         PlannedScans scans =
-                new PlannedScans(plan, maxRows > 0 ? Demand.ALL.atMost(maxRows) : Demand.ALL, true, context);
+                new PlannedScans(plan, maxRows > 0 ? Demand.ALL.atMost(maxRows) : Demand.ALL, shown, context);
         if (plan instanceof Plan.Reading reading) {
             scans.add(reading.root(), maxRows > 0);
         } else if (plan instanceof Plan.Locking locking) {
@@ -81,11 +93,12 @@ final class PlannedScans {
         scans.gates.stream()
                 .filter(gate -> gate.refuses() == isRefused)
                 .forEach(gate -> verdicts.add((isRefused ? "refused: " : "passes: ") + gate.verdict()));
-        double expected = scans.total(plan instanceof Plan.Reading ? shown : scans.forecast)
-                .expected();
-        if (!isRefused && expected > scans.limit()) {
-            verdicts.add("will probably be stopped: its reads together are about " + ScanRefusal.units(expected)
+        Amount total = scans.total(plan instanceof Plan.Reading ? shown : scans.forecast);
+        if (!isRefused && total.expected() > scans.limit()) {
+            verdicts.add("will probably be stopped: its reads together are about " + ScanRefusal.units(total.expected())
                     + ", above scanLimitUnits");
+        } else if (verdicts.isEmpty() && total.most() > scans.limit()) {
+            verdicts.add("may be stopped: a wide range counts as a scan, up to scanLimitUnits");
         }
         if (plan instanceof Plan.Writing && scans.gates.stream().anyMatch(ScanGate::mayStop)) {
             verdicts.add("everything is found before the first item is written, because a scan may be stopped");
@@ -96,11 +109,16 @@ final class PlannedScans {
     /** Only the least that the statement can cost refuses it here. One that may be cheaper is measured while it runs. */
     private void addTotal() {
         double least = total(forecast).least();
-        if (least > limit()
+        Optional<SegmentedScan> first = admitted.stream()
+                .map(TableAccess::path)
+                .filter(SegmentedScan.class::isInstance)
+                .map(SegmentedScan.class::cast)
+                .findFirst();
+        if (first.isPresent()
+                && least > limit()
                 && forecast.costs().size() > admitted.size()
                 && gates.stream().noneMatch(ScanGate::refuses)) {
-            ScanRefusal refusal =
-                    ScanRefusal.byLimit((SegmentedScan) admitted.get(0).path(), limit());
+            ScanRefusal refusal = ScanRefusal.byLimit(first.get(), limit());
             gates.add(ScanGate.refusing(refusal, refusal.total("at least", least)));
         }
     }
@@ -114,7 +132,7 @@ final class PlannedScans {
     }
 
     private boolean counts(TableAccess access) {
-        return access.path() instanceof SegmentedScan
+        return access.path().reach() != Reach.EQUALITY
                 ? admitted.contains(access)
                 : !admitted.isEmpty() && context.scanPolicy(access) == SessionOptions.ScanPolicy.REJECT;
     }
@@ -158,9 +176,9 @@ final class PlannedScans {
 
     /** Whether the store knows the number is asked once: by EXPLAIN, or by whoever counts, who asks the policy if it does not. */
     private void addCounted(TableAccess access, boolean bounded) {
-        if (access.path() instanceof SegmentedScan scan && explains && TableReader.isCounted(access, context)) {
+        if (access.path() instanceof SegmentedScan scan && shown != null && TableReader.isCounted(access, context)) {
             gates.add(ScanGate.ofCount(scan));
-        } else if (explains || access.filter() != null || access.remainder() != null) {
+        } else if (shown != null || access.filter() != null || access.remainder() != null) {
             add(access, bounded);
         }
     }
@@ -171,14 +189,21 @@ final class PlannedScans {
     }
 
     private void add(TableAccess access, boolean bounded) {
+        double leastItems =
+                forecast.cost(access).map(cost -> cost.items().least()).orElse(0.0);
         if (access.path() instanceof SegmentedScan scan) {
-            double leastItems =
-                    forecast.cost(access).map(cost -> cost.items().least()).orElse(0.0);
             ScanGate gate = ScanGate.of(access, scan, bounded, leastItems, context);
             gates.add(gate);
             if (gate.judgesTotal()) {
                 admitted.add(access);
             }
+        } else if (shown != null && access.path().reach() != Reach.EQUALITY) {
+            RangeGate gate = new RangeGate(access, bounded, context);
+            gate.refusal(leastItems).ifPresent(gates::add);
+            shown.cost(access)
+                    .filter(cost ->
+                            gate.isLimited(cost.items().most(), cost.units().most()))
+                    .ifPresent(cost -> admitted.add(access));
         }
     }
 }

@@ -71,8 +71,10 @@ public final class HintBinder {
                 segments > 0 || segment != null,
                 binding.options().isInUtc());
         ScanPolicy settled = policy == null ? tablePolicy(scope.table()) : policy;
+        boolean pinsPath =
+                namedOnly || consistent || onlyIndex != null || !withoutIndexes.isEmpty() || rules.wantsSegments();
         return new BoundHints(
-                rules, new AccessHints(settled, segments, units, segment), consistent ? Boolean.TRUE : null);
+                rules, new AccessHints(settled, segments, units, segment, pinsPath), consistent ? Boolean.TRUE : null);
     }
 
     private void begin(BoundHints inner) {

@@ -36,13 +36,9 @@ public final class PlanExplanation {
                 writes.value() == 0 ? List.of(reads) : reads.value() == 0 ? List.of(writes) : List.of(reads, writes));
     }
 
-    /**
-     * The same with what the scan policy says.
-     *
-     * @param scans a line for each scan
-     */
-    public PlanExplanation with(List<String> scans) {
-        return scans.isEmpty() ? this : new PlanExplanation(outline.with(new Outline.Lines("scan policy", scans)));
+    /** The same with lines of this name about the whole statement. */
+    public PlanExplanation with(String name, List<String> lines) {
+        return lines.isEmpty() ? this : new PlanExplanation(outline.with(new Outline.Lines(name, lines)));
     }
 
     /** Lines, the inputs of a step indented below it. */

@@ -131,8 +131,8 @@ final class AccessForecast {
             Amount yield = passing.times(remaining(access, target))
                     .times(branch.isLookup() ? Amount.ONE.orLess() : Amount.ONE);
             Amount needed = wanted.per(yield);
-            if (yield.expected() < 1) {
-                // A read with a condition asks for whole pages.
+            if (yield.expected() < 1 && !(access.path() instanceof AccessPath.KeyRange)) {
+                // A query or scan with a condition asks for whole pages.
                 needed = needed.atLeast(Amount.guess(CostModel.itemsOfAPage(target.size())));
             }
             boolean isOnePart = branches.size() == 1 && branch.parts().most() <= 1;
@@ -175,13 +175,13 @@ final class AccessForecast {
     /** The size of a table says what its scan costs. Only the rows that a condition keeps are open. */
     private boolean deservesTrial(AccessCost modelled) {
         TableAccess access = modelled.access();
-        return !isWhole(access)
+        return (!isWhole(access) || modelled.units().isGuess())
                 && (isScan(access)
                                 ? modelled.units().expected()
                                 : modelled.units().least())
                         < Evidence.Trial.MOST_UNITS
-                && values.suffice(access.filter())
-                && values.suffice(access.remainder());
+                && access.parts().stream()
+                        .allMatch(part -> values.suffice(part.filter()) && values.suffice(part.remainder()));
     }
 
     private static AccessCost tried(AccessCost modelled, Evidence.Trial trial, Amount wanted) {

@@ -2,11 +2,15 @@ package io.partita.planner.execute.forecast;
 
 import io.partita.engine.api.table.TableDescription;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.expression.IndexBuckets;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.path.AccessTarget;
+import io.partita.planner.model.path.ColumnRange;
+import io.partita.planner.model.path.Combinations;
 import io.partita.planner.model.path.CostModel;
 import io.partita.planner.model.path.QueryRange;
+import io.partita.planner.model.path.Reach;
 import io.partita.planner.model.plan.AccessHints;
 import io.partita.planner.model.plan.TableAccess;
 import java.util.List;
@@ -46,14 +50,18 @@ record Extents(Evidence evidence, GivenValues values) {
         } else if (path instanceof AccessPath.IndexQuery query) {
             return query(target, query.range(), query.fetchesItems());
         } else if (path instanceof AccessPath.KeyRange range) {
-            Amount items = Amount.guess(MODEL.keyRange(target, range.range()).rows());
-            return new Extent(target, Amount.ONE, items.atMost(all(target)), false, range.fetchesItems());
+            return range(target, range);
         } else if (path instanceof AccessPath.SegmentedScan scan) {
             Amount share = hints.only() == null
                     ? Amount.ONE
                     : new Amount(0, 1.0 / hints.only().of(), 1);
             Amount segments = Amount.of(Math.max(1, scan.segments()));
-            return new Extent(target, segments, all(target).times(share), false, scan.fetchesItems());
+            return new Extent(
+                    target,
+                    segments,
+                    (target.mayHoldNulls() ? all(target).orLess() : all(target)).times(share),
+                    false,
+                    scan.fetchesItems());
         }
         throw new IllegalArgumentException("no branch: " + path);
     }
@@ -71,6 +79,20 @@ record Extents(Evidence evidence, GivenValues values) {
         return new Extent(target, collections, each.times(collections).atMost(all(target)), false, fetchesItems);
     }
 
+    private Extent range(AccessTarget target, AccessPath.KeyRange path) {
+        ColumnRange range = path.range();
+        Amount parts = range.equal().stream().map(this::keys).reduce(Amount.ONE, Amount::times);
+        Amount each = path.spansAll()
+                ? all(target)
+                : target.isUniqueBy(path.key().attributesWithin(range.fixed()))
+                        ? Amount.ONE.orLess()
+                        : Amount.guess(MODEL.keyRange(target, range).rows() / Combinations.count(range.equal()));
+        Amount buckets =
+                Amount.of(path.key().hasBuckets() && path.reach() != Reach.EQUALITY ? IndexBuckets.ALL.size() : 1);
+        return new Extent(
+                target, parts.times(buckets), each.times(parts).atMost(all(target)), false, path.fetchesItems());
+    }
+
     /** All items of a table or index. */
     Amount all(AccessTarget target) {
         long items = target.size().items();
@@ -81,7 +103,10 @@ record Extents(Evidence evidence, GivenValues values) {
     private AccessTarget target(AccessPath.Target read) {
         SqlTable planned = read.table();
         TableDescription latest = evidence.sizes(planned);
-        SqlTable table = latest.definition().key().equals(planned.definition().key())
+        SqlTable table = latest.definition()
+                        .key()
+                        .hashed()
+                        .equals(planned.definition().key().hashed())
                 ? new SqlTable(latest, planned.columns(), planned.collections(), planned.kept())
                 : planned;
         return read.index() == null

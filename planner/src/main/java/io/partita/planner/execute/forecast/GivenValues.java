@@ -1,5 +1,6 @@
 package io.partita.planner.execute.forecast;
 
+import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.execute.pushdown.ConditionTranslator;
 import io.partita.planner.model.error.QueryException;
@@ -9,12 +10,13 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Spread;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.path.Estimate;
+import io.partita.planner.model.predicate.KnownValues;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What the arguments of an execution say before it has read a row. */
-record GivenValues(Arguments arguments) {
+public record GivenValues(Arguments arguments) implements KnownValues {
 
     /** Whether a scalar needs no row of another table, and can be evaluated without an effect. */
     boolean suffice(@Nullable Scalar scalar) {
@@ -26,11 +28,16 @@ record GivenValues(Arguments arguments) {
                 : !(scalar instanceof Scalar.Outer);
     }
 
-    /** The value of a constant scalar, or null if it is not known. */
-    @Nullable
-    AttributeValue of(Scalar scalar) {
+    @Override
+    public @Nullable AttributeType type(Scalar scalar) {
+        AttributeValue value = value(scalar);
+        return value == null ? null : value.type();
+    }
+
+    @Override
+    public @Nullable AttributeValue value(Scalar scalar) {
         try {
-            return suffice(scalar) ? scalar.evaluate(Row.EMPTY, arguments) : null;
+            return scalar.isConstant() && suffice(scalar) ? scalar.evaluate(Row.EMPTY, arguments) : null;
         } catch (QueryException refused) {
             // The execution reports it.
             return null;
@@ -39,7 +46,7 @@ record GivenValues(Arguments arguments) {
 
     /** The value of LIMIT or OFFSET. */
     Amount rows(@Nullable Scalar bound, Amount otherwise) {
-        AttributeValue value = bound == null ? AttributeValue.nullValue() : of(bound);
+        AttributeValue value = bound == null ? AttributeValue.nullValue() : value(bound);
         if (value instanceof AttributeValue.NumberValue number) {
             return Amount.of(Math.max(0, number.value().doubleValue()));
         }
@@ -51,7 +58,7 @@ record GivenValues(Arguments arguments) {
         if (!Spread.isSpread(scalar) || (scalar instanceof Scalar.Argument && Spread.isLookedUp(scalar))) {
             return Amount.ONE;
         }
-        AttributeValue value = of(scalar);
+        AttributeValue value = value(scalar);
         return value == null
                 ? Amount.guess(1)
                 : Amount.of(Set.copyOf(Spread.elements(value)).size());
@@ -60,7 +67,7 @@ record GivenValues(Arguments arguments) {
     /** 1 if all constant conditions hold, and 0 if one does not. */
     Amount truth(List<Scalar> conditions) {
         return conditions.stream()
-                .map(this::of)
+                .map(this::value)
                 .map(value -> value == null ? Amount.ONE.orLess() : Truth.isTrue(value) ? Amount.ONE : Amount.ZERO)
                 .reduce(Amount.ONE, Amount::times);
     }

@@ -55,7 +55,7 @@ final class RowForecast {
         } else if (node instanceof RowNode.Limit limit) {
             return limited(limit.input(), limit.offset(), limit.limit(), wanted);
         } else if (node instanceof RowNode.Sort sort) {
-            return of(sort.input(), Amount.ALL);
+            return of(sort.input(), sort.presorted() > 0 ? wanted.orMore() : Amount.ALL);
         } else if (node instanceof RowNode.Window window) {
             return of(window.input(), Amount.ALL);
         } else if (node instanceof RowNode.Aggregate aggregate) {

@@ -35,7 +35,7 @@ public final class MeteredStore {
     private final ItemStore store;
     private final Execution execution;
     private final double maxReadUnits;
-    private final @Nullable ScanGate gate;
+    private final @Nullable ReadGate gate;
     private final ReadState state;
 
     /**
@@ -47,7 +47,7 @@ public final class MeteredStore {
         this(store, execution, maxReadUnits, null, ReadState.CURRENT);
     }
 
-    MeteredStore(ItemStore store, Execution execution, double maxReadUnits, @Nullable ScanGate gate, ReadState state) {
+    MeteredStore(ItemStore store, Execution execution, double maxReadUnits, @Nullable ReadGate gate, ReadState state) {
         this.state = state;
         this.store = store;
         this.execution = execution;

@@ -72,11 +72,21 @@ public record ReadContext(
         return Objects.requireNonNullElse(access.hints().scanPolicy(), options().scanPolicy());
     }
 
+    /** The share of the consumed units that the scan policy counts. Consistency that a write needs anyway does not lower the limit. */
+    double countedShare(TableAccess access) {
+        boolean paysDouble = isOfWrite
+                && !asksForConsistency(access)
+                && access.path().targets().stream()
+                        .anyMatch(target -> target.index() == null
+                                || !Branch.index(target.table(), target.index()).isGlobal());
+        return paysDouble ? 0.5 : 1;
+    }
+
     /** The store, under the budget that the hints or the session set. */
-    MeteredStore metered(TableAccess access) {
+    MeteredStore metered(TableAccess access, Demand demand) {
         AccessHints hints = access.hints();
         double budget =
                 hints.maxReadUnits() > 0 ? hints.maxReadUnits() : options().maxReadUnits();
-        return new MeteredStore(store, execution, budget, ScanGate.ofKeys(access, this), state);
+        return new MeteredStore(store, execution, budget, ReadGate.of(access, demand, this), state);
     }
 }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The scan policy's word on one scan, before its first request and before each that follows: the statement's hint goes
  * before the table's policy, and that before the session's. Safe to share between threads.
  */
-public final class ScanGate {
+public final class ScanGate implements ReadGate {
     private static final double UNITS_OF_A_PAGE = 10;
     private static final double SHARE_OF_A_PAGE = 0.05;
     private static final long UNKNOWN_BYTES = 512;
@@ -42,7 +42,7 @@ public final class ScanGate {
     private final PageSize.@Nullable Preview preview;
     private final List<ScanBound> bounds;
 
-    /** The share of the consumed units that counts. Consistency that a write needs anyway does not lower the limit. */
+    /** The share of the consumed units that counts.  */
     private final double counted;
 
     private final AtomicLong itemsRead = new AtomicLong();
@@ -123,25 +123,12 @@ public final class ScanGate {
                 warns,
                 null,
                 bounds,
-                isConsistent && !isAskedFor ? 0.5 : 1);
+                context.countedShare(access));
     }
 
     /** A gate that lets nothing pass. */
     public static ScanGate refusing(ScanRefusal refusal, String reason) {
         return new ScanGate("would read " + reason, refusal.message(reason), Warns.NEVER, null, List.of());
-    }
-
-    /** The gate of a read by key; null unless its statement has a scan that may run only because it is cheap. */
-    static @Nullable ScanGate ofKeys(TableAccess access, ReadContext context) {
-        ScanBound total = context.scans().ofTotal();
-        if (total == null
-                || access.path() instanceof SegmentedScan
-                || context.scanPolicy(access) != ScanPolicy.REJECT) {
-            return null;
-        }
-        total.quota().countKeys();
-        boolean paysDouble = context.isOfWrite() && !context.asksForConsistency(access);
-        return new ScanGate("reads by key", null, Warns.NEVER, null, List.of(total), paysDouble ? 0.5 : 1);
     }
 
     /** A scan that is none, because the store knows how many items there are. */
@@ -215,21 +202,14 @@ public final class ScanGate {
         return preview;
     }
 
-    /**
-     * Called before each request.
-     *
-     * @throws QueryException SCAN_REFUSED if the scans of the statement have taken what they may
-     */
-    void checkLeft() {
-        for (ScanBound bound : bounds) {
-            if (bound.quota().left() <= 0) {
-                throw new QueryException(QueryErrorCode.SCAN_REFUSED, bound.exceeded());
-            }
-        }
+    @Override
+    public void checkLeft() {
+        bounds.forEach(ScanBound::checkLeft);
     }
 
     /** Takes note of what a request has consumed, and warns once the scan turns out not to be tiny. */
-    void take(double readUnits, long items, Execution execution) {
+    @Override
+    public void take(double readUnits, long items, Execution execution) {
         bounds.forEach(bound -> bound.quota().take(readUnits * counted));
         if (warns == Warns.UNLESS_TINY
                 && (itemsRead.addAndGet(items) > TINY
@@ -252,8 +232,8 @@ public final class ScanGate {
         return (long) (units * AccessRead.bytesOfAUnit(consistent) / (averageBytes > 0 ? averageBytes : UNKNOWN_BYTES));
     }
 
-    /** How many read units are left. */
-    double left() {
+    @Override
+    public double left() {
         return bounds.stream()
                 .mapToDouble(bound -> bound.quota().left() / counted)
                 .min()

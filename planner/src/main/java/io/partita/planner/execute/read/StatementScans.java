@@ -52,6 +52,10 @@ public final class StatementScans {
         }
     }
 
+    double left() {
+        return ofStatement.left();
+    }
+
     /** What bounds the reads by key, or null if nothing does. */
     @Nullable
     ScanBound ofTotal() {

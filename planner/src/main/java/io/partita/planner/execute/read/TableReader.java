@@ -29,7 +29,7 @@ public final class TableReader {
      */
     public static Cursor<Item> open(TableAccess access, ReadContext context, Demand demand) {
         AccessPath path = access.path();
-        AccessRead read = new AccessRead(access, context, context.metered(access), demand);
+        AccessRead read = new AccessRead(access, context, context.metered(access, demand), demand);
         if (isOfOtherSegment(access)) {
             return Cursor.empty();
         } else if (path instanceof KeyLookup lookup) {
@@ -52,7 +52,8 @@ public final class TableReader {
 
     /** How many items there are; the engine counts them, or knows, where nothing has to be looked at here. */
     public static long count(TableAccess access, ReadContext context, Demand demand) {
-        AccessRead read = new AccessRead(access, context, context.metered(access), demand.ofAllItems());
+        AccessRead read =
+                new AccessRead(access, context, context.metered(access, demand.ofAllItems()), demand.ofAllItems());
         OptionalLong stored = StoredCount.of(read);
         if (stored.isPresent()) {
             return stored.getAsLong();
@@ -105,7 +106,7 @@ public final class TableReader {
 
     /** The results of some work on all pages of an access, in an order that depends only on the items. */
     public static Cursor<Item> open(TableAccess access, ReadContext context, Demand demand, PageWork work) {
-        AccessRead read = new AccessRead(access, context, context.metered(access), demand, work);
+        AccessRead read = new AccessRead(access, context, context.metered(access, demand), demand, work);
         if (access.path() instanceof AccessPath.KeyRange range) {
             return RangeReader.open(read, range);
         }

@@ -45,6 +45,14 @@ public sealed interface AccessPath {
                 : List.of();
     }
 
+    /** Whether no condition narrows it, so that only a limit ends it before the last entry of its table or index. */
+    default boolean spansAll() {
+        return this instanceof SegmentedScan
+                || (this instanceof KeyRange path
+                        && path.range().width() == 0
+                        && !path.range().excludesNull());
+    }
+
     /** How much of the table it may read. */
     default Reach reach() {
         return Reach.EQUALITY;

@@ -41,6 +41,11 @@ public record ColumnRange(List<List<Scalar>> equal, List<End> lows, List<End> hi
         return isBounded ? Reach.BOUNDED : Reach.OPEN;
     }
 
+    /** How many leading columns have values, none of them NULL. */
+    public int fixed() {
+        return (int) equal.stream().takeWhile(values -> !values.contains(NULL)).count();
+    }
+
     /** How many columns have values or bounds. */
     public int width() {
         return equal.size()

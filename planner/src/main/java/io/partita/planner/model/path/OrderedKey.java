@@ -82,6 +82,13 @@ public record OrderedKey(AccessTarget target, List<KeyColumn> columns) {
         return target.index() == null ? null : target.name();
     }
 
+    /** How many attributes consist of nothing but the first so many columns. */
+    public int attributesWithin(int count) {
+        return count < columns.size()
+                ? attributesUpTo(count).size() - 1
+                : attributesUpTo(count - 1).size();
+    }
+
     /** The attributes of the columns up to one of them. */
     public List<String> attributesUpTo(int last) {
         return columns.subList(0, last + 1).stream()

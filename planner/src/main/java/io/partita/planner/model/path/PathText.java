@@ -2,6 +2,7 @@ package io.partita.planner.model.path;
 
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.path.QueryRange.SortRange;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -79,6 +80,6 @@ public final class PathText {
 
     /** A name as the language would need it to be written. */
     public static String quoted(String name) {
-        return name.matches("[A-Za-z_][A-Za-z0-9_]*") ? name : "\"" + name.replace("\"", "\"\"") + "\"";
+        return RuleText.ofName(name);
     }
 }

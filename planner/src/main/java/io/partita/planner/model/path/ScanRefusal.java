@@ -7,19 +7,27 @@ import java.util.Locale;
  * The message that refuses a scan: what would be read, what may be, and what to type to read it nevertheless.
  *
  * @param limit what the scan is above, as the message has it
+ * @param extent how much of the table or index is read, in words
  */
-public record ScanRefusal(SegmentedScan scan, String limit) {
+public record ScanRefusal(SegmentedScan scan, String limit, String extent) {
     /** Above it, half a unit is of no interest. */
     private static final double EXACT = 10;
 
+    private static final String ALL = "all of ";
+
     /** Of scans that may cost so much together. */
     public static ScanRefusal byLimit(SegmentedScan scan, double limit) {
-        return new ScanRefusal(scan, "the limit is " + figure(limit) + " (scanLimitUnits)");
+        return new ScanRefusal(scan, "the limit is " + figure(limit) + " (scanLimitUnits)", ALL);
     }
 
     /** Of a table that has so many units for a minute. */
     public static ScanRefusal byCapacity(SegmentedScan scan, double minute) {
-        return new ScanRefusal(scan, "the limit is " + figure(minute) + ", what is provisioned for a minute");
+        return new ScanRefusal(scan, "the limit is " + figure(minute) + ", what is provisioned for a minute", ALL);
+    }
+
+    /** The same of a range of what the scan reads. */
+    public ScanRefusal ofRange() {
+        return new ScanRefusal(scan, limit, "a wide range of ");
     }
 
     /**
@@ -29,7 +37,7 @@ public record ScanRefusal(SegmentedScan scan, String limit) {
      */
     public String reason(double units, double others) {
         String beside = others > 0 ? " beside " + figure(others) + " of other scans" : "";
-        return "all of " + what(scan) + ", about " + units(units) + beside + "; " + limit;
+        return extent + what(scan) + ", about " + units(units) + beside + "; " + limit;
     }
 
     /** The message that refuses a scan for a {@link #reason}. */
@@ -50,7 +58,7 @@ public record ScanRefusal(SegmentedScan scan, String limit) {
 
     /** The same message for a statement that met more than was expected. */
     public String after(double units) {
-        return message("all of " + what(scan) + ", more than " + units(units) + "; " + limit);
+        return message(extent + what(scan) + ", more than " + units(units) + "; " + limit);
     }
 
     /** What a scan reads: {@code table "orders"}. */

@@ -10,17 +10,23 @@ import org.jspecify.annotations.Nullable;
  * @param segments 0 if the statement does not say
  * @param maxReadUnits 0 if the statement does not say
  * @param only the one segment that is read, or null for all items
+ * @param pinsPath whether the statement restricts the choice of its path, so that a new index would not serve it
  */
 public record AccessHints(
         @Nullable ScanPolicy scanPolicy,
         int segments,
         double maxReadUnits,
-        @Nullable Segment only) {
+        @Nullable Segment only,
+        boolean pinsPath) {
     public static final AccessHints NONE = new AccessHints(null, 0, 0);
 
     /** Hints for all items. */
     public AccessHints(@Nullable ScanPolicy scanPolicy, int segments, double maxReadUnits) {
-        this(scanPolicy, segments, maxReadUnits, null);
+        this(scanPolicy, segments, maxReadUnits, null, false);
+    }
+
+    public AccessHints pinningPath() {
+        return new AccessHints(scanPolicy, segments, maxReadUnits, only, true);
     }
 
     /** One segment of a scan, numbered from 0. */

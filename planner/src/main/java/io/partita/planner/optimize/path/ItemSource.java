@@ -17,6 +17,12 @@ import org.jspecify.annotations.Nullable;
  * @param position where it is named
  */
 public record ItemSource(SqlTable table, @Nullable String index, BoundHints hints, Position position) {
+    public ItemSource {
+        hints = index == null
+                ? hints
+                : new BoundHints(hints.rules(), hints.access().pinningPath(), hints.consistent());
+    }
+
     /** The path for what is wanted of the table. */
     public AccessChoice choose(PushedDown wanted, KnownValues known) {
         AccessRequest request = new AccessRequest(

@@ -4,7 +4,10 @@ import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.planner.model.catalog.Ordering;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.TableKeys;
+import io.partita.planner.model.constraint.PackedKey;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.UntypedText;
 import io.partita.planner.model.path.AccessTarget;
@@ -15,8 +18,10 @@ import io.partita.planner.model.predicate.KnownValues;
 import io.partita.planner.model.predicate.Presence;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What would avoid a scan: a key condition, a condition that makes an index usable, or an index to create. */
@@ -37,12 +42,15 @@ final class ScanAdvice {
         if (request.index() == null) {
             addSparse(indexes, advice);
             addCreatable(advice);
-            advice.add("a condition on the partition key: " + condition(key(null)));
+            if (!TableKeys.parts(key(null).partitions(), table.rules().packed()).isEmpty()) {
+                advice.add("a condition on the partition key: " + condition(key(null)));
+            }
         }
         for (IndexDefinition index : indexes) {
             boolean isRead = index.name().equals(request.index());
             boolean hasOtherKey = !index.key().partitions().contains(key(null).partition());
-            if (isRead || (request.index() == null && hasOtherKey && !isMatched(index))) {
+            boolean isInternal = Ordering.isKeyIndex(index) || index.name().endsWith(TableKeys.SIBLING);
+            if (isRead || (request.index() == null && hasOtherKey && !isInternal && !isMatched(index))) {
                 advice.add("a condition on the partition key of index " + PathText.quoted(index.name()) + ": "
                         + condition(index.key()));
             }
@@ -54,9 +62,13 @@ final class ScanAdvice {
         return index == null ? table.description().definition().key() : index.key();
     }
 
-    private static String condition(KeySchema key) {
-        return key.partitions().stream()
-                .map(attribute -> PathText.quoted(attribute.name()) + " = …")
+    /** In the columns and expressions that the table declares, with the condition of a partial index. */
+    private String condition(KeySchema key) {
+        Map<String, PackedKey> packed = table.rules().packed();
+        Stream<String> equalities = TableKeys.parts(key.attributes(), packed).stream()
+                .limit(key.partitions().size())
+                .map(part -> part + " = …");
+        return Stream.concat(equalities, Stream.ofNullable(TableKeys.condition(key, packed)))
                 .collect(Collectors.joining(" AND "));
     }
 
@@ -89,17 +101,32 @@ final class ScanAdvice {
         Optional<KeyTerm> pinned = terms().stream()
                 .filter(term -> term instanceof KeyTerm.Equality && !isPartitionKey(term.attribute()))
                 .findFirst();
-        if (pinned.isEmpty() || type(pinned.get()) == null) {
+        if (pinned.isEmpty() || type(pinned.get()) == null || request.rules().mustBeConsistent()) {
             return;
         }
         Optional<KeyTerm> bounded = terms().stream()
                 .filter(term -> !term.attribute().equals(pinned.get().attribute()) && type(term) != null)
                 .findFirst();
-        String name = PathText.quoted("by_" + pinned.get().attribute());
+        if (table.isSqlTable() && declared(pinned.get().attribute()) != null) {
+            String second = bounded.filter(term -> declared(term.attribute()) != null)
+                    .map(term -> ", " + column(term))
+                    .orElse("");
+            advice.add("CREATE INDEX ON " + PathText.quoted(table.name()) + " (" + column(pinned.get()) + second + ")");
+            return;
+        }
+        String name = PathText.quoted(freeName("by_" + pinned.get().attribute()));
         StringBuilder statement = new StringBuilder("CREATE GLOBAL INDEX " + name + " ON "
                 + PathText.quoted(table.name()) + " (" + column(pinned.get()) + " PARTITION KEY");
         bounded.ifPresent(term -> statement.append(", ").append(column(term)).append(" SORT KEY"));
         advice.add(statement.append(")").toString());
+    }
+
+    private String freeName(String wanted) {
+        return Stream.iterate(TableKeys.indexName(wanted), name -> name + "_2")
+                .filter(name -> table.definition().indexes().stream()
+                        .noneMatch(index -> index.name().equalsIgnoreCase(name)))
+                .findFirst()
+                .orElseThrow();
     }
 
     private List<KeyTerm> terms() {

@@ -19,10 +19,12 @@ import java.util.Map;
  */
 public final class SingleTablePlanner {
     private final BoundQuery query;
+    private final ItemSource source;
     private final KnownValues known;
 
     private SingleTablePlanner(BoundQuery query, KnownValues known) {
         this.query = query;
+        this.source = new ItemSource(query.table(), query.index(), query.hints(), query.position());
         this.known = known;
     }
 
@@ -39,7 +41,7 @@ public final class SingleTablePlanner {
         RowBounds bounds = new RowBounds(query.offset(), query.limit());
         if (query.output() instanceof BoundQuery.CountOfItems) {
             return bounds.cut(
-                    new RowNode.Count(query.hints().access(choose(filtered().counted()))));
+                    new RowNode.Count(source.hints().access(choose(filtered().counted()))));
         } else if (query.output() instanceof BoundQuery.Columns columns) {
             List<Scalar> outputs = columns.scalars();
             return columns.distinct()
@@ -63,7 +65,7 @@ public final class SingleTablePlanner {
                 .withOrder(terms, query.table(), known)
                 .withRows(bounds.read()));
         return bounds.sortAndCut(
-                new RowNode.Access(query.hints().access(choice)),
+                new RowNode.Access(source.hints().access(choice)),
                 terms,
                 choice.ordered() ? terms.size() : choice.presorted());
     }
@@ -73,6 +75,6 @@ public final class SingleTablePlanner {
     }
 
     private AccessChoice choose(PushedDown wanted) {
-        return new ItemSource(query.table(), query.index(), query.hints(), query.position()).choose(wanted, known);
+        return source.choose(wanted, known);
     }
 }

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The scan policy judges whole statements. A scan of the orders or the events takes about 190 read units, and the limit is 100. */
 class StatementPolicyTest {
@@ -61,6 +62,8 @@ class StatementPolicyTest {
             200 | needs every item  | SELECT RANK() OVER (ORDER BY total) FROM orders
             200 | needs every item  | SELECT a.id FROM orders a JOIN orders b ON a.total = b.total
             200 | needs every item  | SELECT SUM(o.total) FROM orders o JOIN customers c ON c.latest = o.total
+            0   | a wide range      | SELECT * FROM events ORDER BY id
+            0   | a wide range      | SELECT * FROM events ORDER BY at DESC LIMIT 20 OFFSET 2500
             0   | skips or returns  | SELECT * FROM orders LIMIT 20 OFFSET 1500
             0   | together at least | SELECT o.total FROM customers c JOIN orders o ON o.id = c.id
             0   | together at least | SELECT o.id FROM orders o JOIN shops s ON s.id = o.shop ORDER BY o.total LIMIT 20
@@ -82,6 +85,9 @@ class StatementPolicyTest {
             5    | SELECT o.total FROM customers c JOIN orders o ON o.id = c.id LIMIT 5
             500  | SELECT /*+ SCAN(allow) */ o.total FROM customers c JOIN orders o ON o.id = c.id
             3000 | SELECT id FROM orders WHERE shop IN (1, 2, 3, 4, 5, 6, 7, 8, 9, 10)
+            1200 | SELECT id FROM events WHERE at > 1800
+            20   | SELECT id FROM events WHERE id > 0 ORDER BY id LIMIT 20
+            3000 | SELECT /*+ SCAN(warn) */ id FROM events WHERE id > 0
             5    | SELECT DISTINCT shop FROM orders LIMIT 5
             5    | SELECT id FROM orders WHERE total > 5 LIMIT 5
             1    | SELECT COUNT(*) FROM orders LIMIT 5
@@ -99,6 +105,44 @@ class StatementPolicyTest {
         assertThat(client.explained("scan policy", join)).last().asString().startsWith("will probably be stopped");
         assertRefused(join, "together more than");
         assertThat(client.consumed().readUnits()).isBetween(100.0, 160.0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT * FROM events WHERE id > 0",
+                "SELECT COUNT(*) FROM events WHERE at BETWEEN 1 AND 9999",
+                "SELECT SUM(n) FROM events WHERE at > 5",
+                "SELECT * FROM events WHERE n = 1 ORDER BY at LIMIT 1",
+                "SELECT * FROM events WHERE id = 1 OR at > 5",
+                "UPDATE events SET n = 1 WHERE id > 0",
+                "DELETE FROM events WHERE at < 2900"
+            })
+    void aWideRangeIsAScan(String statement) throws SQLException {
+        client.close();
+        client = new Client(URL + "?scanLimitUnits=50&scanPreviewItems=1000&atomicStatements=false");
+
+        assertThat(client.explained("scan policy", statement).get(0)).contains("be stopped");
+        assertRefused(statement, "a wide range of");
+        assertThat(owner.run("SELECT COUNT(*) FROM events WHERE n = 0")).containsExactly("3000");
+    }
+
+    @Test
+    void aNarrowRangePassesEveryLimit() throws SQLException {
+        try (Client strict = new Client(URL + "?scanLimitUnits=0&scanPreviewItems=1")) {
+            assertThat(strict.run("SELECT id FROM events WHERE at > 2100")).hasSize(900);
+            assertThat((Throwable) strict.statement().getWarnings()).isNull();
+        }
+    }
+
+    @Test
+    void aRangeCountsForNoMoreThanTheScanThatItReplaces() throws SQLException {
+        try (Client paging = new Client(URL + "?scanLimitUnits=200")) {
+            paging.statement().setFetchSize(2);
+
+            assertThat(paging.run("SELECT id FROM events ORDER BY id")).hasSize(3000);
+            assertThat(paging.statement().getWarnings().getSQLState()).isEqualTo("01P01");
+        }
     }
 
     private void assertRefused(String statement, String reason) {

@@ -15,9 +15,9 @@ final class Estimates {
 
     private Estimates() {}
 
-    /** Whether a row of EXPLAIN is the total. */
-    static boolean isTotal(String row) {
-        return row.startsWith("'  total: ");
+    /** Whether a line is the total, or advice to order a key, which depends on the store. */
+    static boolean isLeftOut(String line) {
+        return line.startsWith("'  total: ") || line.startsWith("'  advice: ") || line.startsWith("to avoid it: ");
     }
 
     static String hidden(String text) {

@@ -117,9 +117,9 @@ final class Report {
     /** A text of several lines becomes several lines of the file. */
     private static List<String> lines(List<String> texts) {
         return texts.stream()
-                .filter(text -> !Estimates.isTotal(text))
                 .map(Estimates::hidden)
                 .flatMap(text -> text.isEmpty() ? Stream.of("") : text.lines())
+                .filter(line -> !Estimates.isLeftOut(line))
                 .toList();
     }
 }

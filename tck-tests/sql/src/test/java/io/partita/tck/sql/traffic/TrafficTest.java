@@ -8,8 +8,6 @@ import io.partita.jdbc.PartitaStatement;
 import io.partita.tck.sql.golden.ServerHome;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -18,7 +16,6 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +24,7 @@ import org.junit.jupiter.api.Test;
  * instead: review the difference before you keep it.
  */
 class TrafficTest {
-    private static final Path FILE = Path.of("src/test/resources/traffic.txt");
+
     /** Ids and times in requests differ in length from run to run. */
     private static final double BYTES_MAY_DIFFER = 0.05;
 
@@ -58,16 +55,14 @@ class TrafficTest {
 
     @Test
     void statementsCostWhatTheFileSays() throws IOException, SQLException {
-        List<String> lines = Files.readAllLines(FILE);
-        List<Cost> expected = lines.stream().skip(1).map(Cost::parse).toList();
+
+        List<Cost> expected =
+                TrafficFile.THROUGH_A_SERVER.lines().stream().map(Cost::parse).toList();
 
         List<Cost> found = measured(expected.stream().map(Cost::statement).toList());
 
-        if (Boolean.getBoolean("traffic.record")) {
-            Files.write(
-                    FILE,
-                    Stream.concat(Stream.of(lines.get(0)), found.stream().map(Cost::line))
-                            .toList());
+        if (TrafficFile.isRecording()) {
+            TrafficFile.THROUGH_A_SERVER.record(found.stream().map(Cost::line).toList());
             return;
         }
         assertThat(found).hasSizeGreaterThanOrEqualTo(30).zipSatisfy(expected, (cost, known) -> {
