@@ -22,8 +22,8 @@ final class CostSheet {
     static final String REFUSED = "refused";
 
     private static final String NO_CAPACITY = "53400";
-    private static final Pattern ACCESS_PATH =
-            Pattern.compile("(?m)^ *((?:KeyLookup|BatchKeyLookup|KeyQuery|IndexQuery|SegmentedScan) [\\w.]+|FanOut)");
+    private static final Pattern ACCESS_PATH = Pattern.compile(
+            "(?m)^ *((?:KeyLookup|BatchKeyLookup|KeyQuery|IndexQuery|KeyRange|IndexRange|SegmentedScan) [\\w.]+|FanOut)");
 
     private final List<CostRow> steps = new ArrayList<>();
 

@@ -22,6 +22,7 @@ class PatternScriptsTest {
             strings = {
                 "hierarchical-sort-keys",
                 "sparse-index",
+                "sharded-index",
                 "overloaded-index",
                 "adjacency-list",
                 "materialised-graph",
