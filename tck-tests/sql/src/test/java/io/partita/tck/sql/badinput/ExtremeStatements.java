@@ -91,7 +91,16 @@ final class ExtremeStatements {
             "SELECT COUNT(*) FROM (VALUES @) v|(#)|,",
             "WITH @ SELECT * FROM c1|c# AS (SELECT 1)|,",
             "UPDATE tab SET @ WHERE id = 0|c#=1|,",
-            "MERGE INTO tab USING tab t ON tab.id = -t.id @|WHEN MATCHED AND t.a = # THEN DELETE| ");
+            "MERGE INTO tab USING tab t ON tab.id = -t.id @|WHEN MATCHED AND t.a = # THEN DELETE| ",
+            "SELECT s@ FROM tab|.c#|",
+            "SELECT a FROM tab WHERE s@ = 1|[#]|",
+            "SELECT @ FROM tab|MAX(REPEAT(s, 1000000-#))|,",
+            "SELECT @ FROM tab|LAG(REPEAT(s, 1000000-#)) OVER ()|,",
+            "SELECT a FROM tab WHERE s IN (@)|REPEAT('x', 1000000-#)|,",
+            "SELECT COUNT(*) FROM GENERATE_SERIES(1, 100000) g WHERE @|g+#>0| AND ",
+            "INSERT INTO tab (id, s) VALUES @|(-#, REPEAT('x', 300000))|,",
+            "UPDATE tab SET @ WHERE id = 1|c#=REPEAT('x', 1000000)|,",
+            "SELECT a FROM tab WHERE @|a=# AND id>#| OR ");
 
     private static final List<String> JOINS = List.of(
             " JOIN tab t# ON t#.id = t.a",
