@@ -23,7 +23,9 @@ import io.partita.planner.model.plan.TableAccess;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.session.SessionOptions;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -123,12 +125,26 @@ final class PlannedScans {
         }
     }
 
-    /** The read units that count for the limit. */
+    /** The read units that count for the limit. Keys and ranges of a table count for no more than its scan. */
     private Amount total(Forecast known) {
-        return known.costs().stream()
-                .filter(cost -> counts(cost.access()))
-                .map(AccessCost::units)
-                .reduce(Amount.ZERO, Amount::plus);
+        Amount total = Amount.ZERO;
+        Map<String, Amount> withoutScan = new HashMap<>();
+        for (AccessCost cost : known.costs()) {
+            TableAccess access = cost.access();
+            if (!counts(access) || access.path().targets().isEmpty()) {
+                continue;
+            }
+            if (access.path() instanceof SegmentedScan) {
+                total = total.plus(cost.units());
+            } else {
+                Amount scan = Amount.of(context.scanOfTable(access).units());
+                withoutScan.merge(
+                        access.path().targets().get(0).table().name(),
+                        cost.units().atMost(scan),
+                        (one, other) -> one.plus(other).atMost(scan));
+            }
+        }
+        return withoutScan.values().stream().reduce(total, Amount::plus);
     }
 
     private boolean counts(TableAccess access) {

@@ -25,7 +25,7 @@ public record Amount(double least, double expected, double most) {
         expected = Math.max(least, Math.min(expected, most));
     }
 
-    static Amount of(double exact) {
+    public static Amount of(double exact) {
         return new Amount(exact, exact, exact);
     }
 
@@ -50,7 +50,7 @@ public record Amount(double least, double expected, double most) {
         return with(other, (one, two) -> one == 0 || two == 0 ? 0 : one * two);
     }
 
-    Amount atMost(Amount other) {
+    public Amount atMost(Amount other) {
         return with(other, Math::min);
     }
 

@@ -8,9 +8,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Counts reads by key towards the limit of a statement that also scans. A statement that only reads by keys has no limit.
  *
+ * <p>The reads of one table count for no more than its scan. So a statement is not stopped because the planner has
+ * guessed that lookups were cheaper.
+ *
+ * @param ofTable has the cost of that scan as its limit
  * @param counted the share of the consumed units that counts
  */
-record KeyGate(ScanBound total, double counted) implements ReadGate {
+record KeyGate(ScanBound total, ScanQuota ofTable, double counted) implements ReadGate {
 
     static @Nullable KeyGate of(TableAccess access, ReadContext context) {
         ScanBound total = context.scans().ofTotal();
@@ -18,7 +22,13 @@ record KeyGate(ScanBound total, double counted) implements ReadGate {
             return null;
         }
         total.quota().countKeys();
-        return new KeyGate(total, context.countedShare(access));
+        return new KeyGate(
+                total,
+                context.scans()
+                        .ofKeys(
+                                access.path().targets().get(0).table(),
+                                context.scanOfTable(access).units()),
+                context.countedShare(access));
     }
 
     @Override
@@ -28,7 +38,7 @@ record KeyGate(ScanBound total, double counted) implements ReadGate {
 
     @Override
     public void take(double readUnits, long items, Execution execution) {
-        total.quota().take(readUnits * counted);
+        total.quota().take(ofTable.takeWithinLimit(readUnits * counted));
     }
 
     @Override

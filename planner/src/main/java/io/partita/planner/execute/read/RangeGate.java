@@ -67,7 +67,8 @@ public final class RangeGate implements ReadGate {
         ScanCost whole = cost(scan());
         double items = Math.min(leastItems, whole.items());
         double units = Math.min(
-                whole.units() * items / Math.max(1, whole.items()), ofTable().units());
+                whole.units() * items / Math.max(1, whole.items()),
+                context.scanOfTable(access).units());
         if (!isLimited(items, units)) {
             return Optional.empty();
         }
@@ -104,7 +105,7 @@ public final class RangeGate implements ReadGate {
             bounds = limits();
             context.scans().judgeTotal(scan());
         }
-        ScanCost table = ofTable();
+        ScanCost table = context.scanOfTable(access);
         double due =
                 (double) itemsRead > READS_OF_AN_ITEM * table.items() ? consumed : Math.min(consumed, table.units());
         double more = due - counted;
@@ -136,10 +137,6 @@ public final class RangeGate implements ReadGate {
     private SegmentedScan scan() {
         AccessPath.Target target = access.path().targets().get(0);
         return new SegmentedScan(target.table(), target.index(), 0, false);
-    }
-
-    private ScanCost ofTable() {
-        return cost(new SegmentedScan(scan().table(), null, 0, false));
     }
 
     private ScanCost cost(SegmentedScan scan) {

@@ -2,7 +2,10 @@ package io.partita.planner.execute.read;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.table.IndexDefinition;
+import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.path.AccessPath;
+import io.partita.planner.model.path.ScanCost;
 import io.partita.planner.model.plan.AccessHints;
 import io.partita.planner.model.plan.TableAccess;
 import io.partita.planner.model.session.Execution;
@@ -80,6 +83,12 @@ public record ReadContext(
                         .anyMatch(target -> target.index() == null
                                 || !Branch.index(target.table(), target.index()).isGlobal());
         return paysDouble ? 0.5 : 1;
+    }
+
+    /** What a scan of the table would cost instead of an access. */
+    public ScanCost scanOfTable(TableAccess access) {
+        SqlTable table = access.path().targets().get(0).table();
+        return scans.cost(new AccessPath.SegmentedScan(table, null, 0, false), asksForConsistency(access));
     }
 
     /** The store, under the budget that the hints or the session set. */

@@ -9,15 +9,13 @@ import org.jspecify.annotations.Nullable;
 /** How the scan policy watches the requests of one access. Safe to share between threads. */
 interface ReadGate {
 
-    /** The gate of an access by keys or ranges, or null if it needs none. A scan asks {@link ScanGate} when it begins. */
+    /** The gate of an access by keys or ranges, or null if it needs none. A scan asks {@link ScanGate} when it begins, and each part of a union asks for itself. */
     static @Nullable ReadGate of(TableAccess access, Demand demand, ReadContext context) {
-        Reach reach = access.path().reach();
-        if (reach == Reach.EQUALITY) {
-            return KeyGate.of(access, context);
+        AccessPath path = access.path();
+        if (path.reach() == Reach.ALL || path instanceof AccessPath.Union || path instanceof AccessPath.Nothing) {
+            return null;
         }
-        return reach == Reach.ALL || access.path() instanceof AccessPath.Union
-                ? null
-                : RangeGate.open(access, demand, context);
+        return path.reach() == Reach.EQUALITY ? KeyGate.of(access, context) : RangeGate.open(access, demand, context);
     }
 
     /**

@@ -60,6 +60,13 @@ final class ScanQuota {
         taken += units;
     }
 
+    /** Takes as many of the units as the limit leaves, and returns them. */
+    synchronized double takeWithinLimit(double units) {
+        double granted = Math.min(units, limit - taken);
+        taken += granted;
+        return granted;
+    }
+
     synchronized double taken() {
         return taken;
     }

@@ -17,6 +17,7 @@ public final class StatementScans {
     private final UnaryOperator<SqlTable> latest;
     private final ScanQuota ofStatement;
     private final Map<String, ScanQuota> ofTables = new ConcurrentHashMap<>();
+    private final Map<String, ScanQuota> ofKeys = new ConcurrentHashMap<>();
     private volatile boolean limited;
     private volatile @Nullable ScanBound ofTotal;
 
@@ -50,6 +51,11 @@ public final class StatementScans {
         if (ofTotal == null) {
             ofTotal = new ScanBound(ofStatement, ScanRefusal.byLimit(scan, ofStatement.limit()));
         }
+    }
+
+    /** What all reads by key of a table count for, up to so many units. */
+    ScanQuota ofKeys(SqlTable table, double most) {
+        return ofKeys.computeIfAbsent(table.name(), name -> new ScanQuota(most));
     }
 
     double left() {

@@ -128,6 +128,16 @@ class StatementPolicyTest {
     }
 
     @Test
+    void lookupsCountForNoMoreThanTheScanThatThePlannerPassedOver() throws SQLException {
+        try (Client misled = new Client(URL + "?scanLimitUnits=200")) {
+            assertThat(misled.run(
+                            "SELECT o.total FROM customers c JOIN orders o ON o.id = c.latest WHERE c.favourite = 1"))
+                    .hasSize(500);
+            assertThat(misled.consumed().readUnits()).isGreaterThan(250);
+        }
+    }
+
+    @Test
     void aNarrowRangePassesEveryLimit() throws SQLException {
         try (Client strict = new Client(URL + "?scanLimitUnits=0&scanPreviewItems=1")) {
             assertThat(strict.run("SELECT id FROM events WHERE at > 2100")).hasSize(900);
