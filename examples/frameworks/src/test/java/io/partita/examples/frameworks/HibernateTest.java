@@ -280,10 +280,14 @@ class HibernateTest extends SharedDatabase {
         @JdbcTypeCode(SqlTypes.JSON)
         Map<String, String> absent;
 
-        @JdbcTypeCode(SqlTypes.ARRAY)
         String[] steps = {"first", "second"};
 
-        String[] serialized = {"kept"};
+        int[] counts = {1, 2};
+        Long[] none = {};
+        List<Month> months = List.of(Month.MAY);
+        Set<UUID> tokens = Set.of(new UUID(1, 2));
+        LocalDate[] days = {LocalDate.EPOCH, null};
+        Instant[] moments = {Instant.EPOCH};
     }
 
     @Test
@@ -300,23 +304,22 @@ class HibernateTest extends SharedDatabase {
                                     factory,
                                     "select array_get(steps, 1), array_get(steps, 3), array_length(steps), array_get(array(5), 1) from Note"))
                     .containsExactly("first", null, 2, 5);
-            assertThatThrownBy(() -> values(factory, "select array_get(serialized, 1) from Note"))
-                    .hasMessageContaining("SqlTypes.ARRAY");
         }
-        assertThat(column("SELECT TYPEOF(labels) || TYPEOF(marks) || TYPEOF(steps) || TYPEOF(serialized) FROM Note"))
-                .containsExactly("MLLB");
+        assertThat(column("SELECT TYPEOF(labels) || TYPEOF(marks) || TYPEOF(steps) || TYPEOF(counts) FROM Note"))
+                .containsExactly("MLLL");
         start("validate", Note.class).close();
     }
 
     @Test
-    void aJsonFieldInAClobStaysValidAndCanBeConverted() {
+    void theColumnsOfEarlierReleasesStayValid() {
         start("create", Note.class).close();
-        jdbc.execute("ALTER TABLE Note DROP COLUMN labels");
-        jdbc.execute("ALTER TABLE Note ADD COLUMN labels CLOB");
+        jdbc.execute("ALTER TABLE Note DROP COLUMN labels, DROP COLUMN steps");
+        jdbc.execute("ALTER TABLE Note ADD COLUMN labels CLOB, ADD COLUMN steps VARBINARY(255)");
         try (SessionFactory factory = start("validate", Note.class)) {
             factory.inTransaction(session -> session.persist(new Note()));
-            factory.inTransaction(
-                    session -> assertThat(session.find(Note.class, 1).labels).containsEntry("k", "v"));
+            factory.inTransaction(session -> assertThat(session.find(Note.class, 1))
+                    .usingRecursiveComparison()
+                    .isEqualTo(new Note()));
         }
         jdbc.execute("ALTER TABLE Note ALTER COLUMN labels TYPE JSON");
         assertThat(column("SELECT labels ->> 'k' FROM Note")).containsExactly("v");
@@ -330,7 +333,7 @@ class HibernateTest extends SharedDatabase {
             assertThat(
                             values(
                                     factory,
-                                    "select e.day + 1 day, e.date - 2 month, e.made + 90 second, e.date + (e.length by second) second, e.time + 1 hour, e.day + 1 week from Event e"))
+                                    "select e.day + 1 day, e.date - 2 month, e.made + 90 second, e.date + e.length, e.time + 1 hour, e.day + 1 week from Event e"))
                     .containsExactly(
                             event.day.plusDays(1),
                             event.date.minusMonths(2),

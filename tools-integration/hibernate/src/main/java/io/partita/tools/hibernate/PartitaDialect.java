@@ -75,14 +75,16 @@ public final class PartitaDialect extends Dialect {
         super.contributeTypes(types, services);
         types.contributeJdbcType(UUIDJdbcType.INSTANCE);
         types.getTypeConfiguration().getDdlTypeRegistry().addDescriptor(new DdlTypeImpl(SqlTypes.UUID, "uuid", this));
+        types.contributeJdbcTypeConstructor(new ArrayColumns());
         types.contributeJdbcType(JsonJdbcType.INSTANCE);
         types.getTypeConfiguration().getDdlTypeRegistry().addDescriptor(new DdlTypeImpl(SqlTypes.JSON, "json", this));
     }
 
-    /** The driver reports documents as VARCHAR, and release 0.3.0 made a CLOB of a JSON field. */
+    /** The driver reports documents as VARCHAR. Release 0.3.0 made a CLOB of a JSON field, and a VARBINARY of an array. */
     @Override
     public boolean equivalentTypes(int mapped, int reported) {
         return ((mapped == SqlTypes.JSON || mapped == SqlTypes.ARRAY) && reported == SqlTypes.VARCHAR)
+                || (mapped == SqlTypes.ARRAY && reported == SqlTypes.VARBINARY)
                 || super.equivalentTypes(mapped, reported);
     }
 
@@ -91,10 +93,10 @@ public final class PartitaDialect extends Dialect {
         return true;
     }
 
-    /** Existing tables hold serialized arrays, so a field becomes a list only if it asks for {@link SqlTypes#ARRAY}. */
+    /** A list of parameters after IN serves as well as an array. */
     @Override
-    public int getPreferredSqlTypeCodeForArray() {
-        return SqlTypes.VARBINARY;
+    public boolean useArrayForMultiValuedParameters() {
+        return false;
     }
 
     @Override
@@ -105,7 +107,7 @@ public final class PartitaDialect extends Dialect {
     @Override
     public void initializeFunctionRegistry(FunctionContributions functions) {
         super.initializeFunctionRegistry(functions);
-        QueryFunctions.register(functions);
+        QueryFunctions.register(functions, this);
     }
 
     /** Hibernate counts a duration in nanoseconds, and the smallest unit of the functions is a microsecond. */
