@@ -19,6 +19,7 @@ import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.temporal.Temporal;
+import java.time.zone.ZoneRules;
 import java.util.Calendar;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +48,10 @@ public final class TemporalReading {
 
     /** The moment. */
     public Instant instant(AttributeValue value, @Nullable Calendar calendar) throws SQLException {
-        Temporal temporal = parse(value);
+        return instant(parse(value), value, calendar);
+    }
+
+    private Instant instant(Temporal temporal, AttributeValue value, @Nullable Calendar calendar) throws SQLException {
         try {
             if (temporal instanceof OffsetDateTime moment) {
                 return moment.toInstant();
@@ -103,11 +107,20 @@ public final class TemporalReading {
     }
 
     public Timestamp timestamp(AttributeValue value, @Nullable Calendar calendar) throws SQLException {
-        Instant instant = withinMilliseconds(value, instant(value, calendar));
-        boolean isOfThisProcess = calendar == null && session.equals(ZoneId.systemDefault());
-        return isOfThisProcess && !(parse(value) instanceof OffsetDateTime)
+        Temporal temporal = parse(value);
+        ZoneRules rules = zone(calendar).getRules();
+        if (temporal instanceof LocalDateTime wall && isPlain(wall, rules)) {
+            return Timestamp.from(wall.toInstant(rules.getOffset(wall)));
+        }
+        Instant instant = withinMilliseconds(value, instant(temporal, value, calendar));
+        return calendar == null && !(temporal instanceof OffsetDateTime) && session.equals(ZoneId.systemDefault())
                 ? Timestamp.valueOf(localDateTime(value))
                 : Timestamp.from(instant);
+    }
+
+    /** Whether the old calendar of Timestamp, which is slow, surely finds the same moment for a time as java.time does. */
+    private static boolean isPlain(LocalDateTime wall, ZoneRules rules) {
+        return wall.getYear() >= 1970 && wall.getYear() < 2037 && rules.getTransition(wall) == null;
     }
 
     /** Midnight in the zone of the calendar or else, as java.sql.Date has it, of this JVM. */

@@ -8,6 +8,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.temporal.Temporal;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads dates and times as people and tools write them: {@code 2024-05-17}, {@code 2024-5-7}, {@code 09:30}, {@code
@@ -30,7 +31,37 @@ final class TemporalParser {
      * @throws DateTimeException if it is none
      */
     static Temporal parse(String text) {
-        return new TemporalParser(text.strip()).parse();
+        LocalDateTime stored = ofWholeSeconds(text);
+        return stored == null ? new TemporalParser(text.strip()).parse() : stored;
+    }
+
+    /** Reads {@code 2024-05-17T09:30:00}, which most stored times look like, by its fixed places; null for any other text. */
+    private static @Nullable LocalDateTime ofWholeSeconds(String text) {
+        if (text.length() != 19
+                || text.charAt(4) != '-'
+                || text.charAt(7) != '-'
+                || text.charAt(10) != 'T'
+                || text.charAt(13) != ':'
+                || text.charAt(16) != ':') {
+            return null;
+        }
+        int century = pair(text, 0);
+        int year = pair(text, 2);
+        int month = pair(text, 5);
+        int day = pair(text, 8);
+        int hour = pair(text, 11);
+        int minute = pair(text, 14);
+        int second = pair(text, 17);
+        return (century | year | month | day | hour | minute | second) < 0
+                ? null
+                : LocalDateTime.of(100 * century + year, month, day, hour, minute, second);
+    }
+
+    /** The number of two digits, or -1. */
+    private static int pair(String text, int at) {
+        char tens = text.charAt(at);
+        char ones = text.charAt(at + 1);
+        return isDigit(tens) && isDigit(ones) ? 10 * (tens - '0') + ones - '0' : -1;
     }
 
     /**

@@ -31,9 +31,12 @@ import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDefinition;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -159,6 +162,33 @@ interface OrderedContract extends StoreUnderTest {
         } finally {
             store().release(snapshot);
         }
+    }
+
+    @Test
+    default void aRangeInItsOwnStateShowsWholeTransactions() {
+        assumeTrue(store().capabilities().isEmbedded(), "other stores open a snapshot");
+        String table = table(PK.inOrder(), ordered("m", "n"));
+        CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> IntStream.range(0, 30)
+                .forEach(round -> store().commit(new TransactWriteRequest(
+                        IntStream.range(0, 8)
+                                .<WriteRequest>mapToObj(i -> new WriteRequest.Put(
+                                        table, item("pk", round + "/" + i, "g", "g" + i), WriteOptions.DEFAULT))
+                                .toList(),
+                        null,
+                        null))));
+        do {
+            for (String index : Arrays.asList(null, "by-g")) {
+                assertThat(store().scan(ScanRequest.of(
+                                                table,
+                                                index,
+                                                OrderedRange.ALL,
+                                                ReadOptions.DEFAULT.in(Snapshot.OF_REQUEST)))
+                                        .count()
+                                % 8)
+                        .isZero();
+            }
+        } while (!writer.isDone());
+        writer.join();
     }
 
     @Test

@@ -24,7 +24,7 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one page of a range of an ordered key. A replica set that hosts all of the range merges the buckets itself.
+ * Reads one page of a range of an ordered key. A replica set that hosts all partitions merges the buckets itself.
  * Otherwise the router fetches each bucket in portions, and merges and evaluates them. For one thread.
  */
 final class BucketReads {
@@ -64,11 +64,10 @@ final class BucketReads {
     }
 
     private boolean isAllIn(int replicaSetId) {
-        for (KeyRange range : request.ranges()) {
-            for (Partition partition : partitionsOf(range)) {
-                if (partition.replicaSetId() != replicaSetId) {
-                    return false;
-                }
+        List<Partition> partitions = request.ranges().size() == 1 ? partitionsOf(request.range()) : map.partitions();
+        for (Partition partition : partitions) {
+            if (partition.replicaSetId() != replicaSetId) {
+                return false;
             }
         }
         return true;

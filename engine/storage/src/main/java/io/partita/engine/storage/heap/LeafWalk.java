@@ -1,13 +1,13 @@
 package io.partita.engine.storage.heap;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** The way from the root to a leaf, from which the neighbour leaves are found. */
 final class LeafWalk {
-    private final List<TreeBranch> branches = new ArrayList<>();
-    private final List<Integer> indexes = new ArrayList<>();
+    private TreeBranch[] branches = new TreeBranch[4];
+    private int[] indexes = new int[branches.length];
+    private int depth;
     private final TreeLeaf start;
 
     /** Goes to the leaf in which the key lies or would lie; to the last one if it is null. */
@@ -15,8 +15,12 @@ final class LeafWalk {
         TreeNode node = root;
         while (node instanceof TreeBranch branch) {
             int index = key == null ? branch.size - 1 : branch.childOf(key);
-            branches.add(branch);
-            indexes.add(index);
+            if (depth == branches.length) {
+                branches = Arrays.copyOf(branches, 2 * depth);
+                indexes = Arrays.copyOf(indexes, 2 * depth);
+            }
+            branches[depth] = branch;
+            indexes[depth++] = index;
             node = branch.children[index];
         }
         start = (TreeLeaf) node;
@@ -29,11 +33,11 @@ final class LeafWalk {
     /** The next leaf (step 1) or the one before (step -1), or null at the end. */
     @Nullable
     TreeLeaf step(int step) {
-        for (int level = branches.size() - 1; level >= 0; level--) {
-            int index = indexes.get(level) + step;
-            TreeBranch branch = branches.get(level);
+        for (int level = depth - 1; level >= 0; level--) {
+            int index = indexes[level] + step;
+            TreeBranch branch = branches[level];
             if (index >= 0 && index < branch.size) {
-                indexes.set(level, index);
+                indexes[level] = index;
                 return descend(level, branch.children[index], step);
             }
         }
@@ -42,10 +46,10 @@ final class LeafWalk {
 
     /** On the first leaf of a branch, reads a word of each of its leaves, as {@link TreeLeaf#prefetch} does of values. */
     int prefetch() {
-        int level = branches.size() - 1;
+        int level = depth - 1;
         int sum = 0;
-        if (indexes.get(level) == 0) {
-            TreeBranch branch = branches.get(level);
+        if (indexes[level] == 0) {
+            TreeBranch branch = branches[level];
             for (int i = 0; i < branch.size; i++) {
                 sum += ((TreeLeaf) branch.children[i]).values.length;
             }
@@ -57,8 +61,8 @@ final class LeafWalk {
         TreeNode node = child;
         for (int below = level + 1; node instanceof TreeBranch branch; below++) {
             int index = step > 0 ? 0 : branch.size - 1;
-            branches.set(below, branch);
-            indexes.set(below, index);
+            branches[below] = branch;
+            indexes[below] = index;
             node = branch.children[index];
         }
         return (TreeLeaf) node;

@@ -7,13 +7,17 @@ import java.util.Arrays;
 
 /**
  * The keys of one node in their order, each with its first eight bytes in a number. The numbers lie together in memory
- * and decide nearly every comparison, so that a search need not visit the keys themselves, each of which lies elsewhere.
+ * and decide nearly every comparison, so that a search need not visit the keys themselves, each of which lies elsewhere. If the
+ * keys have eight or more bytes in common, as those of an ordered table do, the numbers hold the bytes after them.
  */
 final class SortedKeys {
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     private final byte[][] keys;
     private final long[] beginnings;
+
+    /** How many bytes all keys have in common before their beginnings. */
+    private int shared;
 
     SortedKeys(int capacity) {
         keys = new byte[capacity][];
@@ -23,6 +27,7 @@ final class SortedKeys {
     private SortedKeys(SortedKeys source) {
         keys = source.keys.clone();
         beginnings = source.beginnings.clone();
+        shared = source.shared;
     }
 
     SortedKeys copy() {
@@ -59,7 +64,30 @@ final class SortedKeys {
                 high = middle;
             }
         }
-        return low;
+        if (shared == 0 || count == 0) {
+            return low;
+        }
+        // The search has assumed that the key has the common bytes too.
+        int order = compareShared(key, keys[Math.min(low, count - 1)]);
+        return order == 0 ? low : order < 0 ? 0 : count;
+    }
+
+    private int compareShared(byte[] key, byte[] own) {
+        return Arrays.compareUnsigned(key, 0, Math.min(shared, key.length), own, 0, shared);
+    }
+
+    /**
+     * Finds what the keys have in common now.
+     *
+     * @param areStale whether some beginnings were taken at another place
+     */
+    private void findShared(int count, boolean areStale) {
+        int before = shared;
+        int common = count < 2 ? 0 : Arrays.mismatch(keys[0], keys[count - 1]);
+        shared = common < Long.BYTES ? 0 : common;
+        for (int i = 0; i < count && (areStale || shared != before); i++) {
+            beginnings[i] = beginning(keys[i]);
+        }
     }
 
     /** Whether the key of an index is this one. */
@@ -72,8 +100,12 @@ final class SortedKeys {
         System.arraycopy(keys, index, keys, index + 1, count - index);
         System.arraycopy(beginnings, index, beginnings, index + 1, count - index);
         set(index, key);
+        if (index == 0 || index == count) {
+            findShared(count + 1, false);
+        }
     }
 
+    /** For the first key of a node, or one that {@link #copyFrom} follows. */
     void set(int index, byte[] key) {
         keys[index] = key;
         beginnings[index] = beginning(key);
@@ -84,22 +116,27 @@ final class SortedKeys {
         System.arraycopy(keys, to, keys, from, count - to);
         System.arraycopy(beginnings, to, beginnings, from, count - to);
         Arrays.fill(keys, count - (to - from), count, null);
+        if (from == 0 || to == count) {
+            findShared(count - (to - from), false);
+        }
     }
 
-    /** Copies keys of another node to the index. */
+    /** Copies keys of another node to the index, where they are the last. */
     void copyFrom(SortedKeys source, int from, int count, int to) {
         System.arraycopy(source.keys, from, keys, to, count);
         System.arraycopy(source.beginnings, from, beginnings, to, count);
+        findShared(to + count, source.shared != shared);
     }
 
-    /** The first eight bytes as an unsigned number; as if zeros followed a shorter key. */
-    private static long beginning(byte[] key) {
-        if (key.length >= Long.BYTES) {
-            return (long) LONGS.get(key, 0);
+    /** The eight bytes after the shared ones as an unsigned number; as if zeros followed a shorter key. */
+    private long beginning(byte[] key) {
+        int length = key.length - shared;
+        if (length >= Long.BYTES) {
+            return (long) LONGS.get(key, shared);
         }
         long beginning = 0;
-        for (int i = 0; i < key.length; i++) {
-            beginning |= (key[i] & 0xffL) << (Long.SIZE - Byte.SIZE * (i + 1));
+        for (int i = 0; i < length; i++) {
+            beginning |= (key[shared + i] & 0xffL) << (Long.SIZE - Byte.SIZE * (i + 1));
         }
         return beginning;
     }

@@ -142,6 +142,11 @@ public final class KeyEncoding {
         setHash(buffer, start, mask);
     }
 
+    /** For hash tables of storage keys. Ordered keys differ only in a few digits, for which the hash of an array often collides. */
+    public static int hashCodeOf(byte[] storageKey) {
+        return (int) XxHash64.hash(storageKey, 0, storageKey.length);
+    }
+
     /** Fills eight bytes that have been written with some bits of the hash of all that follows them. */
     public static void setHash(KeyBuffer buffer, int at, long mask) {
         int start = at + Long.BYTES;

@@ -9,7 +9,10 @@ final class CachedRun {
     /** What the arrays and the cache take for an entry and for a run, besides keys and values. */
     static final int ENTRY_OVERHEAD_BYTES = 28;
 
-    static final int OVERHEAD_BYTES = 264;
+    static final int OVERHEAD_BYTES = 328;
+
+    private static final int CACHE_LINE = 64;
+    private static final int PREFETCHED_BYTES = 5 * CACHE_LINE;
 
     /** Inclusive. */
     final byte[] from;
@@ -71,6 +74,18 @@ final class CachedRun {
 
     byte[] key(int index) {
         return Arrays.copyOfRange(keys, keyStarts[index], keyStarts[index + 1]);
+    }
+
+    /** Reads a byte from the first cache lines of some values, so that the processor waits for them together. */
+    int prefetch(int first, int count) {
+        int sum = 0;
+        for (int i = first; i < first + count; i++) {
+            byte[] value = values[i];
+            for (int at = 0; at < PREFETCHED_BYTES && at < value.length; at += CACHE_LINE) {
+                sum += value[at];
+            }
+        }
+        return sum;
     }
 
     /** How many of its keys are less than a key. */

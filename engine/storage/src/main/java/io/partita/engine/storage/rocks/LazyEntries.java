@@ -16,6 +16,8 @@ final class LazyEntries implements OrderedStore.Entries {
     /** A piece has this many entries, and half as many as the walk has returned. */
     private static final int FIRST_PIECE = 6;
 
+    private static final int PREFETCHED_ENTRIES = 4;
+
     private final RangeCache cache;
     private final long written;
     private final OrderedReads state;
@@ -30,6 +32,10 @@ final class LazyEntries implements OrderedStore.Entries {
     private int index;
     private int leftInRun;
     private long returned;
+
+    /** What prefetching has read; kept so that the compiler keeps the reads. */
+    @SuppressWarnings("UnusedVariable")
+    private int prefetched;
 
     /** The walk over the current gap, or null outside of one. */
     private OrderedStore.@Nullable Entries gap;
@@ -54,6 +60,10 @@ final class LazyEntries implements OrderedStore.Entries {
                 return false;
             }
             enter(nextRun());
+        }
+        if (returned % PREFETCHED_ENTRIES == 0) {
+            int count = Math.min(leftInRun, PREFETCHED_ENTRIES);
+            prefetched = current().prefetch(descending ? index - count : index + 1, count);
         }
         leftInRun--;
         returned++;

@@ -37,6 +37,9 @@ final class RangeCache {
 
     /** The same runs. Most reads begin where a run does, and each step in the skip list is a wait for memory. */
     private final Map<RowKey, CachedRun> byFirstKey = new ConcurrentHashMap<>();
+
+    /** The same runs by their ends, for descending walks. */
+    private final Map<RowKey, CachedRun> byEnd = new ConcurrentHashMap<>();
     /** The first keys of the latest changes, and their ends if they remove ranges; change n is at n modulo the length. */
     private final byte[][] changedFrom = new byte[LOGGED_CHANGES][];
 
@@ -73,6 +76,10 @@ final class RangeCache {
     /** The run that holds what comes right before a key and shows the state of a reader, or null. */
     @Nullable
     CachedRun findBefore(byte[] key, long state) {
+        CachedRun ending = byEnd.get(new RowKey(key));
+        if (ending != null) {
+            return use(ending, state);
+        }
         Map.Entry<byte[], CachedRun> before = runs.lowerEntry(key);
         return before == null || Arrays.compareUnsigned(before.getValue().to, key) < 0
                 ? null
@@ -131,10 +138,10 @@ final class RangeCache {
             return;
         }
         CachedRun run = piece;
-        Map.Entry<byte[], CachedRun> before = runs.lowerEntry(run.from);
-        if (before != null && mayJoin(before.getValue(), run)) {
-            remove(before.getValue());
-            run = new CachedRun(before.getValue(), run);
+        CachedRun before = byEnd.get(new RowKey(run.from));
+        if (before != null && mayJoin(before, run)) {
+            remove(before);
+            run = new CachedRun(before, run);
         }
         CachedRun after = byFirstKey.get(new RowKey(run.to));
         if (after != null && mayJoin(run, after)) {
@@ -145,7 +152,7 @@ final class RangeCache {
     }
 
     private static boolean mayJoin(CachedRun first, CachedRun second) {
-        return Arrays.equals(first.to, second.from) && first.bytes() + second.bytes() <= CachedEntries.RUN_BYTES;
+        return first.bytes() + second.bytes() <= CachedEntries.RUN_BYTES;
     }
 
     private boolean takes(CachedRun run) {
@@ -159,6 +166,7 @@ final class RangeCache {
         run.usedAt = clock.get();
         runs.put(run.from, run);
         byFirstKey.put(new RowKey(run.from), run);
+        byEnd.put(new RowKey(run.to), run);
         bytes += run.bytes();
     }
 
@@ -208,6 +216,7 @@ final class RangeCache {
     private synchronized void remove(CachedRun run) {
         runs.remove(run.from);
         byFirstKey.remove(new RowKey(run.from));
+        byEnd.remove(new RowKey(run.to));
         bytes -= run.bytes();
     }
 

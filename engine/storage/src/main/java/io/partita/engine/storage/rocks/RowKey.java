@@ -1,5 +1,6 @@
 package io.partita.engine.storage.rocks;
 
+import io.partita.engine.storage.key.KeyEncoding;
 import java.util.Arrays;
 
 /** A storage key in a hash table. */
@@ -9,7 +10,7 @@ final class RowKey {
 
     RowKey(byte[] bytes) {
         this.bytes = bytes;
-        this.hash = Arrays.hashCode(bytes);
+        this.hash = KeyEncoding.hashCodeOf(bytes);
     }
 
     byte[] bytes() {

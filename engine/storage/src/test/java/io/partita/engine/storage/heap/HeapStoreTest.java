@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.partita.engine.storage.OrderedStore;
 import io.partita.engine.storage.OrderedStoreContract;
 import io.partita.engine.storage.WriteBatch;
+import io.partita.engine.storage.key.KeyBuffer;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Objects;
 import java.util.Random;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class HeapStoreTest extends OrderedStoreContract {
@@ -56,6 +60,47 @@ class HeapStoreTest extends OrderedStoreContract {
                 assertThat(count(store)).isOne();
             }
         }
+    }
+
+    /** Nodes leave out the bytes that their keys share, and these change with every key at their ends. */
+    @Test
+    void findsKeysWithLongCommonPrefixes() {
+        Random random = new Random(1);
+        TreeMap<byte[], byte[]> expected = new TreeMap<>(Arrays::compareUnsigned);
+        try (OrderedStore store = new HeapStore()) {
+            for (int step = 0; step < 30_000; step++) {
+                byte[] key = prefixed(random);
+                WriteBatch batch = new WriteBatch();
+                if (step % 1_000 == 0) {
+                    batch.deleteRange(key, KeyBuffer.behindPrefix(key));
+                    expected.subMap(key, KeyBuffer.behindPrefix(key)).clear();
+                } else if (step % 15_000 < 10_000) {
+                    batch.put(key, key);
+                    expected.put(key, key);
+                } else {
+                    byte[] present = Objects.requireNonNullElse(expected.ceilingKey(key), key);
+                    batch.delete(present);
+                    expected.remove(present);
+                }
+                store.commit(batch);
+
+                byte[] sought = prefixed(random);
+                assertThat(store.get(sought)).isEqualTo(expected.get(sought));
+                try (OrderedStore.Entries following = store.range(sought, new byte[0], false)) {
+                    assertThat(following.next() ? following.key() : null).isEqualTo(expected.ceilingKey(sought));
+                }
+            }
+        }
+    }
+
+    private static byte[] prefixed(Random random) {
+        byte[] key = ByteBuffer.allocate(28)
+                .putLong(random.nextInt(2))
+                .putLong(random.nextInt(2))
+                .putLong(random.nextInt(3))
+                .putInt(random.nextInt(1_000))
+                .array();
+        return random.nextInt(4) == 0 ? Arrays.copyOf(key, 1 + random.nextInt(30)) : key;
     }
 
     private static void commit(OrderedStore store, int row, boolean put) {

@@ -61,10 +61,16 @@ public final class BucketMerge implements OrderedStore.Entries {
     private void advance(OrderedStore.Entries bucket) {
         if (bucket.next()) {
             byte[] key = bucket.key();
-            int at = count++;
-            for (; at > 0 && comesBefore(heads[at - 1].key(), key); at--) {
-                heads[at] = heads[at - 1];
+            int at = 0;
+            for (int high = count; at < high; ) {
+                int middle = (at + high) >>> 1;
+                if (comesBefore(heads[middle].key(), key)) {
+                    high = middle;
+                } else {
+                    at = middle + 1;
+                }
             }
+            System.arraycopy(heads, at, heads, at + 1, count++ - at);
             heads[at] = new Head(bucket, key);
         }
     }

@@ -3,6 +3,7 @@ package io.partita.engine.partitions.partition.staging;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.storage.OrderedStore;
 import io.partita.engine.storage.WriteBatch;
+import io.partita.engine.storage.key.KeyEncoding;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -158,7 +159,7 @@ public final class StagedWrites {
 
         @Override
         public int hashCode() {
-            return Arrays.hashCode(bytes);
+            return KeyEncoding.hashCodeOf(bytes);
         }
     }
 }
