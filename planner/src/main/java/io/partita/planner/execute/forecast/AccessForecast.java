@@ -41,7 +41,7 @@ final class AccessForecast {
      * @param standsAlone whether its path needs no values of other rows
      */
     Flow of(TableAccess access, Amount wanted, boolean standsAlone) {
-        List<Extent> branches = extents.of(access);
+        List<BranchExtent> branches = extents.of(access);
         AccessCost modelled = modelled(access, branches, wanted);
         AccessCost cost = standsAlone && wanted.expected() > 0 && deservesTrial(modelled)
                 ? evidence.trial(access, (long) Math.ceil(wanted.expected()), isOfWrite)
@@ -70,22 +70,22 @@ final class AccessForecast {
     /** Lookups by distinct keys read no item twice. By all keys of a parent, they read each of its children. */
     Flow ofDistinctKeys(AccessCost ofKey, Flow outer) {
         AccessCost cost = ofKey.times(outer.rows(), BatchGetRequest.MAX_KEYS);
-        List<Extent> branches = extents.of(ofKey.access());
+        List<BranchExtent> branches = extents.of(ofKey.access());
         if (branches.size() == 1 && !branches.get(0).isLookup()) {
-            Extent one = branches.get(0);
+            BranchExtent one = branches.get(0);
             Amount all = extents.all(one.target());
             Amount items = findsAllChildren(ofKey, one, outer.allOf())
                     ? all
                     : cost.items().atMost(all);
-            Extent together =
-                    new Extent(one.target(), one.parts().times(outer.rows()), items, false, one.fetchesItems());
+            BranchExtent together =
+                    new BranchExtent(one.target(), one.parts().times(outer.rows()), items, false, one.fetchesItems());
             AccessCost whole = modelled(ofKey.access(), List.of(together), Amount.ALL);
             cost = new AccessCost(ofKey.access(), whole.units(), cost.roundTrips(), whole.items(), whole.rows(), false);
         }
         return new Flow(cost.rows(), List.of(cost));
     }
 
-    private static boolean findsAllChildren(AccessCost ofKey, Extent extent, @Nullable SqlTable parent) {
+    private static boolean findsAllChildren(AccessCost ofKey, BranchExtent extent, @Nullable SqlTable parent) {
         QueryRange range = onlyRange(ofKey.access().path());
         List<String> columns = List.of(extent.target().key().partition().name());
         return parent != null
@@ -110,7 +110,7 @@ final class AccessForecast {
     }
 
     /** The attribute that tells the rows apart: a primary key of one attribute, or the sort key within an item collection. */
-    private static @Nullable Scalar key(TableAccess access, List<Extent> branches) {
+    private static @Nullable Scalar key(TableAccess access, List<BranchExtent> branches) {
         if (branches.isEmpty()) {
             return null;
         }
@@ -120,13 +120,13 @@ final class AccessForecast {
         return attribute == null ? null : new Scalar.Attribute(Path.of(attribute.name()));
     }
 
-    private AccessCost modelled(TableAccess access, List<Extent> branches, Amount wanted) {
+    private AccessCost modelled(TableAccess access, List<BranchExtent> branches, Amount wanted) {
         Amount passing = access.filter() == null ? Amount.ONE : Amount.FILTERED;
         Amount units = Amount.ZERO;
         Amount items = Amount.ZERO;
         Amount rows = Amount.ZERO;
         double roundTrips = 0;
-        for (Extent branch : branches) {
+        for (BranchExtent branch : branches) {
             AccessTarget target = branch.target();
             Amount yield = passing.times(remaining(access, target))
                     .times(branch.isLookup() ? Amount.ONE.orLess() : Amount.ONE);

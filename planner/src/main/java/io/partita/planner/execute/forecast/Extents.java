@@ -21,14 +21,14 @@ record Extents(Evidence evidence, GivenValues values) {
     /** Only its rows are used, which do not depend on consistency. */
     private static final CostModel MODEL = new CostModel(false);
 
-    List<Extent> of(TableAccess access) {
+    List<BranchExtent> of(TableAccess access) {
         return access.parts().stream()
                 .filter(part -> !values.excludeAll(part.filter()))
                 .flatMap(part -> of(part.path(), part.hints()))
                 .toList();
     }
 
-    private Stream<Extent> of(AccessPath path, AccessHints hints) {
+    private Stream<BranchExtent> of(AccessPath path, AccessHints hints) {
         if (path instanceof AccessPath.Nothing) {
             return Stream.empty();
         } else if (path instanceof AccessPath.FanOut fanOut) {
@@ -37,14 +37,14 @@ record Extents(Evidence evidence, GivenValues values) {
         return Stream.of(branch(path, target(path.targets().get(0)), hints));
     }
 
-    private Extent branch(AccessPath path, AccessTarget target, AccessHints hints) {
+    private BranchExtent branch(AccessPath path, AccessTarget target, AccessHints hints) {
         if (path instanceof AccessPath.KeyLookup) {
-            return new Extent(target, Amount.ONE, Amount.ONE, true, false);
+            return new BranchExtent(target, Amount.ONE, Amount.ONE, true, false);
         } else if (path instanceof AccessPath.BatchKeyLookup lookup) {
             Amount keys = lookup.groups().stream()
                     .map(group -> keys(group.partitions()).times(keys(group.sorts())))
                     .reduce(Amount.ZERO, Amount::plus);
-            return new Extent(target, keys, keys, true, false);
+            return new BranchExtent(target, keys, keys, true, false);
         } else if (path instanceof AccessPath.KeyQuery query) {
             return query(target, query.range(), false);
         } else if (path instanceof AccessPath.IndexQuery query) {
@@ -56,7 +56,7 @@ record Extents(Evidence evidence, GivenValues values) {
                     ? Amount.ONE
                     : new Amount(0, 1.0 / hints.only().of(), 1);
             Amount segments = Amount.of(Math.max(1, scan.segments()));
-            return new Extent(
+            return new BranchExtent(
                     target,
                     segments,
                     (target.mayHoldNulls() ? all(target).orLess() : all(target)).times(share),
@@ -70,16 +70,16 @@ record Extents(Evidence evidence, GivenValues values) {
         return scalars.stream().map(values::keys).reduce(Amount::plus).orElse(Amount.ONE);
     }
 
-    private Extent query(AccessTarget target, QueryRange range, boolean fetchesItems) {
+    private BranchExtent query(AccessTarget target, QueryRange range, boolean fetchesItems) {
         Amount collections = range.values().stream().map(values::keys).reduce(Amount.ONE, Amount::times);
         Amount each = target.isUniqueBy(range.fixed())
                 ? Amount.ONE.orLess()
                 : Amount.guess(
                         MODEL.query(target, range, target.index() == null).rows());
-        return new Extent(target, collections, each.times(collections).atMost(all(target)), false, fetchesItems);
+        return new BranchExtent(target, collections, each.times(collections).atMost(all(target)), false, fetchesItems);
     }
 
-    private Extent range(AccessTarget target, AccessPath.KeyRange path) {
+    private BranchExtent range(AccessTarget target, AccessPath.KeyRange path) {
         ColumnRange range = path.range();
         Amount parts = range.equal().stream().map(this::keys).reduce(Amount.ONE, Amount::times);
         Amount each = path.spansAll()
@@ -89,7 +89,7 @@ record Extents(Evidence evidence, GivenValues values) {
                         : Amount.guess(MODEL.keyRange(target, range).rows() / Combinations.count(range.equal()));
         Amount buckets =
                 Amount.of(path.key().hasBuckets() && path.reach() != Reach.EQUALITY ? IndexBuckets.ALL.size() : 1);
-        return new Extent(
+        return new BranchExtent(
                 target, parts.times(buckets), each.times(parts).atMost(all(target)), false, path.fetchesItems());
     }
 

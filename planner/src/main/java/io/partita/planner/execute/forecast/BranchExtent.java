@@ -9,7 +9,7 @@ import io.partita.planner.model.path.CostModel;
  * @param parts the keys, item collections or segments, each of which is rounded up to a read unit
  * @param isLookup whether each item is such a part, and may be absent
  */
-record Extent(AccessTarget target, Amount parts, Amount items, boolean isLookup, boolean fetchesItems) {
+record BranchExtent(AccessTarget target, Amount parts, Amount items, boolean isLookup, boolean fetchesItems) {
 
     /** The cost of reading so many of its items, without that of fetching them. */
     Amount units(Amount read, CostModel cost) {
