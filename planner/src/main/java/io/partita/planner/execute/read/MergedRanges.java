@@ -50,6 +50,9 @@ final class MergedRanges implements Cursor<Item> {
     /** The attribute of the timestamp, or null. */
     private final @Nullable String timestamp;
 
+    /** A packed timestamp has one spelling, so those of one kind are in order. */
+    private final boolean isPacked;
+
     private final int firstPage;
     private long entries;
     private long returned;
@@ -71,9 +74,10 @@ final class MergedRanges implements Cursor<Item> {
         this.reader = reader;
         this.firstPage = firstPage;
         this.arguments = context.arguments();
-        this.timestamp = order.hasTimestamp() ? timestampOf(path).attribute().name() : null;
-        this.memory = new MemoryBound(
-                context.execution(), "to merge ranges", "ask for fewer values, or write timestamps with a T");
+        this.timestamp = order.hasTimestamp() ? timestampOf(path).part().column() : null;
+        this.isPacked = order.hasTimestamp() && timestampOf(path).isPacked();
+        this.memory =
+                new MemoryBound(context.execution(), "to merge ranges", "sort them instead, with the hint NO_INDEX");
     }
 
     static KeyColumn timestampOf(AccessPath.KeyRange path) {
@@ -176,6 +180,7 @@ final class MergedRanges implements Cursor<Item> {
         private final boolean skipsOtherKind;
         private final AheadPages pages;
         private final PagedItems items;
+        private final CutOffValues cutOff = new CutOffValues(path);
         private @Nullable String lastText;
         private int ties;
 
@@ -203,24 +208,41 @@ final class MergedRanges implements Cursor<Item> {
             if (isTaken) {
                 hold(keys, item);
             }
-            if (text == null || end != null) {
-                queueHorizon(keys);
-                return;
+            boolean isInOrder = text == null || end != null || (isPacked && isTaken);
+            @Nullable AttributeValue[] horizon = isInOrder ? keys : edge(keys, text);
+            @Nullable AttributeValue[] keptBack = cutOff.keptBack(item, horizon);
+            if (keptBack == null && !isInOrder && !isPacked && hasManyTies(text)) {
+                putOffTies(item, isTaken ? keys : null, horizon);
+            } else {
+                queueHorizon(keptBack == null ? horizon : keptBack);
             }
-            @Nullable AttributeValue[] horizon = Arrays.copyOf(keys, order.timestamp() + 1);
-            horizon[order.timestamp()] = TimeKeys.horizon(text, kind, order.ascending(), arguments);
+        }
+
+        private @Nullable AttributeValue[] edge(@Nullable AttributeValue[] keys, String text) {
+            @Nullable AttributeValue[] edge = Arrays.copyOf(keys, order.timestamp() + 1);
+            edge[order.timestamp()] = TimeKeys.horizon(text, kind, order.ascending(), arguments);
+            return edge;
+        }
+
+        /** Putting ties off costs a request, so a long read holds more of them first. */
+        private boolean hasManyTies(String text) {
             ties = text.equals(lastText) ? ties + 1 : 1;
             lastText = text;
-            // Putting ties off costs a request, so a long read holds more of them first.
-            if (ties < Math.min(MOST_TIES, Math.max(firstPage, returned))) {
-                queueHorizon(horizon);
-                return;
-            }
-            // The items of one text are in order among themselves, and a bulk load can give a whole table one text.
+            return ties >= Math.min(MOST_TIES, Math.max(firstPage, returned));
+        }
+
+        /**
+         * Goes on after the text of an item, and leaves its other items for when they are due. They are in order among
+         * themselves, and a bulk load can give a whole table one text.
+         *
+         * @param keys of the item, or null if this source skips its kind
+         */
+        private void putOffTies(
+                Item item, @Nullable AttributeValue @Nullable [] keys, @Nullable AttributeValue[] horizon) {
             end = position(item);
             branch(from(range.ascending() ? Bound.after(end) : Bound.before(end)), null)
                     .queueHorizon(horizon);
-            if (isTaken) {
+            if (keys != null) {
                 ofTies(item, end, keys[order.timestamp()]).queueHorizon(keys);
             } else {
                 finish();

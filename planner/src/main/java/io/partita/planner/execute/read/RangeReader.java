@@ -44,8 +44,7 @@ final class RangeReader {
                 : RangeBounds.of(path, read.arguments());
         this.kinds = MergedRanges.kinds(path, read.context());
         RangeOrder order = path.order();
-        this.merges =
-                order.hasTimestamp() || (!order.terms().isEmpty() && ranges.size() > (order.movesNulls() ? 2 : 1));
+        this.merges = !order.isAsStored() || (!order.terms().isEmpty() && ranges.size() > (order.movesNulls() ? 2 : 1));
     }
 
     static Cursor<Item> open(AccessRead read, AccessPath.KeyRange path) {
@@ -119,6 +118,7 @@ final class RangeReader {
     private boolean mayBeOneRequest() {
         return ranges.size() == 1
                 && kinds.size() == 1
+                && path.order().cutOff().isEmpty()
                 && !path.fetchesItems()
                 && (read.demand().isAll()
                         ? read.work() == null && path.reach() != Reach.OPEN
@@ -158,7 +158,7 @@ final class RangeReader {
         Demand demand = read.demand();
         boolean everyResultCounts = read.access().remainder() == null
                 && !path.fetchesItems()
-                && !path.order().hasTimestamp();
+                && path.order().isAsStored();
         long most = read.store()
                 .affordableItems(
                         AccessRead.averageBytes(target.table(), target.index()), read.isConsistent(target.index()));

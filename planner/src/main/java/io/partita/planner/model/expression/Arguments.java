@@ -7,6 +7,7 @@ import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Execution.Warning;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -148,6 +149,10 @@ public record Arguments(
                     QueryErrorCode.INVALID_VALUE, "the time zone is known only when the statement is executed");
         }
         return zone;
+    }
+
+    public boolean isInUtc() {
+        return timeZone().normalized().equals(ZoneOffset.UTC);
     }
 
     /**

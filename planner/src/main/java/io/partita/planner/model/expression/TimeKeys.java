@@ -228,7 +228,7 @@ public enum TimeKeys implements ScalarFunction {
                     day + begun(low, type).substring(DATE + 1),
                     day + (isOneDay ? high.substring(DATE + 1) : "") + END));
         }
-        if (arguments.timeZone().normalized().equals(ZoneOffset.UTC)) {
+        if (arguments.isInUtc()) {
             return ranges;
         }
         ranges.add(ofInstants(low, high, arguments));

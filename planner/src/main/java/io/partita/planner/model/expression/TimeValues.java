@@ -316,6 +316,10 @@ public final class TimeValues {
                 } else if (text.value().length() == DATE_LENGTH && beginsWithDate(text.value())) {
                     return AttributeValue.of(text.value().concat(MIDNIGHT));
                 }
+                String local = clockInUtc(text.value());
+                if (local != null && arguments.isInUtc()) {
+                    return AttributeValue.of(local);
+                }
                 temporal = TemporalParser.parseBeginning(text.value());
             } else if (value instanceof NumberValue number) {
                 temporal = Moments.ofEpoch(number.value());
@@ -327,6 +331,18 @@ public final class TimeValues {
         }
         String text = comparable(temporal, arguments);
         return text == null ? null : AttributeValue.of(text);
+    }
+
+    /** What clocks in UTC show at an instant that is spelt as SQL writes it, found without parsing; otherwise null. */
+    private static @Nullable String clockInUtc(String text) {
+        if (!text.endsWith("Z")
+                || text.length() <= TimeKeys.MILLISECOND
+                || text.length() > LONGEST_INSTANT
+                || text.charAt(19) != '.') {
+            return null;
+        }
+        String local = TimeKeys.withoutZeros(text.substring(0, text.length() - 1));
+        return isComparable(local) ? local : null;
     }
 
     private static @Nullable String comparable(Temporal temporal, Arguments arguments) {

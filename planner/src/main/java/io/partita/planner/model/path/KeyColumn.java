@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param part its value is the one that statements compare
  * @param attribute holds the column, alone or packed with others
- * @param givesOrder false if long values are cut off, or the session sorts the values otherwise than the store
+ * @param mayBeCutOff whether the packed attribute may end before the value does
  * @param holdsInstants whether every value is an instant
  */
 public record KeyColumn(
-        KeyPart part, KeyAttribute attribute, boolean isPacked, boolean givesOrder, boolean holdsInstants) {
+        KeyPart part, KeyAttribute attribute, boolean isPacked, boolean mayBeCutOff, boolean holdsInstants) {
     static KeyColumn plain(SqlTable table, KeyAttribute attribute, boolean isNullable) {
         String name = attribute.name();
         Optional<Column> column = table.column(name);
@@ -33,7 +33,11 @@ public record KeyColumn(
         boolean isRequired = !isNullable || column.filter(Column::isRequired).isPresent();
         Scalar value = compared(new Scalar.Attribute(Path.of(name)), type);
         return new KeyColumn(
-                new KeyPart(name, value, name, type, isRequired, 0), attribute, false, true, table.holdsInstants(name));
+                new KeyPart(name, value, name, type, isRequired, 0),
+                attribute,
+                false,
+                false,
+                table.holdsInstants(name));
     }
 
     /** A packed part with the value that statements compare. That of a column has it already. */
@@ -59,6 +63,21 @@ public record KeyColumn(
     /** Whether entries hold a date or time as it was written, and not as it is compared. */
     public boolean isSpelt() {
         return type().isTemporal() && (!isPacked || part.column() == null);
+    }
+
+    /** Packed bytes do not sort values of several types as ORDER BY does, nor the spellings of a computed timestamp. */
+    public boolean givesOrder() {
+        return !isPacked
+                || part.column() != null
+                || switch (type()) {
+                    case STRING, BINARY, BOOLEAN, DATE, TIME -> true;
+                    default -> type().stored() == AttributeType.N;
+                };
+    }
+
+    /** Whether it is a timestamp that the store sorts by a text whose order is not quite that of the session. */
+    public boolean sortsByText(boolean isInUtc) {
+        return type().isTimestamp() && (!isPacked || (!isInUtc && !holdsInstants));
     }
 
     /** Whether a range of entries holds no more than the same range of values. */

@@ -44,7 +44,7 @@ public record OrderedKey(AccessTarget target, List<KeyColumn> columns) {
                 columns.add(KeyColumn.plain(
                         table, attribute, target.key().nullable().contains(attribute.name())));
             } else if (isInUtc || !SessionClock.isReadBy(parts, table::isTimestamp)) {
-                columns.addAll(packed(target, attribute, parts, isInUtc));
+                columns.addAll(packed(target, attribute, parts));
             } else {
                 return Optional.empty();
             }
@@ -52,7 +52,7 @@ public record OrderedKey(AccessTarget target, List<KeyColumn> columns) {
         return Optional.of(new OrderedKey(target, columns));
     }
 
-    private static List<KeyColumn> packed(AccessTarget target, KeyAttribute attribute, KeyParts key, boolean isInUtc) {
+    private static List<KeyColumn> packed(AccessTarget target, KeyAttribute attribute, KeyParts key) {
         List<KeyColumn> columns = new ArrayList<>();
         int bytes = 0;
         for (KeyPart part : key.parts()) {
@@ -60,8 +60,8 @@ public record OrderedKey(AccessTarget target, List<KeyColumn> columns) {
             boolean isWhole =
                     bytes <= PackedBytes.KEPT_BYTES || target.tableKey().contains(attribute.name());
             boolean holdsInstants = part.column() != null && target.table().holdsInstants(part.column());
-            boolean sortsAlike = !part.type().isTimestamp() || holdsInstants || (isInUtc && part.column() != null);
-            columns.add(new KeyColumn(KeyColumn.compared(part), attribute, true, isWhole && sortsAlike, holdsInstants));
+
+            columns.add(new KeyColumn(KeyColumn.compared(part), attribute, true, !isWhole, holdsInstants));
         }
         return columns;
     }

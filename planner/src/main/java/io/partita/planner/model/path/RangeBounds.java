@@ -218,7 +218,7 @@ public final class RangeBounds {
         Side side = bound.side();
         for (AttributeValue value : bound.values()) {
             KeyColumn column = columns.get(equalColumns + values.size());
-            if (!column.isSpelt() && !column.type().isTimestamp()) {
+            if (!column.isSpelt() && (!column.type().isTimestamp() || arguments.isInUtc())) {
                 values.add(value);
                 continue;
             }

@@ -1,6 +1,7 @@
 package io.partita.planner.model.path;
 
 import java.util.List;
+import java.util.Set;
 
 /**
  * The order in which the read of a range returns its items.
@@ -9,10 +10,12 @@ import java.util.List;
  * @param ascending the direction in which the store reads
  * @param movesNulls whether the NULLs of the first column without equal values come at the other end than in the store
  * @param timestamp the place of the term that the store sorts by the text of a timestamp, or -1
+ * @param cutOff the packed attributes that sort long values of the terms only by their beginning
  */
-public record RangeOrder(List<Term> terms, boolean ascending, boolean movesNulls, int timestamp) {
+public record RangeOrder(List<Term> terms, boolean ascending, boolean movesNulls, int timestamp, Set<String> cutOff) {
     public RangeOrder {
         terms = List.copyOf(terms);
+        cutOff = Set.copyOf(cutOff);
     }
 
     /** A column, by its place in the {@link OrderedKey}. */
@@ -21,6 +24,11 @@ public record RangeOrder(List<Term> terms, boolean ascending, boolean movesNulls
     /** The place of that timestamp in the key. */
     public int timestampColumn() {
         return terms.get(timestamp).column();
+    }
+
+    /** Whether the store returns each range in exactly this order. */
+    public boolean isAsStored() {
+        return !hasTimestamp() && cutOff.isEmpty();
     }
 
     public boolean hasTimestamp() {

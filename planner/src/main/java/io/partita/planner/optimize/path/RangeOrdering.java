@@ -8,6 +8,7 @@ import io.partita.planner.model.predicate.AttributePaths;
 import io.partita.planner.model.predicate.ComputedKey;
 import io.partita.planner.model.predicate.KnownValues;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -19,6 +20,8 @@ final class RangeOrdering {
     private final OrderedKey key;
     private final ColumnRange range;
     private final List<RangeOrder.Term> terms = new ArrayList<>();
+    private final Set<String> cutOff = new HashSet<>();
+    private final boolean isInUtc;
     private int nextColumn;
     private boolean ascending = true;
     private boolean movesNulls;
@@ -29,6 +32,7 @@ final class RangeOrdering {
     RangeOrdering(OrderedKey key, ColumnRange range, AccessRequest request, KnownValues known) {
         this.key = key;
         this.range = range;
+        this.isInUtc = request.rules().isInUtc();
         this.nextColumn = range.equal().size();
         Set<String> fixed = DeliveredOrder.fixed(request.conjuncts());
         for (int i = 0; i < request.order().size() && isWanted; i++) {
@@ -41,7 +45,7 @@ final class RangeOrdering {
     }
 
     RangeOrder order() {
-        return new RangeOrder(terms, ascending, movesNulls, timestamp);
+        return new RangeOrder(terms, ascending, movesNulls, timestamp, cutOff);
     }
 
     DeliveredOrder delivered() {
@@ -68,7 +72,7 @@ final class RangeOrdering {
     private boolean takeNext(KeyColumn column, OrderTerm term) {
         boolean isFirst = nextColumn == range.equal().size();
         boolean hasNulls = !column.part().isRequired() && !(isFirst && range.excludesNull());
-        boolean isTimestamp = column.isSpelt() && column.type().isTimestamp();
+        boolean isTimestamp = column.sortsByText(isInUtc);
         if (isFirst) {
             ascending = term.ascending();
             movesNulls = hasNulls && !term.hasNullsAbove();
@@ -78,6 +82,9 @@ final class RangeOrdering {
             return false;
         }
         timestamp = isTimestamp ? terms.size() : timestamp;
+        if (column.mayBeCutOff()) {
+            cutOff.add(column.attribute().name());
+        }
         nextColumn++;
         return true;
     }

@@ -71,14 +71,14 @@ final class RandomRanges {
         };
     }
 
-    /** The table with its keys. */
+    /** The table with its keys. The last index is partial, and so packs its first column. */
     List<String> withKeys(String options) {
         List<String> definitions =
                 new ArrayList<>(List.of(create(primaryKey.isEmpty() ? "" : ", PRIMARY KEY (" + texts(primaryKey) + ")")
                         + (primaryKey.isEmpty() ? "" : options)));
         for (List<Part> index : indexes) {
-            definitions.add(
-                    "CREATE INDEX key" + definitions.size() + " ON " + table + " (" + texts(index) + ")" + options);
+            definitions.add("CREATE INDEX key" + definitions.size() + " ON " + table + " (" + texts(index) + ")"
+                    + options + (definitions.size() == 3 ? " WHERE n IS NOT NULL" : ""));
         }
         return definitions;
     }
@@ -182,7 +182,8 @@ final class RandomRanges {
     }
 
     private String condition(List<Part> key, int equal) {
-        StringJoiner conjuncts = new StringJoiner(" AND ").setEmptyValue("1 = 1");
+        StringJoiner conjuncts =
+                new StringJoiner(" AND ").add(key.containsAll(indexes.get(2)) ? "n IS NOT NULL" : "1 = 1");
         key.subList(0, equal).forEach(part -> conjuncts.add(equality(part)));
         for (int i = any(List.of(0, 1, 1, 2)); i > 0; i--) {
             conjuncts.add(bound(key.subList(equal, key.size())));
