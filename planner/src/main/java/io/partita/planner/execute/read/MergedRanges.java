@@ -54,6 +54,12 @@ final class MergedRanges implements Cursor<Item> {
     private final boolean isPacked;
 
     private final int firstPage;
+    /** The only source, until two of its items are so close in time that they need the queue; or null. */
+    private @Nullable Source direct;
+
+    /** The next item of that source. */
+    private @Nullable Item pending;
+
     private long entries;
     private long returned;
 
@@ -100,6 +106,11 @@ final class MergedRanges implements Cursor<Item> {
         }
         sources.addAll(first);
         try {
+            if (first.size() == 1 && timestamp != null && order.cutOff().isEmpty()) {
+                direct = first.get(0);
+                pending = direct.items.next();
+                return this;
+            }
             for (int i = 0; i < first.size(); i++) {
                 for (int next = i + 1; next < Math.min(i + ahead, first.size()); next++) {
                     first.get(next).pages.start();
@@ -115,6 +126,17 @@ final class MergedRanges implements Cursor<Item> {
 
     @Override
     public @Nullable Item next() {
+        if (direct != null && pending != null) {
+            Item item = pending;
+            pending = direct.items.next();
+            if (pending == null || areApart(item, pending)) {
+                return item;
+            }
+            direct.hold(keys(item), item);
+            direct.countTies(text(item));
+            direct.take(pending);
+            direct = null;
+        }
         for (Entry first = queue.poll(); first != null; first = queue.poll()) {
             if (first.item() != null) {
                 if (first.bytes() > 0) {
@@ -128,8 +150,22 @@ final class MergedRanges implements Cursor<Item> {
         return null;
     }
 
+    private boolean areApart(Item item, Item next) {
+        String one = text(item);
+        String other = text(next);
+        return one != null && other != null && TimeKeys.areApart(one, other);
+    }
+
+    /** The stored timestamp, or null if the order or the item has none. */
+    private @Nullable String text(Item item) {
+        return timestamp != null && item.get(timestamp) instanceof StringValue time ? time.value() : null;
+    }
+
     @Override
     public boolean isReady() {
+        if (direct != null) {
+            return direct.items.isReady();
+        }
         Entry first = queue.peek();
         return first != null && (first.item() != null || first.source().items.isReady());
     }
@@ -197,13 +233,16 @@ final class MergedRanges implements Cursor<Item> {
 
         /** Queues the next item and the horizon after it. */
         void advance() {
-            Item item = items.next();
+            take(items.next());
+        }
+
+        void take(@Nullable Item item) {
             if (item == null || (end != null && !end.equals(position(item)))) {
                 finish();
                 return;
             }
             @Nullable AttributeValue[] keys = keys(item);
-            String text = timestamp != null && item.get(timestamp) instanceof StringValue time ? time.value() : null;
+            String text = text(item);
             boolean isTaken = !skipsOtherKind || kind == (text == null ? Kind.LOCAL_TIME : Kind.of(text));
             if (isTaken) {
                 hold(keys, item);
@@ -226,9 +265,13 @@ final class MergedRanges implements Cursor<Item> {
 
         /** Putting ties off costs a request, so a long read holds more of them first. */
         private boolean hasManyTies(String text) {
-            ties = text.equals(lastText) ? ties + 1 : 1;
+            return countTies(text) >= Math.min(MOST_TIES, Math.max(firstPage, returned));
+        }
+
+        int countTies(@Nullable String text) {
+            ties = Objects.equals(text, lastText) ? ties + 1 : 1;
             lastText = text;
-            return ties >= Math.min(MOST_TIES, Math.max(firstPage, returned));
+            return ties;
         }
 
         /**
@@ -275,7 +318,7 @@ final class MergedRanges implements Cursor<Item> {
         }
 
         /** A few items are not measured, because their page is in memory anyway. */
-        private void hold(@Nullable AttributeValue[] keys, Item item) {
+        void hold(@Nullable AttributeValue[] keys, Item item) {
             long bytes = queue.size() > firstPage ? HeapSize.of(new ItemRow(item)) : 0;
             if (bytes > 0) {
                 memory.add(bytes);

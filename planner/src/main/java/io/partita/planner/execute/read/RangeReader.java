@@ -10,6 +10,7 @@ import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.planner.execute.pushdown.ConditionTranslator;
+import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.TimeKeys;
 import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.path.AccessTarget;
@@ -73,7 +74,12 @@ final class RangeReader {
         if (index != null && path.fetchesItems()) {
             items = FetchedItems.of(read, target.table(), List.of(index), items, this::isInRange);
         }
-        return read.qualified(items);
+        Scalar remainder = read.access().remainder();
+        TimeWindow window = remainder == null || read.work() != null ? null : TimeWindow.of(remainder);
+        return window == null
+                ? read.qualified(items)
+                : new QualifiedCursor<>(
+                        items, item -> window.surrounds(item, read.arguments()) || read.isTrue(remainder, item));
     }
 
     private Cursor<Item> entries() {

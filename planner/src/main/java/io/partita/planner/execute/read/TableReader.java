@@ -92,7 +92,7 @@ public final class TableReader {
             return !range.fetchesItems()
                     && range.order().terms().isEmpty()
                     && !isOfOtherSegment(access)
-                    && (range.reach() != Reach.EQUALITY
+                    && ((range.reach() != Reach.EQUALITY && !keepsOrder)
                             || !context.store().capabilities().isEmbedded());
         }
         // An item collection is mostly small, so only a network makes up for the preparation.

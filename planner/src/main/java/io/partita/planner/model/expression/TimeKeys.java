@@ -143,6 +143,15 @@ public enum TimeKeys implements ScalarFunction {
                 && (text.charAt(DATE) == 'T' || text.charAt(DATE) == ' ');
     }
 
+    /** Whether two keys of one kind are in different seconds, so that their texts have the order of their times. */
+    public static boolean areApart(String one, String other) {
+        return hasSeconds(one)
+                && hasSeconds(other)
+                && one.charAt(DATE) == 'T'
+                && other.charAt(DATE) == 'T'
+                && !one.regionMatches(0, other, 0, SECOND);
+    }
+
     /** The millisecond of such a text, with a T and three digits. */
     public static String millisecond(String text) {
         char[] millisecond = new char[MILLISECOND];

@@ -179,7 +179,7 @@ public final class TimeValues {
     }
 
     /** What is compared of a value of a type: of a DATE the day, and of a TIME the time of day. */
-    static @Nullable AttributeValue comparable(AttributeValue value, SqlType type, Arguments arguments) {
+    public static @Nullable AttributeValue comparable(AttributeValue value, SqlType type, Arguments arguments) {
         if (type == SqlType.INTERVAL) {
             Interval interval = interval(value);
             return interval == null ? null : AttributeValue.of(interval.length());

@@ -215,7 +215,7 @@ public final class RangeBounds {
     /** A bound with the stored text of its times. It ends at the first one that has several spellings. */
     private Bound stored(Bound bound, boolean isLow) {
         List<AttributeValue> values = new ArrayList<>(bound.values().size());
-        Side side = bound.side();
+
         for (AttributeValue value : bound.values()) {
             KeyColumn column = columns.get(equalColumns + values.size());
             if (!column.isSpelt() && (!column.type().isTimestamp() || arguments.isInUtc())) {
@@ -233,11 +233,11 @@ public final class RangeBounds {
                 return isLow ? Bound.before(values) : Bound.after(values);
             }
             values.add(AttributeValue.of(TimeKeys.date(time)));
-            if (values.size() == bound.values().size() && (side == Side.AFTER || !TimeKeys.isMidnight(time))) {
-                side = Side.AFTER_PREFIX;
+            if (!TimeKeys.isMidnight(time) || (values.size() == bound.values().size() && bound.side() == Side.AFTER)) {
+                return Bound.afterPrefix(values);
             }
         }
-        return new Bound(values, side);
+        return new Bound(values, bound.side());
     }
 
     // ---- attributes ----

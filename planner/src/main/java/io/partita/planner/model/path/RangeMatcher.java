@@ -79,11 +79,12 @@ public final class RangeMatcher {
         return true;
     }
 
-    /** The values of which a conjunct says that the column has one. Packed timestamps are found by a range. */
+    /** The values of which a conjunct says that the column has one. One timestamp after the first column, or a packed one, is a range. */
     private List<Scalar> values(KeyColumn column, Scalar conjunct) {
         if (!(term(column, conjunct) instanceof KeyTerm.Equality equality)) {
             return List.of();
-        } else if (column.isSpelt()) {
+        } else if (column.isSpelt()
+                && (equal.isEmpty() || !column.type().isTimestamp() || !KeyMatch.isOne(equality.values()))) {
             return equality.values().stream()
                     .map(value -> value.equals(ColumnRange.NULL) ? value : TimeKeys.of(value, column.type()))
                     .toList();

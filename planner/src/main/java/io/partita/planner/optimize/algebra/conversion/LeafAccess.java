@@ -107,6 +107,11 @@ public final class LeafAccess {
         return (counted ? units : UNCOUNTED_UNITS) + (refused ? REFUSED_UNITS : 0);
     }
 
+    /** Whether the scan policy would refuse a scan among the reads of some rows. */
+    static boolean isRefused(ConvertedRelation.Rows rows) {
+        return rows.units() >= REFUSED_UNITS;
+    }
+
     /** The conditions on the items of a table, as paths are chosen by. */
     List<Scalar> conjuncts(ConvertedRelation.Leaf leaf) {
         return pushedDown(leaf, List.of(), List.of()).conjuncts();

@@ -59,7 +59,10 @@ final class OrderedJoins {
     /** A condition on another table may keep very few rows. A plan that finds them by keys does not depend on that guess. */
     private boolean isBetter(
             ConvertedRelation.Rows rows, ConvertedRelation.Rows firstTable, ConvertedRelation.Rows unsorted) {
-        return (limit == null ? rows.units() < unsorted.units() : rows.units() <= unsorted.units())
+        // Without a LIMIT the order pays only if the caller stops early, so it only replaces a plan that would be
+        // refused.
+        return (limit != null || LeafAccess.isRefused(unsorted))
+                && rows.units() <= unsorted.units()
                 && (!isFiltered || tablesWithoutEquality(unsorted).containsAll(tablesWithoutEquality(firstTable)));
     }
 

@@ -173,7 +173,7 @@ class RandomRangesTest {
                                 definitions,
                                 step,
                                 byKeys.unwrap(PartitaStatement.class).plan())
-                        .isEqualTo(answer(other, step));
+                        .containsExactlyElementsOf(answer(other, step));
             } catch (SQLException failure) {
                 throw new AssertionError(definitions + "\n" + step + "\n" + failure, failure);
             }
@@ -195,6 +195,7 @@ class RandomRangesTest {
                 }
                 lines.add(line.toString());
             }
+
             return step.isSorted() ? lines : lines.stream().sorted().toList();
         }
     }
