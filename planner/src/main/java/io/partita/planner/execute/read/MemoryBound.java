@@ -20,6 +20,14 @@ public final class MemoryBound {
     /** The part of the statement's bound from which on an operator packs its rows. */
     private static final int UNPACKED_SHARE = 16;
 
+    /** Very many operators must not each take their eighth: from so many bytes of one statement on, they spill early. */
+    private static final long CROWDED_HEAP = Runtime.getRuntime().maxMemory() / 8 * 3;
+
+    private static final int CROWDED_SHARE = 256;
+
+    /** An operator spills between rows. From so many bytes on, the rows at hand are too large to wait for that. */
+    private static final long FULL_HEAP = Runtime.getRuntime().maxMemory() / 8 * 5;
+
     private final Execution execution;
     private final String purpose;
     private final String cure;
@@ -82,10 +90,13 @@ public final class MemoryBound {
         }
     }
 
-    /** Whether further rows belong into temporary files. An operator gets half of the memory at most, and an eighth in any case. */
+    /** Whether further rows belong into temporary files. An operator gets half of the memory at most, and an eighth while the heap has room. */
     public boolean isFull() {
         long most = execution.options().maxIntermediateBytes();
-        return spills && held > most / 8 && (held > most / 2 || execution.held() > most);
+        return spills
+                && (held > most / 8
+                        ? held > most / 2 || execution.held() > most
+                        : held > most / CROWDED_SHARE && execution.held() > Math.max(most, CROWDED_HEAP));
     }
 
     public long held() {
@@ -121,10 +132,13 @@ public final class MemoryBound {
         hold(-held);
     }
 
-    /** Returns what the statement holds that cannot spill, or 0 if this can. */
+    /** Returns what the statement holds that cannot spill. If this can, returns 0 until the heap is full. */
     private long hold(long bytes) {
         held += bytes;
-        execution.hold(bytes);
-        return spills ? 0 : execution.pin(bytes);
+        long all = execution.hold(bytes);
+        if (!spills) {
+            return execution.pin(bytes);
+        }
+        return all > FULL_HEAP && all / 2 > execution.options().maxIntermediateBytes() ? all : 0;
     }
 }

@@ -10,6 +10,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.limit.ValueSize;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.plan.WritePlan.Assignment;
 import java.util.ArrayList;
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 public final class UpdateTranslator {
     /** More would take too much of the 4 KB of a condition, so the item is read first. */
     private static final int MOST_ASSUMPTIONS = 40;
+
+    /** The values of more could fill the heap before the store refuses their item. */
+    private static final int FEW_ASSIGNMENTS = 8;
 
     private final List<Condition> assumptions = new ArrayList<>();
     private final Item item;
@@ -48,7 +52,16 @@ public final class UpdateTranslator {
 
     Change translate(List<Assignment> assignments) {
         List<Update.Action> actions = new ArrayList<>(assignments.size());
-        assignments.forEach(assignment -> actions.add(action(assignment)));
+        long size = 0;
+        for (Assignment assignment : assignments) {
+            Update.Action action = action(assignment);
+            if (assignments.size() > FEW_ASSIGNMENTS
+                    && action instanceof Update.SetTo set
+                    && set.value() instanceof Update.Constant constant) {
+                size = ValueSize.plus(size, constant.value());
+            }
+            actions.add(action);
+        }
         conditions.addAll(assumptions.size() > MOST_ASSUMPTIONS ? List.of(KeptForm.NEEDS_ITEM) : assumptions);
         return new Change(new Update(actions), conditions);
     }

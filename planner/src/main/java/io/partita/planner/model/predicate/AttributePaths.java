@@ -9,10 +9,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 
 /** The paths that scalars read, gathered so that a projection can ask for them. */
 public final class AttributePaths {
+    /** No item is so deep. */
+    private static final int MOST_STEPS = 64;
+
     private final Set<Path> paths = new LinkedHashSet<>();
     private boolean whole;
 
@@ -92,7 +94,7 @@ public final class AttributePaths {
     private static Path upToList(Path path) {
         List<Path.Step> steps = path.steps();
         for (int i = 0; i < steps.size(); i++) {
-            if (steps.get(i) instanceof Path.Index) {
+            if (steps.get(i) instanceof Path.Index || i == MOST_STEPS) {
                 return new Path(path.attribute(), steps.subList(0, i));
             }
         }
@@ -100,8 +102,11 @@ public final class AttributePaths {
     }
 
     private static boolean isWithin(Path inner, Set<Path> others) {
-        return IntStream.range(0, inner.steps().size())
-                .anyMatch(steps -> others.contains(
-                        new Path(inner.attribute(), inner.steps().subList(0, steps))));
+        for (int steps = 0; steps < inner.steps().size(); steps++) {
+            if (others.contains(new Path(inner.attribute(), inner.steps().subList(0, steps)))) {
+                return true;
+            }
+        }
+        return false;
     }
 }

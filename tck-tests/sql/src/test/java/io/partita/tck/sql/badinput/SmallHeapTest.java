@@ -249,6 +249,8 @@ class SmallHeapTest {
                     step -> fails(ExtremeStatements.recursion(step), "22001", "would make"));
             fails("SELECT DISTINCT " + list("REPEAT(s, 999000 + #)", ",", 200) + " FROM tab", "22001", "bytes");
             fails("SELECT " + nested("(@ IS DISTINCT FROM NULL)", "a", 48) + " FROM tab", "54001", "parts");
+            fails("UPDATE tab SET " + list("c# = REPEAT('x', 999000)", ",", 200) + " WHERE id = 1", "22001", "bytes");
+            fails("SELECT " + list("MAX(REPEAT(s, 100000 + #))", ",", 900) + " FROM tab", "54P03", "bytes");
             fails(commonTables("SELECT *, x.* FROM @ x", 40), "54001", "parts");
             fails(commonTables("SELECT a FROM @ x GROUP BY GROUPING SETS ((a), (a))", 40), "54001", "parts");
             fails("SELECT * FROM (SELECT " + list("a", ",", 10_001) + " FROM tab) x", "54001", "columns");
