@@ -14,6 +14,7 @@ import io.partita.planner.model.column.JsonColumnValue;
 import io.partita.planner.model.column.StoredForm;
 import io.partita.planner.model.column.TimeForm;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.TimeValues;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.type.SqlType;
 import java.util.List;
@@ -87,7 +88,11 @@ final class KeptForm {
         }
         AttributeValue assigned = column.assign(value, arguments);
         if (assigned instanceof StringValue time && isDeclaredTime(time) && before != null) {
-            return TimeForm.like(time, before, form.name(), arguments);
+            AttributeValue kept = TimeForm.like(time, before, form.name(), arguments);
+            boolean isPadded = kept instanceof StringValue text
+                    && text.value().contains(".")
+                    && text.value().endsWith("0Z");
+            return isPadded && column.needsOneSpelling() ? TimeValues.stored(kept, SqlType.TIMESTAMP, arguments) : kept;
         }
         // The mappers of the AWS SDKs store booleans as 0 and 1.
         return assigned instanceof BooleanValue truth && isDeclaredBoolean() && before instanceof NumberValue

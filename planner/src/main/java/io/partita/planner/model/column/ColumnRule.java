@@ -39,6 +39,7 @@ public final class ColumnRule {
     private final @Nullable Bound bound;
     private final boolean isJson;
     private final boolean isBytea;
+    private final boolean isOfSqlTable;
     private final @Nullable TypedText canonical;
     private final @Nullable Warning ofLocalTime;
 
@@ -52,6 +53,7 @@ public final class ColumnRule {
         this.type = type;
         this.stored = column.type() == AttributeType.NULL ? null : column.type();
         this.role = role;
+        this.isOfSqlTable = isOfSqlTable;
         this.bound = declared.isKept() ? Bound.of(declared, type) : null;
         this.isJson = declared.name().equals("JSON")
                 || ((isOfSqlTable || declared.isKept()) && declared.name().equals("JSONB"));
@@ -64,6 +66,11 @@ public final class ColumnRule {
     /** The type to which it converts values. */
     public SqlType type() {
         return isJson ? SqlType.JSON : type;
+    }
+
+    /** Whether an index finds its values by their spelling, or may do so later. */
+    public boolean needsOneSpelling() {
+        return isOfSqlTable || role == Role.INDEX_KEY;
     }
 
     /** How values are stored; null if any type may be. */
