@@ -119,6 +119,15 @@ class RangeReadsTest {
                 .containsExactly(77, 0, 88, 19);
     }
 
+    @Test
+    void anUpdatedInstantKeepsTheSpellingThatAnIndexFinds() throws SQLException {
+        run(one, "CREATE TABLE events (id INT PRIMARY KEY, at TIMESTAMP, INDEX by_at (at))");
+        run(one, "INSERT INTO events VALUES (1, '2024-05-01 10:00:00.123456Z')");
+        run(one, "UPDATE events SET at = '2024-05-02 12:00:00' WHERE id = 1");
+        assertThat(run(one, "SELECT id FROM events WHERE at = '2024-05-02 12:00:00'"))
+                .containsExactly(1);
+    }
+
     private static List<Integer> run(Connection connection, String sql) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             return statement.execute(sql) ? numbers(statement.getResultSet()) : List.of();
