@@ -114,7 +114,7 @@ final class RangeReader {
                 ? 1
                 : read.store().affordableMegabytes(1);
         Function<ReadOptions, Page> request = path.key().hasBuckets()
-                ? new BucketMerge(read, target, range)::next
+                ? new BucketPages(read, target, range)::next
                 : asked -> read.store()
                         .scan(ScanRequest.of(target.table().name(), path.key().index(), range, asked), isLast);
         return new PageSequence(pageOptions -> read.page(pageOptions, megabytes, request), options, size);

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * The pages of one range of an index of buckets. A page queries the buckets that have no item left, side by side. It then takes items
  * in their order, until an unread item of some bucket could come next. For one thread at a time.
  */
-final class BucketMerge {
+final class BucketPages {
     private final AccessRead read;
     private final AccessTarget index;
     private final boolean ascending;
@@ -50,7 +50,7 @@ final class BucketMerge {
         }
     }
 
-    BucketMerge(AccessRead read, AccessTarget index, OrderedRange range) {
+    BucketPages(AccessRead read, AccessTarget index, OrderedRange range) {
         this.read = read;
         this.index = index;
         this.ascending = range.ascending();
