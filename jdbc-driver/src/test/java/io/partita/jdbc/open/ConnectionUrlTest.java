@@ -120,7 +120,7 @@ class ConnectionUrlTest {
                         12,
                         true,
                         99,
-                        "",
+                        "a&b+c",
                         SessionOptions.UnknownNames.AUTO,
                         TransactionOptions.DEFAULT,
                         false,
