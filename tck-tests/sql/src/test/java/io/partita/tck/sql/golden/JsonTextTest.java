@@ -45,6 +45,29 @@ class JsonTextTest {
         }
     }
 
+    /** These writes require that a document is unchanged, which dynalite cannot test, so they are in no golden file. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anUpdateComputesFromDocuments(boolean overHttp) throws SQLException {
+        try (Session session = new Session(overHttp)) {
+            session.run("CREATE TABLE docs (id INT PRIMARY KEY, d JSONB, tags TEXT[], part JSONB)");
+            session.run("INSERT INTO docs VALUE {'id': 1, 'l': [1], 'm': {'a': 1}}");
+            session.run("UPDATE docs SET d = COALESCE(d, '{}') || '{\"a\": \"7\"}', tags = tags || 'x'");
+            session.run(
+                    "INSERT INTO docs (id, d) VALUES (1, '{\"b\": 2}') ON CONFLICT (id) DO UPDATE SET d = docs.d || excluded.d");
+            session.run(
+                    "UPDATE docs SET part = d->'a', tags = tags || ARRAY['y'], l = l || [2], m = m || '{\"b\": 2}' WHERE id = 1");
+            try (PreparedStatement query = session.database()
+                    .connection(Map.of())
+                    .prepareStatement("SELECT [d, part, tags, l, m] FROM docs")) {
+                ResultSet row = query.executeQuery();
+                row.next();
+                assertThat(row.getString(1))
+                        .isEqualTo("[{\"a\":\"7\",\"b\":2},\"7\",[\"x\",\"y\"],[1,2],{\"a\":1,\"b\":2}]");
+            }
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"sql, \"12\"", "partiql, 12"})
     void anEditedCellKeepsItsValue(String dialect, String text) throws SQLException {
