@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.cluster.administration.SplitPolicy;
 import io.partita.engine.cluster.node.NodeOptions;
+import io.partita.engine.remote.doctored.AmazonImitation;
 import io.partita.jdbc.PartitaStatement;
 import io.partita.tck.cluster.LocalNodes;
 import io.partita.tck.fixtures.Eventually;
@@ -64,6 +65,18 @@ class RandomRangesTest {
     void outsideUtc(long seed) throws SQLException {
         compareWithScan(
                 "jdbc:partita:mem:zoned" + seed, seed % 3 == 2 ? "America/Los_Angeles" : "Europe/Berlin", "", seed);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seedsOfTimestamps")
+    @Tag("dynalite")
+    void onBucketsAtAmazon(long seed) throws IOException, SQLException {
+        try (AmazonImitation amazon = new AmazonImitation(table -> true, false);
+                Connection keyed = DriverManager.getConnection(amazon.url() + "&timeZone=Europe/Berlin");
+                Connection reference = DriverManager.getConnection(
+                        "jdbc:partita:mem:beside-buckets" + seed + "?timeZone=Europe/Berlin")) {
+            new Comparison(seed, " WITH (ordered = true)", keyed, reference).run();
+        }
     }
 
     @Test
