@@ -24,6 +24,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -87,6 +88,42 @@ class DataDirectoryTest {
             assertThat(rows.next()).isTrue();
             assertThat(rows.getInt(1)).isEqualTo(2);
         }
+    }
+
+    @Test
+    void withOrderedKeys() throws Exception {
+        Released.unpack("ordered.tgz", directory);
+        checkOrderedEvents("jdbc:partita:file:" + directory.resolve("ordered"));
+    }
+
+    /** The buckets of its table wide are split. */
+    @Test
+    void ofAClusterWithOrderedKeys() throws Exception {
+        try (ReleasedCluster cluster = new ReleasedCluster(directory)) {
+            cluster.startAt("ordered.tgz", List.of(8243, 8246, 8249));
+            checkOrderedEvents(cluster.url());
+            assertThat(ids(cluster.url(), "wide WHERE id > 0 ORDER BY id"))
+                    .hasSize(460)
+                    .isSorted();
+        }
+    }
+
+    private static void checkOrderedEvents(String url) throws SQLException {
+        assertThat(ids(url, "events WHERE id IN (1, 50, 100)")).hasSize(3);
+        assertThat(ids(url, "events ORDER BY rank DESC NULLS FIRST, id DESC LIMIT 3"))
+                .containsExactly(98, 91, 84);
+    }
+
+    private static List<Integer> ids(String url, String source) throws SQLException {
+        List<Integer> ids = new ArrayList<>();
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery("SELECT id FROM " + source)) {
+            while (rows.next()) {
+                ids.add(rows.getInt(1));
+            }
+        }
+        return ids;
     }
 
     /** Its other region is empty now, and gets the table back. */

@@ -6,6 +6,7 @@ import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.catalog.Relocation;
 import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.keyspace.KeyPosition;
 import io.partita.engine.partitions.metadata.ClusterIdentity;
 import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.ClusterState;
@@ -14,9 +15,9 @@ import io.partita.engine.partitions.metadata.ReplicaSetMembers;
 import io.partita.engine.partitions.metadata.Task;
 import io.partita.shell.options.RoleOption;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -204,11 +205,14 @@ record ClusterReport(ClusterKnowledge knowledge, Map<String, List<ReplicaStatus>
     }
 
     private static String hashes(Partition partition) {
-        return String.format(
-                Locale.ROOT,
-                "%016x-%016x",
-                partition.range().first(),
-                partition.range().last());
+        return position(partition.range().start()) + "-"
+                + position(partition.range().storedEnd());
+    }
+
+    /** Within a bucket of an ordered key, the encoded key follows the hash. */
+    private static String position(KeyPosition position) {
+        return HexFormat.of().toHexDigits(position.hash())
+                + (position.hasKey() ? "/" + HexFormat.of().formatHex(position.key()) : "");
     }
 
     /** The same for programs. */
