@@ -147,6 +147,14 @@ public class PartitaDataSource extends Unwrappable implements DataSource {
         return Boolean.parseBoolean(get(ConnectionProperty.CONSISTENT_READS));
     }
 
+    public void setExecution(String value) {
+        put(properties, ConnectionProperty.EXECUTION, value);
+    }
+
+    public String getExecution() {
+        return get(ConnectionProperty.EXECUTION);
+    }
+
     public void setPushDown(boolean value) {
         put(properties, ConnectionProperty.PUSH_DOWN, String.valueOf(value));
     }

@@ -21,7 +21,6 @@ import io.partita.planner.PreparedQuery;
 import io.partita.planner.QueryEngine;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
-import io.partita.session.LocalSession;
 import java.sql.Array;
 import java.sql.Blob;
 import java.sql.Clob;
@@ -58,7 +57,7 @@ final class SessionConnection extends TransactedConnection {
     SessionConnection(ConnectionUrl url, StoreLease store, QueryEngine engine, LongSupplier nanoClock) {
         super(
                 url.settings().is(ConnectionProperty.READ_ONLY),
-                new SessionTransactions(new LocalSession(engine), engine, url.target(), nanoClock));
+                new SessionTransactions(store.session(url.settings()), engine, url.target(), nanoClock));
         this.url = url;
         this.store = store;
         this.engine = engine;

@@ -591,7 +591,13 @@ class SessionStatement extends StatementSettings implements PartitaStatement {
             boolean explains = query.plan() instanceof Plan.Reading
                     || query.plan() instanceof Plan.Locking
                     || query.plan() instanceof Plan.Writing;
-            return explains ? query.explanation(lastParameters).stripTrailing() : null;
+            return explains
+                    ? connection
+                            .within(
+                                    getQueryTimeout(),
+                                    () -> connection.transactions().session().explanation(query, lastParameters))
+                            .stripTrailing()
+                    : null;
         } catch (RuntimeException noPlan) {
             return null;
         }

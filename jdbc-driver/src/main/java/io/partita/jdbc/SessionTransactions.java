@@ -68,6 +68,10 @@ final class SessionTransactions {
         this.nanoClock = nanoClock;
     }
 
+    Session session() {
+        return session;
+    }
+
     // ---- executing statements ----
 
     /** Executes a statement in the transaction, or by itself if there is none. */

@@ -24,6 +24,11 @@ public record LocalSession(QueryEngine engine) implements Session {
     }
 
     @Override
+    public String explanation(PreparedQuery query, List<@Nullable AttributeValue> parameters) {
+        return query.explanation(parameters);
+    }
+
+    @Override
     public LocalTransaction begin(Isolation isolation) {
         return new LocalTransaction(engine, engine.begin(isolation));
     }

@@ -19,6 +19,7 @@ public final class LocalTransaction implements SessionTransaction {
     private final QueryEngine engine;
     private final Transaction transaction;
     private final List<Savepoint> savepoints = new ArrayList<>();
+    private volatile long savedBytes;
 
     LocalTransaction(QueryEngine engine, Transaction transaction) {
         this.engine = engine;
@@ -60,6 +61,7 @@ public final class LocalTransaction implements SessionTransaction {
     public void save(int position) {
         savepoints.subList(position, savepoints.size()).clear();
         savepoints.add(transaction.save());
+        savedBytes = Transaction.heapBytesBetween(savepoints.get(0), savepoints.get(position));
     }
 
     @Override
@@ -71,6 +73,20 @@ public final class LocalTransaction implements SessionTransaction {
     public @Nullable LocalCommit end(String token) {
         Commit commit = transaction.end(token);
         return commit == null ? null : new LocalCommit(engine, commit);
+    }
+
+    public int savepoints() {
+        return savepoints.size();
+    }
+
+    /** Whether its statements share one state of the store. */
+    public boolean readsEarlierState() {
+        return transaction.readsEarlierState(true);
+    }
+
+    /** An estimate of the heap that it takes. Any thread may ask. */
+    public long heapBytes() {
+        return transaction.heapBytes() + savedBytes;
     }
 
     @Override

@@ -129,6 +129,11 @@ public enum ConnectionProperty {
             "true",
             "false|true",
             "Whether Partita's engine computes conditions, partial aggregates, first rows and distinct rows where the items are."),
+    EXECUTION(
+            "execution",
+            "driver",
+            "driver|auto|server",
+            "Where the statements of jdbc:partita:// run: in the driver, in a session of the server if it gives one, or the same with an error at connect if it does not."),
     FETCH_SIZE(
             "fetchSize",
             "0",
@@ -350,6 +355,7 @@ public enum ConnectionProperty {
     /** Whether it says how a store is reached, so that it cannot be changed once it is open. */
     public boolean reachesStore() {
         return this == ARCHIVE
+                || this == EXECUTION
                 || this == TABLE_PREFIX
                 || EnumSet.range(THROTTLE, CACHE_QUERY_SECONDS).contains(this)
                 || EnumSet.range(USER, RETRIES).contains(this);

@@ -3,12 +3,16 @@ package io.partita.jdbc.open;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.scope.PrefixedStore;
 import io.partita.engine.api.scope.TablePrefix;
+import io.partita.engine.api.session.SessionDialler;
 import io.partita.engine.cache.Cache;
 import io.partita.engine.cache.CacheListener;
 import io.partita.engine.cache.CacheOptions;
 import io.partita.planner.QueryEngine;
+import io.partita.session.client.SessionSource;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** A store, and the caches and query layers over it that connections have asked for. Safe to share between threads. */
@@ -16,6 +20,8 @@ final class OpenStore {
     private final ItemStore items;
     private final Map<Layer, QueryEngine> engines = new ConcurrentHashMap<>();
     private final Map<CacheOptions, Cache> caches = new ConcurrentHashMap<>();
+
+    private final AtomicLong lastDefinition = new AtomicLong();
 
     private record Layer(String prefix, @Nullable CacheOptions cache) {}
 
@@ -39,6 +45,14 @@ final class OpenStore {
             Cache shared = caches.computeIfAbsent(cache, options -> Cache.open(items, options, CacheListener.NONE));
             return new QueryEngine(scoped(shared.forWrites(), prefix), scoped(shared.forQueries(), prefix));
         });
+    }
+
+    /** Where connections get sessions in a server, or null if the store is in this process. */
+    @Nullable
+    SessionSource sessions(String prefix, Duration silence) {
+        return items instanceof SessionDialler dialler
+                ? new SessionSource(dialler, prefix, silence, System::nanoTime, lastDefinition)
+                : null;
     }
 
     private static ItemStore scoped(ItemStore store, String prefix) {

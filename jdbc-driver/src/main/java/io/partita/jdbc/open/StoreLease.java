@@ -4,6 +4,11 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.planner.QueryEngine;
+import io.partita.session.LocalSession;
+import io.partita.session.Session;
+import io.partita.session.client.RemoteSession;
+import io.partita.session.client.SessionSource;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** One connection's share of an open store. Safe to share between threads. */
@@ -24,6 +29,28 @@ public final class StoreLease implements AutoCloseable {
     /** The query layer with the table prefix and the cache of some settings. */
     public QueryEngine engine(ConnectionSettings settings) {
         return store.engine(settings.text(ConnectionProperty.TABLE_PREFIX), settings.cache());
+    }
+
+    /**
+     * Opens the session that the property execution asks for.
+     *
+     * @throws StoreException UNAVAILABLE if it demands a session in a server, and there is none
+     */
+    public Session session(ConnectionSettings settings) {
+        LocalSession local = new LocalSession(engine(settings));
+        String execution = settings.text(ConnectionProperty.EXECUTION);
+        SessionSource source = execution.equals("driver") || settings.cache() != null
+                ? null
+                : store.sessions(
+                        settings.text(ConnectionProperty.TABLE_PREFIX),
+                        Duration.ofSeconds(settings.number(ConnectionProperty.SILENCE_TIMEOUT)));
+        RemoteSession remote = source == null ? null : new RemoteSession(source, local);
+        if (execution.equals("server") && (remote == null || !remote.connect())) {
+            throw new StoreException(
+                    ErrorCode.UNAVAILABLE,
+                    "execution=server got no session. That needs jdbc:partita:// without cache or proxy, a valid key, and a server of the driver's release with room for a session; execution=auto works without one");
+        }
+        return remote == null ? local : remote;
     }
 
     /** Whether the store answers; reads no items. */

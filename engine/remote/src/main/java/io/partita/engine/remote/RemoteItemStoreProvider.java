@@ -3,6 +3,8 @@ package io.partita.engine.remote;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.ItemStoreProvider;
 import io.partita.engine.api.StoreLocation;
+import io.partita.engine.api.endpoint.Transport;
+import io.partita.engine.api.session.InProcessEndpoint;
 import io.partita.engine.remote.client.NodeClients;
 import io.partita.engine.remote.table.Backoff;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -11,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /** Opens stores behind endpoints; found with {@link java.util.ServiceLoader}. */
-public final class RemoteItemStoreProvider implements ItemStoreProvider {
+public final class RemoteItemStoreProvider implements ItemStoreProvider, InProcessEndpoint.StoreProvider {
     private static final int MAX_IDLE_SECONDS = 30;
 
     @Override
@@ -26,6 +28,16 @@ public final class RemoteItemStoreProvider implements ItemStoreProvider {
             return open(endpoint, new ParkedBackoff());
         }
         throw new IllegalArgumentException("a remote store is behind an endpoint, not at " + location);
+    }
+
+    @Override
+    public ItemStore open(InProcessEndpoint endpoint, String tablePrefix) {
+        return new RemoteStore(
+                NodeClients.of(endpoint, System::nanoTime),
+                workers(Transport.DEFAULT.maxConnections()),
+                new ParkedBackoff(),
+                System::nanoTime,
+                tablePrefix);
     }
 
     /** Opens a store that waits otherwise for its tables than by default. */

@@ -24,6 +24,8 @@ import io.partita.engine.api.request.TransactWriteResponse;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
+import io.partita.engine.api.session.SessionDialler;
+import io.partita.engine.api.session.SessionLink;
 import io.partita.engine.api.stream.Streams;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
@@ -58,7 +60,7 @@ import org.jspecify.annotations.Nullable;
  * A store behind an endpoint. Every call is a request, or a few; nothing is read ahead, and nothing is remembered but
  * the keys and schema versions of tables, the tags that it has just written, its open snapshots, and what the endpoint can do.
  */
-final class RemoteStore implements ItemStore {
+final class RemoteStore implements ItemStore, SessionDialler {
     /** Of independent writes at a time: what one caller may have of the connections. */
     private static final int WRITE_PARALLELISM = 16;
 
@@ -242,6 +244,11 @@ final class RemoteStore implements ItemStore {
     @Override
     public List<String> listTables() {
         return tables.list();
+    }
+
+    @Override
+    public @Nullable SessionLink dial(String protocol, String tablePrefix) {
+        return nodes.dial(protocol, tablePrefix);
     }
 
     @Override

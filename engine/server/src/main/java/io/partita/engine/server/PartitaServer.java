@@ -8,12 +8,15 @@ import io.partita.engine.server.call.MissingOperation;
 import io.partita.engine.server.call.Operation;
 import io.partita.engine.server.call.Resources;
 import io.partita.engine.server.http.HttpListener;
+import io.partita.engine.server.http.HttpService;
 import io.partita.engine.server.item.ItemOperations;
 import io.partita.engine.server.item.Uploads;
+import io.partita.engine.server.protocol.Authentication;
 import io.partita.engine.server.protocol.CrossOriginService;
 import io.partita.engine.server.protocol.Endpoint;
 import io.partita.engine.server.protocol.FenceCheck;
 import io.partita.engine.server.scaling.ScalingOperations;
+import io.partita.engine.server.session.SessionEntrance;
 import io.partita.engine.server.statement.StatementOperations;
 import io.partita.engine.server.stream.StreamOperations;
 import io.partita.engine.server.table.TableOperations;
@@ -30,6 +33,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A store behind the DynamoDB protocol. Requests are answered from {@link #open} to {@link #close}; the store is the
@@ -45,8 +50,10 @@ public final class PartitaServer implements AutoCloseable {
 
     private final HttpListener listener;
     private final TableStates states;
+    private final @Nullable SessionEntrance sessions;
 
-    private PartitaServer(HttpListener listener, TableStates states) {
+    private PartitaServer(HttpListener listener, TableStates states, @Nullable SessionEntrance sessions) {
+        this.sessions = sessions;
         this.listener = listener;
         this.states = states;
     }
@@ -63,20 +70,22 @@ public final class PartitaServer implements AutoCloseable {
         Uploads uploads = new Uploads(Runtime.getRuntime().maxMemory() / 2, (delay, task) -> {
             Future<?> unused = background.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
         });
-        Endpoint endpoint = new Endpoint(
-                operations(store, states, resources, uploads, options.buckets()),
-                new ResourceAuthentication(options.authentication(), store, resources),
-                new FenceCheck(store),
-                options.observer(),
-                resources,
-                options.routers());
+        Map<String, List<Operation>> operations = operations(store, states, resources, uploads, options.buckets());
+        Authentication authentication = new ResourceAuthentication(options.authentication(), store, resources);
+        Function<Authentication, HttpService> endpoints = callers -> new Endpoint(
+                operations, callers, new FenceCheck(store), options.observer(), resources, options.routers());
+        SessionEntrance sessions = SessionEntrance.start(
+                new SessionEntrance.Endpoints(authentication, endpoints),
+                new SessionEntrance.Tables(store, states, resources),
+                options.maxSessions());
         try {
             HttpListener listener = HttpListener.open(
                     options.address(),
-                    new CrossOriginService(endpoint, options.origins()),
+                    new CrossOriginService(endpoints.apply(authentication), options.origins()),
                     options.limits(),
-                    options.certificates());
-            return new PartitaServer(listener, states);
+                    options.certificates(),
+                    sessions);
+            return new PartitaServer(listener, states, sessions);
         } catch (IOException | RuntimeException failure) {
             states.close();
             throw failure;
@@ -136,6 +145,9 @@ public final class PartitaServer implements AutoCloseable {
     @Override
     public void close() {
         listener.close();
+        if (sessions != null) {
+            sessions.close();
+        }
         states.close();
     }
 }

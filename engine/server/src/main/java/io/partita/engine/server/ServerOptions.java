@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *     wait for anything
  * @param origins the web pages that may call it
  * @param buckets of exports and imports; they stay the caller's
+ * @param maxSessions the most SQL sessions at a time; 0 for none
  */
 public record ServerOptions(
         InetSocketAddress address,
@@ -37,7 +38,9 @@ public record ServerOptions(
         Delays delays,
         Supplier<List<RouterAddress>> routers,
         AllowedOrigins origins,
-        Buckets buckets) {
+        Buckets buckets,
+        int maxSessions) {
+    public static final int MAX_SESSIONS = 2_000;
 
     /** Whose the resources of a server are if nothing else is said. */
     public static final String ACCOUNT = "000000000000";
@@ -69,6 +72,7 @@ public record ServerOptions(
         private Supplier<List<RouterAddress>> routers = List::of;
         private AllowedOrigins origins;
         private Buckets buckets = Buckets.NONE;
+        private int maxSessions = MAX_SESSIONS;
 
         private Builder(InetSocketAddress address, Authentication authentication) {
             this.address = address;
@@ -121,6 +125,11 @@ public record ServerOptions(
             return this;
         }
 
+        public Builder maxSessions(int maxSessions) {
+            this.maxSessions = maxSessions;
+            return this;
+        }
+
         public ServerOptions build() {
             return new ServerOptions(
                     address,
@@ -133,7 +142,8 @@ public record ServerOptions(
                     delays,
                     routers,
                     origins,
-                    buckets);
+                    buckets,
+                    maxSessions);
         }
     }
 }

@@ -18,12 +18,13 @@ import org.pcollections.TreePMap;
  * @param places each item under its partition key, and each written item under that of every global index that has it
  * @param bytes of all items together, as they count towards the limit
  * @param heapBytes an estimate of the heap that their versions take
+ * @param replacedBytes the same for all their earlier versions, which only savepoints keep
  */
-record TrackedItems(PSortedMap<Place, Entry> places, int size, long bytes, long heapBytes) {
+record TrackedItems(PSortedMap<Place, Entry> places, int size, long bytes, long heapBytes, long replacedBytes) {
     private static final Comparator<@Nullable AttributeValue> VALUES =
             Comparator.nullsFirst(Comparator.comparing(AttributeValue::type).thenComparing(TrackedItems::compare));
 
-    static final TrackedItems NONE = new TrackedItems(TreePMap.empty(TrackedItems::compare), 0, 0, 0);
+    static final TrackedItems NONE = new TrackedItems(TreePMap.empty(TrackedItems::compare), 0, 0, 0, 0);
 
     /** The attribute of the places in the table itself. No attribute has an empty name. */
     private static final String TABLE = "";
@@ -95,11 +96,13 @@ record TrackedItems(PSortedMap<Place, Entry> places, int size, long bytes, long 
             next = from == null ? next : next.minus(from);
             next = to == null ? next : next.plus(to, entry);
         }
+        long replaced = old == null ? 0 : old.item().heapBytes();
         return new TrackedItems(
                 next,
                 old == null ? size + 1 : size,
                 bytes + item.sizeBytes() - (old == null ? 0 : old.item().sizeBytes()),
-                heapBytes + item.heapBytes() - (old == null ? 0 : old.item().heapBytes()));
+                heapBytes + item.heapBytes() - replaced,
+                replacedBytes + replaced);
     }
 
     private static @Nullable Place inIndex(TrackedItem item, String attribute) {

@@ -136,6 +136,11 @@ public final class Transaction {
         return items.heapBytes();
     }
 
+    /** At most this much heap is kept by the savepoints from one to a later one. */
+    public static long heapBytesBetween(Savepoint first, Savepoint last) {
+        return Math.max(0, last.items().replacedBytes() - first.items().replacedBytes());
+    }
+
     /** Whether a statement has been executed in it. */
     public boolean hasBegun() {
         return statements > 0;

@@ -147,6 +147,11 @@ public final class Execution extends CallLimit {
         tally.accumulateAndGet(new Tally(consumed, 0, 0, 0), Tally::plus);
     }
 
+    /** Adds what the statement has cost in a server. */
+    public void add(Tally more) {
+        tally.accumulateAndGet(more, Tally::plus);
+    }
+
     public Tally tally() {
         return tally.get();
     }
@@ -246,6 +251,18 @@ public final class Execution extends CallLimit {
      */
     public record Tally(Consumed consumed, long requests, long itemsRead, long itemsReturned) {
         public static final Tally NOTHING = new Tally(Consumed.NOTHING, 0, 0, 0);
+
+        /** What was added after an earlier tally, without the shares of indexes. */
+        public Tally since(Tally earlier) {
+            return new Tally(
+                    new Consumed(
+                            consumed.readUnits() - earlier.consumed.readUnits(),
+                            consumed.writeUnits() - earlier.consumed.writeUnits(),
+                            List.of()),
+                    requests - earlier.requests,
+                    itemsRead - earlier.itemsRead,
+                    itemsReturned - earlier.itemsReturned);
+        }
 
         public Tally plus(Tally other) {
             return new Tally(

@@ -23,6 +23,7 @@ enum BenchmarkSection {
     PROTOCOL,
     SERVED,
     YCSB,
+    APPLICATION,
     CLUSTER,
     READS,
     GROWTH,
@@ -78,6 +79,8 @@ enum BenchmarkSection {
                 ServerComparison.run(
                         settings, report, directory.resolve("served"), new ServedStatements(settings.rows()));
             case YCSB -> ServerComparison.run(settings, report, directory.resolve("ycsb"), new Ycsb(settings.rows()));
+            case APPLICATION ->
+                ServerComparison.runInSessions(settings, report, directory.resolve("application"), new Shop(report));
             case CLUSTER -> new ClusterRates(settings, report, directory).run();
             case READS -> new StrongReads(settings, report, directory.resolve("reads")).run();
             case GROWTH -> new Growth(settings, report, directory.resolve("growth")).run();

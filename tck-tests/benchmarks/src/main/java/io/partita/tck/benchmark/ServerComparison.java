@@ -3,6 +3,7 @@ package io.partita.tck.benchmark;
 import io.partita.tck.fixtures.FreePorts;
 import io.partita.tck.fixtures.PostgreSqlServer;
 import io.partita.tck.fixtures.ServingProcess;
+import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,22 +60,39 @@ final class ServerComparison {
         try (ServingProcess open = start(directory.resolve("open"), "--no-auth");
                 ServingProcess signed = start(directory.resolve("signed"));
                 PostgreSqlServer peer = PostgreSqlServer.startDurable()) {
-            Properties key = new Properties();
-            key.load(new StringReader(Files.readString(directory.resolve("signed/credentials/admin.env"))
-                    .replace("export ", "")));
+
             section.run(new ServerComparison(
                     settings,
                     report,
                     List.of(
                             new Server("PostgreSQL", () -> peer.connect("")),
                             new Server("Partita", () -> DriverManager.getConnection(open.url())),
-                            new Server(
-                                    "Partita, signed",
-                                    () -> DriverManager.getConnection(
-                                            signed.url(),
-                                            key.getProperty("AWS_ACCESS_KEY_ID"),
-                                            key.getProperty("AWS_SECRET_ACCESS_KEY"))))));
+                            signed("Partita, signed", signed.url(), directory))));
         }
+    }
+
+    /** The same for one server with users, which runs the statements in its sessions. */
+    static void runInSessions(Settings settings, Report report, Path directory, Section section) throws Exception {
+        Files.createDirectories(directory);
+        try (ServingProcess signed = start(directory.resolve("signed"));
+                PostgreSqlServer peer = PostgreSqlServer.startDurable()) {
+            section.run(new ServerComparison(
+                    settings,
+                    report,
+                    List.of(
+                            new Server("PostgreSQL", () -> peer.connect("")),
+                            signed("Partita, session", signed.url() + "?execution=server", directory))));
+        }
+    }
+
+    private static Server signed(String name, String url, Path directory) throws IOException {
+        Properties key = new Properties();
+        key.load(new StringReader(Files.readString(directory.resolve("signed/credentials/admin.env"))
+                .replace("export ", "")));
+        return new Server(
+                name,
+                () -> DriverManager.getConnection(
+                        url, key.getProperty("AWS_ACCESS_KEY_ID"), key.getProperty("AWS_SECRET_ACCESS_KEY")));
     }
 
     private static ServingProcess start(Path data, String... options) throws Exception {
@@ -87,15 +105,21 @@ final class ServerComparison {
 
     /** Creates a table on each server, and fills it. */
     void load(String definition, String insertion, Binding binding) throws Exception {
+        load(List.of(definition), insertion, settings.rows(), binding);
+    }
+
+    void load(List<String> definitions, String insertion, int rows, Binding binding) throws Exception {
         for (Server server : servers) {
             try (Connection connection = server.connecting.call();
                     Statement statement = connection.createStatement()) {
-                statement.execute(definition);
+                for (String definition : definitions) {
+                    statement.execute(definition);
+                }
                 try (PreparedStatement insert = connection.prepareStatement(insertion)) {
-                    for (int row = 0; row < settings.rows(); row++) {
+                    for (int row = 0; row < rows; row++) {
                         binding.bind(insert, row);
                         insert.addBatch();
-                        if (row % 500 == 499 || row == settings.rows() - 1) {
+                        if (row % 500 == 499 || row == rows - 1) {
                             insert.executeBatch();
                         }
                     }
@@ -123,7 +147,8 @@ final class ServerComparison {
             }
             measure(title + ", first second", operations, 1, 1);
             for (List<Workload.Operation> ofServer : operations) {
-                Round.run(ofServer.subList(0, 2), warmUp);
+                // PostgreSQL has no compiler to wait for.
+                Round.run(ofServer.subList(0, 2), ofServer.equals(operations.get(0)) ? WARM_UP : warmUp);
             }
             warmUp = WARM_UP;
             for (int threads : Settings.THREADS) {

@@ -74,13 +74,22 @@ class ConformanceTest {
 
     @TestFactory
     Stream<DynamicTest> throughAServer() throws Exception {
+        return all(serve());
+    }
+
+    @TestFactory
+    Stream<DynamicTest> inASession() throws Exception {
+        return all(serve() + "?execution=server");
+    }
+
+    private String serve() throws IOException {
         ItemStore store = new EmbeddedItemStoreProvider().open(new StoreLocation.Memory());
         opened.push(store);
         PartitaServer server = PartitaServer.open(
                 store,
                 ServerOptions.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Authentication.NONE));
         opened.push(server);
-        return all("jdbc:partita://127.0.0.1:" + server.address().getPort());
+        return "jdbc:partita://127.0.0.1:" + server.address().getPort();
     }
 
     @Test
@@ -106,7 +115,7 @@ class ConformanceTest {
     }
 
     private Stream<DynamicTest> all(String address) throws SQLException {
-        String url = address + PROPERTIES;
+        String url = address + (address.contains("?") ? PROPERTIES.replace('?', '&') : PROPERTIES);
         // Keeps the store open between the checks.
         opened.push(DriverManager.getConnection(url));
         Section.createTables(url);

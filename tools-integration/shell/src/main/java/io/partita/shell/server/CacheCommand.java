@@ -201,7 +201,8 @@ public final class CacheCommand extends ServingCommand {
 
     @Override
     void configure(ServerOptions.Builder server) {
-        // The store behind the cache has the delays of tables, and the buckets.
+        // The store behind the cache has the delays of tables, the buckets and the sessions.
+        server.maxSessions(0);
     }
 
     @Override

@@ -54,6 +54,13 @@ abstract class EngineCommand extends ServingCommand {
             description = "With --throttle: how often a table may go on demand in 24 hours. Default: 4")
     private @Nullable Integer billingSwitches;
 
+    @Option(
+            names = "--max-sessions",
+            defaultValue = "" + ServerOptions.MAX_SESSIONS,
+            paramLabel = "N",
+            description = "The most SQL sessions at a time; 0 allows none. Default: ${DEFAULT-VALUE}")
+    private int maxSessions;
+
     @Mixin
     private ArchiveFlags archive = new ArchiveFlags();
 
@@ -70,6 +77,8 @@ abstract class EngineCommand extends ServingCommand {
         super.check();
         if (billingSwitches != null && (!throttle || billingSwitches < 1 || billingSwitches > 100)) {
             throw wrongUsage("--billing-switches takes 1 to 100, and needs --throttle");
+        } else if (maxSessions < 0) {
+            throw wrongUsage("--max-sessions takes a number from 0");
         } else if (archive.fault() != null) {
             throw wrongUsage(String.valueOf(archive.fault()));
         }
@@ -101,6 +110,7 @@ abstract class EngineCommand extends ServingCommand {
     @Override
     final void configure(ServerOptions.Builder server) {
         server.delays(new Delays(tableDelay, tableDelay, tableDelay, timeToLiveDelay))
-                .buckets(buckets);
+                .buckets(buckets)
+                .maxSessions(maxSessions);
     }
 }

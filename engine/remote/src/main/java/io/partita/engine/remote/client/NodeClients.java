@@ -6,6 +6,7 @@ import io.partita.engine.api.endpoint.Credentials;
 import io.partita.engine.api.endpoint.EndpointOptions;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.session.InProcessEndpoint;
 import io.partita.engine.remote.http.HttpPool;
 import java.net.URI;
 import java.time.InstantSource;
@@ -82,6 +83,16 @@ public final class NodeClients {
             http.close();
             throw failure;
         }
+    }
+
+    /** The client of an endpoint in this process. It opens no connection, and looks for no credentials. */
+    public static Nodes of(InProcessEndpoint endpoint, LongSupplier nanoTime) {
+        // The SDK needs an address, which only messages show.
+        URI address = URI.create("http://localhost");
+        StoreLocation.Endpoint location = new StoreLocation.Endpoint(
+                List.of(address), EndpointOptions.DEFAULT.withCredentials(new Credentials.Anonymous()));
+        NodeClients clients = new NodeClients(location, ANY_REGION, new InProcessClient(endpoint), nanoTime);
+        return clients.nodes(List.of(clients.node(address)));
     }
 
     private Nodes nodes(List<NodeClient> named) {
@@ -187,7 +198,7 @@ public final class NodeClients {
         if (address != null) {
             builder.endpointOverride(address);
         }
-        if (options.cluster() != null) {
+        if (options.cluster() != null || way instanceof InProcessClient) {
             // The mode "auto", which the environment may set, asks the machine's metadata address for its region.
             builder.defaultsMode(DefaultsMode.LEGACY);
         }

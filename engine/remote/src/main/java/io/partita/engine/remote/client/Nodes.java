@@ -6,6 +6,7 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.pace.GrowingPause;
 import io.partita.engine.api.request.Page;
+import io.partita.engine.api.session.SessionLink;
 import io.partita.engine.remote.error.FailedAttempt;
 import java.time.Duration;
 import java.util.HashSet;
@@ -114,6 +115,15 @@ public final class Nodes implements AutoCloseable {
                     : node.direct().call(operation, request, Objects.requireNonNull(Attempt.current()));
             return compact == null ? bySdk.apply(node.client()) : compact;
         });
+    }
+
+    /** Opens a session, as {@link io.partita.engine.api.session.SessionDialler} says. There is none behind a proxy. */
+    public @Nullable SessionLink dial(String protocol, String tablePrefix) {
+        return new RetriedCall(new RetryBudgets.Scope("", CallEffect.READ), Duration.ZERO)
+                .make(node -> node.direct() == null
+                        ? null
+                        : new SessionHandshake(node.direct(), protocol)
+                                .make(tablePrefix, Objects.requireNonNull(Attempt.current()), node.liveness()::avoid));
     }
 
     /** Makes a call to the service of streams, all of which only read. */

@@ -51,7 +51,9 @@ final class AnswerReader {
             }
             int status = number(line.substring("HTTP/1.1 ".length(), "HTTP/1.1 200".length()), 10);
             Map<String, String> headers = headers();
-            if (status >= 200) {
+            if (status == 101) {
+                return new HttpAnswer(status, headers, new byte[0]);
+            } else if (status >= 200) {
                 isLast = line.startsWith("HTTP/1.0")
                         || headers.getOrDefault("connection", "")
                                 .toLowerCase(Locale.ROOT)
@@ -117,6 +119,11 @@ final class AnswerReader {
         if (length > MOST_BODY_BYTES - body.size()) {
             throw malformed("it has more than " + MOST_BODY_BYTES + " bytes");
         }
+        transfer(length, body);
+    }
+
+    /** Copies the next bytes. After a time-out, the target has those that have arrived. */
+    void transfer(int length, ByteArrayOutputStream body) throws IOException {
         for (int left = length; left > 0; ) {
             if (position == limit) {
                 requireMore();

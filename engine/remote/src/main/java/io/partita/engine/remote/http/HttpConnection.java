@@ -8,6 +8,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.util.Objects;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,7 @@ final class HttpConnection {
     /** Another connection to its server has ended while this one was idle. */
     boolean isSuspect;
 
-    private record Link(Socket socket, OutputStream requests, AnswerReader answers) {}
+    record Link(Socket socket, OutputStream requests, AnswerReader answers) {}
 
     HttpConnection(URI address) {
         this.address = address;
@@ -67,6 +68,11 @@ final class HttpConnection {
         } catch (IOException unanswered) { // The failure of the write says more.
         }
         throw broken;
+    }
+
+    /** The streams of a connection that has made a request. */
+    Link link() {
+        return Objects.requireNonNull(link);
     }
 
     boolean isReusable() {

@@ -41,6 +41,11 @@ public final class HttpPool implements AutoCloseable {
         this.nanoTime = nanoTime;
     }
 
+    /** A connection for a session. It does not count among those of the pool, and its caller closes it. */
+    public FramedConnection separate(URI address, Runnable avoidNode) {
+        return new FramedConnection(new HttpConnection(address), dialling, avoidNode);
+    }
+
     /** Prepares a request, and sends nothing. */
     public Exchange exchange(URI address) {
         return new Exchange(address);

@@ -48,7 +48,16 @@ public final class ResourceAuthentication implements Authentication {
 
     @Override
     public Caller authenticate(HttpCall call) {
-        Caller caller = users.authenticate(call);
+        return underPolicies(users.authenticate(call), call);
+    }
+
+    @Override
+    public Admission admit(HttpCall call) {
+        Admission own = users.admit(call);
+        return new Admission(own.identity(), () -> underPolicies(own.caller().get(), call));
+    }
+
+    private Caller underPolicies(Caller caller, HttpCall call) {
         return new Caller(caller.name(), new UnderPolicies(caller.permission(), call));
     }
 

@@ -7,8 +7,10 @@ import io.partita.engine.server.identity.LiveIdentities;
 import io.partita.engine.server.policy.Permissions;
 import io.partita.engine.server.protocol.Authentication;
 import io.partita.engine.server.protocol.Endpoint;
+import io.partita.engine.server.signature.AccessKey;
 import io.partita.engine.server.signature.SignatureVerifier;
 import io.partita.engine.server.signature.SignedRequest;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Lets in who signs with the key of a user, to do what the user's policies allow. Safe for many threads. */
 public final class SignedAuthentication implements Authentication {
     private final LiveIdentities identities;
+    private final InstantSource clock;
     private final SignatureVerifier verifier;
 
     /** The driver signs for some region, unless it is told which one the server has. */
@@ -30,6 +33,7 @@ public final class SignedAuthentication implements Authentication {
      */
     public SignedAuthentication(LiveIdentities identities, InstantSource clock, @Nullable String region) {
         this.identities = identities;
+        this.clock = clock;
         this.verifier = new SignatureVerifier(identities, clock, region);
         this.ofDriver = new SignatureVerifier(identities, clock, null);
         this.ofScaling = new SignatureVerifier(identities, clock, "application-autoscaling", region);
@@ -40,14 +44,26 @@ public final class SignedAuthentication implements Authentication {
 
         SignatureVerifier suitable =
                 Endpoint.isOfScaling(call) ? ofScaling : Endpoint.isOfDriver(call) ? ofDriver : verifier;
-        String userName = suitable.verify(signedRequest(call)).key().userName();
-        Permissions permissions = identities.permissions(userName);
+        return caller(suitable.verify(signedRequest(call)).key(), call.peer());
+    }
+
+    /** Each state of the credentials has its own keys, so a session that begins after a change shares nothing with earlier ones. */
+    @Override
+    public Admission admit(HttpCall call) {
+        AccessKey key = ofDriver.verify(signedRequest(call)).key();
+        InetSocketAddress peer = call.peer();
+        return new Admission(
+                key, () -> caller(key.isStill(identities.find(key.id()), clock.instant()) ? key : null, peer));
+    }
+
+    private Caller caller(@Nullable AccessKey key, InetSocketAddress peer) {
+        Permissions permissions = key == null ? null : identities.permissions(key.userName());
         if (permissions == null) {
-            // The user was deleted since the key was found.
+            // The key or its user has ended since the signature was verified.
             throw new ServiceException(
                     ErrorType.UNRECOGNIZED_CLIENT, "The security token included in the request is invalid.");
         }
-        return new Caller(userName, new PolicyPermission(permissions, call.peer()));
+        return new Caller(key.userName(), new PolicyPermission(permissions, peer));
     }
 
     static SignedRequest signedRequest(HttpCall call) {

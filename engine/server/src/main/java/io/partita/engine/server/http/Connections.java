@@ -17,6 +17,11 @@ final class Connections {
     private final Object idle = new Object();
     private volatile boolean draining;
 
+    /** What the handlers of all connections are told. */
+    enum Event {
+        DRAINING
+    }
+
     Connections(HttpLimits limits) {
         this.limits = limits;
     }
@@ -85,6 +90,7 @@ final class Connections {
      */
     void drain(Duration linger, Duration time) {
         draining = true;
+        open.forEach(channel -> channel.pipeline().fireUserEventTriggered(Event.DRAINING));
         try {
             await(open, System.nanoTime() + linger.toNanos());
             for (Channel channel : open) {

@@ -18,14 +18,19 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ReferenceCountUtil;
 import io.partita.engine.api.Pending;
+import io.partita.engine.api.session.Handshake;
+import io.partita.engine.api.session.SessionService;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.Executor;
@@ -38,12 +43,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class Conversation extends ChannelInboundHandlerAdapter {
     private static final System.Logger LOG = System.getLogger(Conversation.class.getName());
+    static final String SERVER_NAME = "Partita";
     private static final byte[] NO_BODY = new byte[0];
 
     private final HttpService service;
     private final Executor workers;
     private final Connections connections;
     private final Deadline deadline;
+    private final @Nullable Upgrades upgrades;
+    private @Nullable String challenge;
     private @Nullable HttpRequest request;
     private @Nullable HttpCall head;
     private @Nullable ByteBuf body;
@@ -58,7 +66,13 @@ final class Conversation extends ChannelInboundHandlerAdapter {
     /** What was received behind the request that is being answered: no more than was read at once. */
     private final Queue<Object> waiting = new ArrayDeque<>();
 
-    Conversation(HttpService service, Executor workers, Connections connections, Deadline deadline) {
+    Conversation(
+            HttpService service,
+            Executor workers,
+            Connections connections,
+            Deadline deadline,
+            @Nullable Upgrades upgrades) {
+        this.upgrades = upgrades;
         this.service = service;
         this.workers = workers;
         this.connections = connections;
@@ -144,6 +158,10 @@ final class Conversation extends ChannelInboundHandlerAdapter {
         received.release();
         body = null;
         HttpCall call = Objects.requireNonNull(head).withBody(bytes);
+        if (upgrades != null && upgrades.isAskedFor(call)) {
+            upgrade(context, call, upgrades);
+            return;
+        }
         boolean keepAlive = HttpUtil.isKeepAlive(started);
         Pending<@Nullable HttpReply> begun = service.begin(call);
         begun.onEnd(() -> {
@@ -153,6 +171,36 @@ final class Conversation extends ChannelInboundHandlerAdapter {
                 context.executor().execute(() -> finish(context, call, keepAlive, begun));
             }
         });
+    }
+
+    /** Takes a step of the {@link Handshake}. The connection of a session counts as busy until it ends. */
+    private void upgrade(ChannelHandlerContext context, HttpCall call, Upgrades sessions) {
+        if (challenge == null) {
+            challenge = sessions.challenge();
+            HttpReply reply = HttpReply.text(401, "text/plain", "")
+                    .withHeaders(List.of(Map.entry(Handshake.CHALLENGE_HEADER, challenge)));
+            send(context, response(context, reply, false), true);
+            return;
+        }
+        SessionService.Listener session =
+                sessions.open(call, challenge, new FramedConversation.Sender(context.channel()));
+        if (session == null) {
+            refuse(
+                    context,
+                    HttpReply.text(
+                            403, "text/plain", "No session: the request is not valid, or the server has no room\n"));
+            return;
+        }
+        channelInactive(context);
+        FullHttpResponse response =
+                new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.SWITCHING_PROTOCOLS);
+        response.headers()
+                .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.UPGRADE)
+                .set(HttpHeaderNames.UPGRADE, call.header("Upgrade"));
+        ChannelFuture unused = context.writeAndFlush(response);
+        context.pipeline().replace(this, null, new FramedConversation(session, connections, deadline));
+        context.pipeline().remove(HttpServerCodec.class);
+        context.channel().config().setAutoRead(true);
     }
 
     private void finish(
@@ -210,7 +258,7 @@ final class Conversation extends ChannelInboundHandlerAdapter {
         FullHttpResponse response =
                 new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(reply.status()), body);
         HttpHeaders headers = response.headers();
-        headers.set(HttpHeaderNames.SERVER, "Partita");
+        headers.set(HttpHeaderNames.SERVER, SERVER_NAME);
         headers.set(HttpHeaderNames.DATE, HttpDate.now());
         headers.set(HttpHeaderNames.CONTENT_TYPE, reply.contentType());
         headers.set(HttpHeaderNames.CONTENT_LENGTH, body.readableBytes());
@@ -299,6 +347,10 @@ final class Conversation extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        closeAfter(context, cause);
+    }
+
+    static void closeAfter(ChannelHandlerContext context, Throwable cause) {
         if (!(cause instanceof IOException) && !(cause instanceof DecoderException)) {
             LOG.log(System.Logger.Level.ERROR, "A connection failed", cause);
         }

@@ -54,6 +54,14 @@ final class Deadline extends ChannelInboundHandlerAdapter {
         enter(State.SENDING);
     }
 
+    /** A session may be idle as long as a request may take, but has the usual time for a frame in either direction. */
+    void inSession(boolean isReceiving, boolean isSending) {
+        State next = isSending ? State.SENDING : isReceiving ? State.RECEIVING : State.WORKING;
+        if (next != state || next == State.WORKING) {
+            enter(next);
+        }
+    }
+
     void idle() {
         enter(State.IDLE);
     }

@@ -59,6 +59,17 @@ public final class HttpListener implements AutoCloseable {
     public static HttpListener open(
             InetSocketAddress address, HttpService service, HttpLimits limits, @Nullable Certificates certificates)
             throws IOException {
+        return open(address, service, limits, certificates, null);
+    }
+
+    /** The same for a listener whose connections may become sessions. */
+    public static HttpListener open(
+            InetSocketAddress address,
+            HttpService service,
+            HttpLimits limits,
+            @Nullable Certificates certificates,
+            @Nullable Upgrades upgrades)
+            throws IOException {
         EventLoopGroup acceptor = new NioEventLoopGroup(1, new DefaultThreadFactory("partita-accept", true));
         // Half of the processors: with as many loops as processors, loops and workers interrupt each other, and the
         // slowest requests take three times as long for a tenth more of them.
@@ -89,7 +100,7 @@ public final class HttpListener implements AutoCloseable {
                         Deadline deadline = new Deadline(limits);
                         child.pipeline().addLast(deadline);
                         child.pipeline().addLast(new HttpServerCodec(decoding()));
-                        child.pipeline().addLast(new Conversation(service, workers, connections, deadline));
+                        child.pipeline().addLast(new Conversation(service, workers, connections, deadline, upgrades));
                     }
                 });
         try {

@@ -45,6 +45,14 @@ public final class AccessKey {
         return userName;
     }
 
+    /** Whether this key is still valid, given the active key that has its identifier now. */
+    public boolean isStill(@Nullable AccessKey active, Instant now) {
+        return active != null
+                && active.secret.equals(secret)
+                && active.userName.equals(userName)
+                && (active.token == null || now.isBefore(active.token.expires()));
+    }
+
     /** What else a request must have if the key is that of a session. */
     @Nullable
     SessionToken token() {

@@ -17,6 +17,8 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,7 @@ final class Client implements AutoCloseable {
     private final Path files;
     private final String database;
     private final String firstProperties;
+    private final Map<String, String> ofHome;
     private String url;
     private Connection connection;
     private @Nullable Connection other;
@@ -39,6 +42,7 @@ final class Client implements AutoCloseable {
         this.files = files;
         this.database = home.open();
         this.firstProperties = properties;
+        this.ofHome = home.properties();
         this.url = urlWith(properties);
         this.connection = DriverManager.getConnection(url);
     }
@@ -76,7 +80,10 @@ final class Client implements AutoCloseable {
     }
 
     private String urlWith(String properties) {
-        return properties.isEmpty() ? database : database + "?" + properties;
+        String all = Stream.concat(ofHome.entrySet().stream().map(Object::toString), Stream.of(properties))
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining("&"));
+        return all.isEmpty() ? database : database + "?" + all;
     }
 
     private Outcome connect(String properties) throws SQLException {

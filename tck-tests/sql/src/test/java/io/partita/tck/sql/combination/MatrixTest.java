@@ -17,7 +17,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Runs every kind of statement on every kind of table, with and without a prefix, embedded and through a server. All four
+ * Runs every kind of statement on every kind of table, with and without a prefix, embedded, through a server and in a session. All six
  * runs must give the same answers, and leave the same tables. {@code -Dmatrix.cell=PATTERN} chooses cells by their names.
  */
 class MatrixTest {

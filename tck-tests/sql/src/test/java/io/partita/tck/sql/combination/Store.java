@@ -9,15 +9,20 @@ import java.util.UUID;
 /** How a client reaches its database. */
 enum Store {
     EMBEDDED,
-    SERVER;
+    SERVER,
+    SESSION;
 
     Home inMemory() {
-        return this == SERVER ? new ServerHome() : Home.at("jdbc:partita:mem:" + UUID.randomUUID());
+        return this != EMBEDDED ? served(new ServerHome()) : Home.at("jdbc:partita:mem:" + UUID.randomUUID());
+    }
+
+    private Home served(ServerHome server) {
+        return this == SESSION ? server.withSessions() : server;
     }
 
     Home in(Path directory) {
-        return this == SERVER
-                ? new ServerHome(new StoreLocation.Directory(directory))
+        return this != EMBEDDED
+                ? served(new ServerHome(new StoreLocation.Directory(directory)))
                 : Home.at("jdbc:partita:file:" + directory);
     }
 }

@@ -37,7 +37,7 @@ class GoldenTest {
 
     private static final boolean RECORD = Boolean.getBoolean("golden.record");
 
-    /** Whether a file runs either on disk or over HTTP, and only some on a cluster. The profile cluster runs each on all. */
+    /** Whether a file runs either on disk and in a session or over HTTP, and only some on a cluster. The profile cluster runs each on all. */
     private static final boolean TAKES_TURNS = Boolean.getBoolean("golden.turns");
 
     @TempDir
@@ -124,6 +124,12 @@ class GoldenTest {
     List<DynamicContainer> overHttp() throws IOException {
         Differences differences = Differences.in(Path.of("src/test/resources/differences-server.txt"));
         return compared(turn(1, 2), file -> new GoldenFile(file, new ServerHome(), differences));
+    }
+
+    @TestFactory
+    List<DynamicContainer> inSessions() throws IOException {
+        Differences differences = Differences.in(Path.of("src/test/resources/differences-server.txt"));
+        return compared(turn(0, 2), file -> new GoldenFile(file, new ServerHome().withSessions(), differences));
     }
 
     @TestFactory

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A Partita server in this process. */
@@ -19,6 +20,8 @@ public final class ServerHome implements Home {
     private @Nullable ItemStore store;
     private @Nullable PartitaServer server;
 
+    private Map<String, String> properties = Map.of();
+
     /** Over a store in memory. */
     public ServerHome() {
         this(new StoreLocation.Memory());
@@ -26,6 +29,17 @@ public final class ServerHome implements Home {
 
     public ServerHome(StoreLocation location) {
         this.location = location;
+    }
+
+    /** Lets its connections run their statements in the server. */
+    public ServerHome withSessions() {
+        properties = Map.of("execution", "server");
+        return this;
+    }
+
+    @Override
+    public Map<String, String> properties() {
+        return properties;
     }
 
     @Override

@@ -1,0 +1,20 @@
+package io.partita.engine.api.session;
+
+import io.partita.engine.api.ItemStore;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/** Answers requests of the DynamoDB protocol in the calling thread, for a user who is known already. */
+public interface InProcessEndpoint {
+    /** Makes a store of such an endpoint; found with {@link java.util.ServiceLoader}. */
+    interface StoreProvider {
+        ItemStore open(InProcessEndpoint endpoint, String tablePrefix);
+    }
+
+    /** The array is not copied. */
+    @SuppressWarnings("ArrayRecordComponent")
+    record Response(int status, List<Map.Entry<String, String>> headers, byte[] body) {}
+
+    Response post(List<Map.Entry<String, String>> headers, byte[] body) throws IOException;
+}

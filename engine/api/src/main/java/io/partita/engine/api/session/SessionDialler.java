@@ -1,0 +1,15 @@
+package io.partita.engine.api.session;
+
+import org.jspecify.annotations.Nullable;
+
+/** A store whose endpoint may have sessions. */
+public interface SessionDialler {
+    /**
+     * Opens a session at the first node that answers.
+     *
+     * @return null if that node gives this caller no session of this protocol
+     * @throws io.partita.engine.api.error.StoreException UNAVAILABLE if no node answers
+     */
+    @Nullable
+    SessionLink dial(String protocol, String tablePrefix);
+}

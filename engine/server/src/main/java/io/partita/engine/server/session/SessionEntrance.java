@@ -1,0 +1,131 @@
+package io.partita.engine.server.session;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.session.Handshake;
+import io.partita.engine.api.session.InProcessEndpoint;
+import io.partita.engine.api.session.SessionService;
+import io.partita.engine.server.call.Resources;
+import io.partita.engine.server.error.ServiceException;
+import io.partita.engine.server.http.HttpCall;
+import io.partita.engine.server.http.HttpService;
+import io.partita.engine.server.http.InProcessCalls;
+import io.partita.engine.server.http.Upgrades;
+import io.partita.engine.server.protocol.Authentication;
+import io.partita.engine.server.table.TableStates;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.ServiceLoader;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The server's part of the {@link Handshake}. The store of a session sends the same requests to the same operations as a driver
+ * does, but within this process. So sessions have no rules of access of their own.
+ */
+public final class SessionEntrance implements Upgrades, AutoCloseable {
+    private static final int MAX_PREFIX_LENGTH = 255;
+
+    private final SessionService service;
+    private final InProcessEndpoint.StoreProvider stores;
+    private final Endpoints endpoints;
+    private final Tables tables;
+
+    /** How the server finds its callers, and its operations behind any other way to find them. */
+    public record Endpoints(Authentication authentication, Function<Authentication, HttpService> behind) {}
+
+    /** The tables of the server, before any policy. */
+    public record Tables(ItemStore store, TableStates states, Resources resources) {}
+
+    private SessionEntrance(
+            SessionService service, InProcessEndpoint.StoreProvider stores, Endpoints endpoints, Tables tables) {
+        this.service = service;
+        this.stores = stores;
+        this.endpoints = endpoints;
+        this.tables = tables;
+    }
+
+    /** Null if no session is allowed, or if the class path lacks their modules. */
+    public static @Nullable SessionEntrance start(Endpoints endpoints, Tables tables, int maxSessions) {
+        SessionService.Provider services = find(SessionService.Provider.class);
+        InProcessEndpoint.StoreProvider stores = find(InProcessEndpoint.StoreProvider.class);
+        return maxSessions == 0 || services == null || stores == null
+                ? null
+                : new SessionEntrance(services.start(maxSessions), stores, endpoints, tables);
+    }
+
+    private static <T> @Nullable T find(Class<T> type) {
+        return ServiceLoader.load(type, SessionEntrance.class.getClassLoader())
+                .findFirst()
+                .orElse(null);
+    }
+
+    @Override
+    public boolean isAskedFor(HttpCall call) {
+        String protocol = call.header("Upgrade");
+        return protocol != null
+                && Handshake.TARGET.equals(call.header("X-Amz-Target"))
+                && call.header("Origin") == null
+                && protocol.equals(service.protocol());
+    }
+
+    @Override
+    public String challenge() {
+        return UUID.randomUUID().toString();
+    }
+
+    @Override
+    public SessionService.@Nullable Listener open(HttpCall call, String challenge, SessionService.Client client) {
+        String prefix = Handshake.tablePrefix(call.body(), challenge);
+        if (prefix == null || prefix.length() > MAX_PREFIX_LENGTH) {
+            return null;
+        }
+        try {
+            return service.open(new AdmittedUser(endpoints.authentication().admit(call), call.peer()), prefix, client);
+        } catch (ServiceException refused) {
+            // The client's next ordinary request gets the reason.
+            return null;
+        }
+    }
+
+    @Override
+    public void close() {
+        service.close();
+    }
+
+    private final class AdmittedUser implements SessionService.User {
+        private final Authentication.Admission admission;
+        private final InetSocketAddress peer;
+
+        AdmittedUser(Authentication.Admission admission, InetSocketAddress peer) {
+            this.admission = admission;
+            this.peer = peer;
+        }
+
+        /** A policy may depend on the address. */
+        @Override
+        public Object identity() {
+            return List.of(admission.identity(), peer.getAddress());
+        }
+
+        @Override
+        public boolean isValid() {
+            try {
+                Authentication.Caller unused = admission.caller().get();
+                return true;
+            } catch (ServiceException revoked) {
+                return false;
+            }
+        }
+
+        @Override
+        public ItemStore openStore(String tablePrefix) {
+            InProcessCalls calls = new InProcessCalls(
+                    endpoints.behind().apply(call -> admission.caller().get()), peer);
+            return new DirectReads(
+                    stores.open(calls, tablePrefix),
+                    tables,
+                    () -> admission.caller().get().permission());
+        }
+    }
+}

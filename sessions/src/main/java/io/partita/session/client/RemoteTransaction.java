@@ -1,0 +1,189 @@
+package io.partita.session.client;
+
+import io.partita.engine.api.CallLimit;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.request.TransactWriteRequest;
+import io.partita.planner.PreparedQuery;
+import io.partita.planner.QueryEngine;
+import io.partita.planner.execute.BatchResult;
+import io.partita.planner.execute.Outcome;
+import io.partita.planner.execute.transaction.Resolution;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Isolation;
+import io.partita.planner.model.session.SessionOptions;
+import io.partita.session.Effect;
+import io.partita.session.LocalTransaction;
+import io.partita.session.SessionCommit;
+import io.partita.session.SessionTransaction;
+import io.partita.session.wire.Payload;
+import io.partita.session.wire.Reply;
+import io.partita.session.wire.SessionRequest;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A transaction of a {@link RemoteSession}. It can move, to another node or into this process, until it holds something. After that
+ * the loss of its session fails every statement and the commit, so that no part of it is committed alone.
+ */
+final class RemoteTransaction implements SessionTransaction {
+    private final RemoteSession session;
+    private final LocalTransaction local;
+    private volatile SessionRequest.Mode mode;
+    private volatile @Nullable SessionChannel channel;
+    private volatile boolean isLocal;
+    private volatile boolean hasBegun;
+
+    /** Guarded by this, which a request holds until its reply. */
+    private boolean hasEnded;
+
+    RemoteTransaction(RemoteSession session, LocalTransaction local, Isolation isolation) {
+        this.session = session;
+        this.local = local;
+        this.mode = new SessionRequest.Mode(true, isolation, false);
+    }
+
+    @Override
+    public Outcome execute(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution) {
+        if (Effect.of(query.lastPlan()) == Effect.FOLLOWS) {
+            return session.execute(query, parameters, execution);
+        }
+        RemoteExecution remote = run(session.request(query, List.of(parameters), false, execution, mode), execution);
+        return remote == null ? local.execute(query, parameters, execution) : remote.outcome();
+    }
+
+    @Override
+    public List<BatchResult> executeEach(
+            PreparedQuery query, List<List<@Nullable AttributeValue>> parameters, Execution execution) {
+        RemoteExecution remote = run(session.request(query, parameters, true, execution, mode), execution);
+        return remote == null ? local.executeEach(query, parameters, execution) : remote.batch();
+    }
+
+    private @Nullable RemoteExecution run(SessionRequest request, Execution execution) {
+        hasBegun = true;
+        RemoteSession.Answered answered = ask(request, execution);
+        return answered == null ? null : new RemoteExecution(answered.channel(), execution, answered.reply());
+    }
+
+    /** Null if the transaction runs in this process. */
+    private synchronized RemoteSession.@Nullable Answered ask(SessionRequest request, CallLimit limit) {
+        SessionChannel bound = channel;
+        if (hasEnded) {
+            throw new QueryException(
+                    QueryErrorCode.CANCELLED, "another thread has ended the transaction of the statement");
+        } else if (bound != null && bound.held() != Reply.Held.NOTHING) {
+            try {
+                return new RemoteSession.Answered(bound, bound.exchange(request, limit));
+            } catch (SessionLost lost) {
+                throw lost.ofTransaction();
+            }
+        }
+        RemoteSession.Answered answered = isLocal ? null : session.atAnyNode(request, limit, true);
+        isLocal = answered == null;
+        channel = answered == null ? null : answered.channel();
+        return answered;
+    }
+
+    private void perform(SessionRequest request, Runnable locally) {
+        RemoteSession.Answered answered = ask(request, CallLimit.current());
+        if (answered == null) {
+            locally.run();
+        } else {
+            answered.reply().orThrow();
+        }
+    }
+
+    @Override
+    public boolean hasBegun() {
+        return hasBegun;
+    }
+
+    @Override
+    public boolean hasWork() {
+        SessionChannel bound = channel;
+        return bound == null ? local.hasWork() : bound.held() == Reply.Held.WORK;
+    }
+
+    @Override
+    public void setIsolation(Isolation isolation) {
+        local.setIsolation(isolation);
+        mode = new SessionRequest.Mode(true, isolation, mode.isReadOnly());
+    }
+
+    @Override
+    public void setReadOnly(boolean readOnly) {
+        local.setReadOnly(readOnly);
+        mode = new SessionRequest.Mode(true, mode.isolation(), readOnly);
+    }
+
+    @Override
+    public void save(int position) {
+        perform(new SessionRequest.Save(mode, position), () -> local.save(position));
+    }
+
+    @Override
+    public void restore(int position) {
+        perform(new SessionRequest.Restore(position), () -> local.restore(position));
+    }
+
+    @Override
+    public synchronized @Nullable SessionCommit end(String token) {
+        hasEnded = true;
+        SessionChannel bound = channel;
+        if (bound == null) {
+            return local.end(token);
+        }
+        try {
+            return finish(bound, new SessionRequest.End(token)) instanceof Payload.Ended ended
+                    ? new RemoteCommit(session, bound, token, ended.commit())
+                    : null;
+        } catch (SessionLost lost) {
+            if (bound.held() == Reply.Held.NOTHING) {
+                return null;
+            }
+            throw lost.ofTransaction();
+        }
+    }
+
+    /** Takes a step of a commit. A transaction whose step is not sent must not stay in the server. */
+    private static Payload finish(SessionChannel channel, SessionRequest step) throws SessionLost {
+        Reply reply;
+        try {
+            reply = channel.exchange(step, CallLimit.current());
+        } catch (QueryException unsent) {
+            channel.release(new SessionRequest.Discard());
+            throw unsent;
+        }
+        return reply.orThrow();
+    }
+
+    @Override
+    public synchronized void discard() {
+        hasEnded = true;
+        local.discard();
+        SessionChannel bound = channel;
+        if (bound != null) {
+            bound.release(new SessionRequest.Discard());
+        }
+    }
+
+    private record RemoteCommit(
+            RemoteSession session, SessionChannel channel, String token, TransactWriteRequest request)
+            implements SessionCommit {
+        @Override
+        public void send(SessionOptions options) {
+            try {
+                finish(channel, new SessionRequest.Send(options));
+            } catch (SessionLost lost) {
+                throw lost.mayHaveRun() ? lost.ofWrite() : lost.ofTransaction();
+            }
+            request.writes().forEach(write -> session.wrote(write.table(), 1));
+        }
+
+        @Override
+        public Resolution resolve(QueryEngine asking) {
+            return asking.resolve(request);
+        }
+    }
+}

@@ -1,0 +1,208 @@
+package io.partita.session.client;
+
+import io.partita.engine.api.CallLimit;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.session.Frame;
+import io.partita.engine.api.session.SessionLink;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Execution;
+import io.partita.session.wire.Messages;
+import io.partita.session.wire.Reply;
+import io.partita.session.wire.SessionRequest;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/** One connection to one node. Threads take turns with their requests. Once it is lost, every request fails at once. */
+final class SessionChannel {
+    private static final int STEP_MILLIS = 25;
+    private static final long HEARTBEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** A server keeps a connection for twice this time after its farewell. */
+    private static final long TRUSTED_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private final SessionLink link;
+    private final SessionSource source;
+    private final ReentrantLock turn = new ReentrantLock();
+    private final AtomicReference<@Nullable String> end = new AtomicReference<>();
+    private volatile Reply.Held held = Reply.Held.NOTHING;
+    private long lastSign;
+
+    SessionChannel(SessionLink link, SessionSource source) {
+        this.link = link;
+        this.source = source;
+        this.lastSign = now();
+    }
+
+    private long now() {
+        return source.nanoTime().getAsLong();
+    }
+
+    boolean isOpen() {
+        return end.get() == null;
+    }
+
+    /** What the transaction had at the last reply. */
+    Reply.Held held() {
+        return held;
+    }
+
+    /**
+     * Makes a request.
+     *
+     * @param limit cancels it; an execution also gets its progress
+     * @throws QueryException if it was not sent, and the session goes on
+     */
+    Reply exchange(SessionRequest request, CallLimit limit) throws SessionLost {
+        Frame frame = Messages.of(request);
+        awaitTurn(limit);
+        boolean isSent = false;
+        try {
+            requireOpen();
+            link.send(frame);
+            isSent = true;
+            Reply reply = awaitReply(limit);
+            held = reply.held();
+            return reply;
+        } catch (IOException | StoreException broken) {
+            link.avoidNode();
+            throw lost(String.valueOf(broken.getMessage()), isSent, null);
+        } catch (RuntimeException | Error failure) {
+            // The next request would take this one's reply for its own.
+            close("the client failed while it waited for a reply");
+            throw failure;
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    /** Makes a request that frees something in the server. The end of the session frees it too. */
+    void release(SessionRequest request) {
+        boolean wasInterrupted = Thread.interrupted();
+        try {
+            exchange(request, CallLimit.none());
+        } catch (SessionLost | QueryException failure) {
+            close(String.valueOf(failure.getMessage()));
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private void awaitTurn(CallLimit limit) {
+        if (turn.isHeldByCurrentThread()) {
+            throw new QueryException(
+                    QueryErrorCode.INVALID_STATEMENT,
+                    "a progress listener cannot use the session that it reports on; use another connection");
+        }
+        while (true) {
+            RuntimeException stop = limit.reasonOfThisThread();
+            if (stop != null) {
+                throw QueryException.of(CallLimit.stopped(stop));
+            }
+            try {
+                if (turn.tryLock(STEP_MILLIS, TimeUnit.MILLISECONDS)) {
+                    return;
+                }
+            } catch (InterruptedException interruption) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /** A write to a server that went away during a pause would have an unknown outcome, so this looks for its end first. */
+    private void requireOpen() throws IOException, SessionLost {
+        String reason = end.get();
+        if (reason != null) {
+            throw new SessionLost(reason, false, null);
+        }
+        if (now() - lastSign > TRUSTED_NANOS) {
+            while (receive(1) != null) {
+                // Only late heartbeats come between requests.
+            }
+        }
+    }
+
+    private @Nullable Frame receive(int millis) throws IOException, SessionLost {
+        Frame frame = link.receive(millis);
+        if (frame != null && frame.type() == Messages.FAREWELL) {
+            throw lost(Messages.reason(frame), false, null);
+        }
+        return frame;
+    }
+
+    private Reply awaitReply(CallLimit limit) throws IOException, SessionLost {
+        lastSign = now();
+        Wait wait = new Wait(limit);
+        while (true) {
+            long progress = link.progress();
+            Frame frame = receive(STEP_MILLIS);
+            if (frame != null && frame.type() == Messages.PROGRESS && limit instanceof Execution execution) {
+                execution.report(Messages.progress(frame));
+            }
+            if (frame != null || link.progress() != progress) {
+                lastSign = now();
+                wait.unansweredSteps = -1;
+            }
+            if (frame != null && frame.type() == Messages.REPLY) {
+                return Messages.reply(frame);
+            }
+            wait.look();
+        }
+    }
+
+    /** Watches the caller and the server during one request. */
+    private final class Wait {
+        private final CallLimit limit;
+        private @Nullable RuntimeException stop;
+
+        /** Since the heartbeat was sent, or -1. A pause of this process counts as one step, so it is not taken for silence. */
+        private long unansweredSteps = -1;
+
+        Wait(CallLimit limit) {
+            this.limit = limit;
+        }
+
+        void look() throws IOException, SessionLost {
+            long quiet = now() - lastSign;
+            RuntimeException reason = limit.reasonToStop(quiet);
+            if (reason instanceof QueryException ofStatement) {
+                if (stop == null) {
+                    link.send(Messages.signal(
+                            ofStatement.code() == QueryErrorCode.TIMED_OUT ? Messages.TIME_OUT : Messages.CANCEL));
+                }
+                stop = reason;
+            } else if (reason != null) {
+                throw lost(String.valueOf(reason.getMessage()), true, reason);
+            }
+            if (unansweredSteps < 0 && quiet > HEARTBEAT_NANOS) {
+                link.send(Messages.signal(Messages.HEARTBEAT));
+                unansweredSteps = 0;
+            } else if (unansweredSteps >= 0
+                    && ++unansweredSteps * STEP_MILLIS > source.silence().toMillis()) {
+                link.avoidNode();
+                throw lost("the server does not answer; silenceTimeout says how long the driver waits", true, stop);
+            }
+        }
+    }
+
+    private SessionLost lost(String reason, boolean mayHaveRun, @Nullable RuntimeException stop) {
+        close(reason);
+        return new SessionLost(reason, mayHaveRun, stop);
+    }
+
+    /** Leaves a node that answers, but cannot reach the data. */
+    void abandon() {
+        link.avoidNode();
+        close("its node cannot reach the data");
+    }
+
+    void close(String reason) {
+        end.compareAndSet(null, reason);
+        link.close();
+    }
+}

@@ -1,0 +1,113 @@
+package io.partita.session.service;
+
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.SessionOptions;
+import io.partita.session.LocalCommit;
+import io.partita.session.LocalSession;
+import io.partita.session.LocalTransaction;
+import io.partita.session.wire.Payload;
+import io.partita.session.wire.Reply;
+import io.partita.session.wire.SessionRequest;
+import org.jspecify.annotations.Nullable;
+
+/** The transaction of a session in a server, from its first request until its commit is sent. Any thread may measure it. */
+final class ServedTransaction {
+    private final Workspace workspace;
+    private volatile @Nullable LocalTransaction current;
+    private @Nullable LocalCommit commit;
+
+    ServedTransaction(Workspace workspace) {
+        this.workspace = workspace;
+    }
+
+    /** The transaction, which begins if there is none. */
+    LocalTransaction in(SessionRequest.Mode mode) {
+        require(commit == null, "the transaction has ended");
+        LocalTransaction transaction = current;
+        if (transaction == null) {
+            transaction = new LocalSession(workspace.engine()).begin(mode.isolation());
+            current = transaction;
+        } else if (!transaction.hasBegun()) {
+            transaction.setIsolation(mode.isolation());
+        }
+        transaction.setReadOnly(mode.isReadOnly());
+        return transaction;
+    }
+
+    void save(SessionRequest.Mode mode, int position) {
+        if (position >= SessionLimits.SAVEPOINTS) {
+            throw new QueryException(
+                    QueryErrorCode.LIMIT_EXCEEDED,
+                    "a transaction in a session has at most " + SessionLimits.SAVEPOINTS + " savepoints; release some");
+        }
+        LocalTransaction transaction = in(mode);
+        require(position >= 0 && position <= transaction.savepoints(), "there is no such savepoint");
+        transaction.save(position);
+    }
+
+    void restore(int position) {
+        LocalTransaction transaction = current;
+        require(
+                transaction != null && position >= 0 && position < transaction.savepoints(),
+                "there is no such savepoint");
+        transaction.restore(position);
+    }
+
+    Payload end(String token) {
+        LocalTransaction ending = current;
+        require(ending != null && commit == null, "there is no transaction");
+        try {
+            commit = ending.end(token);
+            return commit == null
+                    ? new Payload.Done()
+                    : new Payload.Ended(commit.commit().request());
+        } finally {
+            if (commit == null) {
+                discard();
+            }
+        }
+    }
+
+    void send(SessionOptions options) {
+        require(commit != null, "there is no commit");
+        try {
+            commit.send(options);
+        } finally {
+            commit = null;
+            current = null;
+        }
+    }
+
+    void discard() {
+        LocalTransaction ending = current;
+        current = null;
+        commit = null;
+        if (ending != null) {
+            ending.discard();
+        }
+    }
+
+    Reply.Held held() {
+        LocalTransaction transaction = current;
+        if (transaction == null) {
+            return Reply.Held.NOTHING;
+        } else if (transaction.hasWork()) {
+            return Reply.Held.WORK;
+        }
+        return commit != null || transaction.savepoints() > 0 || transaction.readsEarlierState()
+                ? Reply.Held.STATE
+                : Reply.Held.NOTHING;
+    }
+
+    long heldBytes() {
+        LocalTransaction transaction = current;
+        return transaction == null ? 0 : transaction.heapBytes();
+    }
+
+    private static void require(boolean condition, String otherwise) {
+        if (!condition) {
+            throw new QueryException(QueryErrorCode.INVALID_STATEMENT, "a request is out of order: " + otherwise);
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package io.partita.session.service;
+
+import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.session.WorkLimits;
+
+/** The bounds on the sessions of a server, most of which follow from its heap. */
+record SessionLimits(int sessions, long heapBytes) {
+    static final int OPEN_RESULTS = 100;
+    static final int SAVEPOINTS = 10_000;
+
+    /** Of the temporary files of all sessions. */
+    static final long SPILL_BYTES = 2 * WorkLimits.DEFAULT.maxSpillBytes();
+
+    private static final int SCAN_SEGMENTS = 1_000;
+
+    /** What all sessions may hold together. */
+    long heldBytes() {
+        return heapBytes / 3;
+    }
+
+    /** Each workspace has its own plans and samples. */
+    long workspaces() {
+        return Math.max(4, heapBytes / (16 << 20));
+    }
+
+    /** The options of a client, as far as the server grants them. */
+    SessionOptions granted(SessionOptions asked) {
+        WorkLimits work = asked.work();
+        return asked.withMaxIntermediateBytes(Math.max(1, Math.min(asked.maxIntermediateBytes(), heapBytes / 16)))
+                .withScanSegments(Math.max(0, Math.min(asked.scanSegments(), SCAN_SEGMENTS)))
+                .withWork(new WorkLimits(Math.min(work.maxSpillBytes(), SPILL_BYTES / 2), work.maxRecursionDepth()));
+    }
+}

@@ -1,0 +1,259 @@
+package io.partita.session.service;
+
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.session.Frame;
+import io.partita.planner.PreparedQuery;
+import io.partita.planner.execute.BatchResult;
+import io.partita.planner.execute.Outcome;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.Execution;
+import io.partita.session.Effect;
+import io.partita.session.LocalSession;
+import io.partita.session.StatementRunner;
+import io.partita.session.wire.Messages;
+import io.partita.session.wire.Payload;
+import io.partita.session.wire.Reply;
+import io.partita.session.wire.SessionRequest;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
+
+/** Answers the requests of one session, one at a time, and keeps its transaction and its open results. Any thread may measure it. */
+final class SessionState {
+    /** About what a decoded value takes on the heap beside its content. */
+    private static final long ELEMENT_BYTES = 64;
+
+    private final Workspace workspace;
+    private final SessionLimits limits;
+    private final Consumer<Execution.Progress> progress;
+    private final ServedTransaction transaction;
+    private final Stopper stopper = new Stopper();
+
+    /** Each page gives its result a new number, so the first entry is the one that was read longest ago. */
+    private final NavigableMap<Long, ServedStatement> results = new ConcurrentSkipListMap<>();
+
+    /** What the request takes that is being decoded. */
+    private final AtomicLong requestBytes = new AtomicLong();
+
+    private long lastNumber;
+    private long definition;
+
+    SessionState(Workspace workspace, SessionLimits limits, Consumer<Execution.Progress> progress) {
+        this.workspace = workspace;
+        this.limits = limits;
+        this.progress = progress;
+        this.transaction = new ServedTransaction(workspace);
+    }
+
+    Stopper stopper() {
+        return stopper;
+    }
+
+    Frame answer(Frame frame) {
+        definition = 0;
+        requestBytes.set(3L * frame.body().length);
+        try {
+            return reply(perform(Messages.request(frame, this::makeRoom)));
+        } catch (QueryException failure) {
+            return failed(failure);
+        } catch (StoreException failure) {
+            return failed(QueryException.of(failure));
+        } catch (StackOverflowError tooDeep) {
+            return failed(new QueryException(QueryErrorCode.RECURSION_TOO_DEEP, "the statement is nested too deeply"));
+        } finally {
+            requestBytes.set(0);
+            stopper.watch(null);
+        }
+    }
+
+    /** The reply to a request whose {@link #answer} has thrown. */
+    Frame afterDefect() {
+        String message = "the server has failed, and a write may or may not have been done; its log has the cause";
+        return failed(new QueryException(QueryErrorCode.OUTCOME_UNKNOWN, message));
+    }
+
+    private void makeRoom(int elements) {
+        stopper.check();
+        if (requestBytes.addAndGet(elements * ELEMENT_BYTES) > limits.heldBytes()) {
+            throw new QueryException(
+                    QueryErrorCode.MEMORY_EXCEEDED,
+                    "the parameters do not fit into the memory of the server; send fewer at a time");
+        }
+    }
+
+    private Frame failed(QueryException failure) {
+        return reply(new Payload.Failed(stopper.explained(failure)));
+    }
+
+    private Frame reply(Payload result) {
+        ServedStatement statement = stopper.statement();
+        return Messages.of(new Reply(
+                result,
+                statement == null
+                        ? Execution.Tally.NOTHING
+                        : statement.execution().tally(),
+                statement == null ? List.of() : statement.execution().warnings(),
+                transaction.held(),
+                definition));
+    }
+
+    private Payload perform(SessionRequest request) {
+        if (request instanceof SessionRequest.Execute execute) {
+            return execute(execute);
+        } else if (request instanceof SessionRequest.Fetch fetch) {
+            return fetch(fetch.result());
+        } else if (request instanceof SessionRequest.Explain explain) {
+            return explain(explain);
+        } else if (request instanceof SessionRequest.End end) {
+            return transaction.end(end.token());
+        } else if (request instanceof SessionRequest.Close close) {
+            closeResult(close.result());
+        } else if (request instanceof SessionRequest.Save save) {
+            transaction.save(save.mode(), save.position());
+        } else if (request instanceof SessionRequest.Restore restore) {
+            transaction.restore(restore.position());
+        } else if (request instanceof SessionRequest.Send send) {
+            transaction.send(limits.granted(send.options()));
+        } else if (request instanceof SessionRequest.Discard) {
+            transaction.discard();
+        }
+        return new Payload.Done();
+    }
+
+    private PreparedQuery.Source granted(PreparedQuery.Source asked) {
+        return new PreparedQuery.Source(asked.text(), limits.granted(asked.options()), asked.returned(), asked.times());
+    }
+
+    private Payload explain(SessionRequest.Explain request) {
+        PreparedQuery query = granted(request.source()).prepareIn(workspace.engine());
+        if (query.parameters().size() != request.parameters().size()) {
+            throw new QueryException(QueryErrorCode.PARAMETER_MISMATCH, "a plan needs a value for each parameter");
+        }
+        return new Payload.Explained(query.explanation(request.parameters()));
+    }
+
+    private Payload execute(SessionRequest.Execute request) {
+        PreparedQuery.Source source = granted(request.source());
+        ServedStatement statement =
+                new ServedStatement(source.options(), request.settings(), requestBytes.getAndSet(0));
+        statement.execution().onProgress(progress);
+        stopper.watch(statement);
+        workspace.catchUp(request.definition());
+
+        return statement.execution().apply(() -> run(source.prepareIn(workspace.engine()), request, statement));
+    }
+
+    private Payload run(PreparedQuery query, SessionRequest.Execute request, ServedStatement statement) {
+        Plan plan = query.lastPlan();
+        Effect effect = Effect.of(plan);
+        boolean inTransaction = request.mode().inTransaction();
+        if (plan instanceof Plan.Transacting
+                || plan instanceof Plan.SettingTimeZone
+                || (effect == Effect.DEFINES && inTransaction)
+                || (request.isBatch() && plan instanceof Plan.Reading)) {
+            throw new QueryException(
+                    QueryErrorCode.INVALID_STATEMENT, "a session does not take this statement in this kind of request");
+        } else if (effect == Effect.DEFINES) {
+            definition = workspace.markDefinition();
+        } else {
+            statement.tieToClient();
+            stopper.watch(statement);
+        }
+        StatementRunner runner = inTransaction ? transaction.in(request.mode()) : new LocalSession(workspace.engine());
+        if (request.isBatch()) {
+            return new Payload.Each(runner.executeEach(query, request.parameters(), statement.execution()).stream()
+                    .map(this::entry)
+                    .toList());
+        }
+        Outcome outcome = runner.execute(query, request.parameters().get(0), statement.execution());
+        if (outcome instanceof Outcome.Rows rows) {
+            statement.open(rows.cursor(), effect);
+            return page(statement);
+        }
+        return outcome instanceof Outcome.Count count ? new Payload.Count(count.items()) : new Payload.Done();
+    }
+
+    private Payload entry(BatchResult result) {
+        if (result instanceof BatchResult.Returned returned) {
+            return ServedStatement.whole(returned.rows());
+        }
+        return result instanceof BatchResult.Failed failed
+                ? new Payload.Failed(stopper.explained(failed.failure()))
+                : new Payload.Count(((BatchResult.Done) result).items());
+    }
+
+    private Payload fetch(long number) {
+        ServedStatement statement = results.remove(number);
+        if (statement == null) {
+            throw new QueryException(
+                    QueryErrorCode.LIMIT_EXCEEDED,
+                    "the server has closed this result, because a session keeps only " + SessionLimits.OPEN_RESULTS
+                            + " open; close the results that you no longer read");
+        }
+        stopper.watch(statement);
+        return page(statement);
+    }
+
+    private Payload page(ServedStatement statement) {
+        Payload.Rows rows = null;
+        try {
+            rows = statement.page(++lastNumber, stopper::explained);
+            return rows;
+        } finally {
+            if (rows == null || rows.rest() == 0) {
+                statement.close();
+            } else {
+                keep(rows.rest(), statement);
+            }
+        }
+    }
+
+    private void keep(long number, ServedStatement statement) {
+        results.put(number, statement);
+        if (results.size() > SessionLimits.OPEN_RESULTS) {
+            closeResult(results.firstKey());
+        }
+    }
+
+    private void closeResult(long number) {
+        ServedStatement statement = results.remove(number);
+        if (statement != null) {
+            statement.close();
+        }
+    }
+
+    /** Whether the client can go on at another node without a loss. Only between requests. */
+    boolean isEmpty() {
+        return results.isEmpty() && transaction.held() == Reply.Held.NOTHING;
+    }
+
+    long heldBytes() {
+        return requestBytes.get() + transaction.heldBytes() + sum(ServedStatement::heldBytes);
+    }
+
+    long spilledBytes() {
+        return sum(statement -> statement.execution().spill(0));
+    }
+
+    private long sum(ToLongFunction<ServedStatement> measure) {
+        ServedStatement running = stopper.statement();
+        long sum = running == null ? 0 : measure.applyAsLong(running);
+        for (ServedStatement statement : results.values()) {
+            sum += statement == running ? 0 : measure.applyAsLong(statement);
+        }
+        return sum;
+    }
+
+    void close() {
+        try {
+            results.keySet().forEach(this::closeResult);
+        } finally {
+            transaction.discard();
+        }
+    }
+}

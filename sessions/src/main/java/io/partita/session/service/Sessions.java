@@ -1,0 +1,129 @@
+package io.partita.session.service;
+
+import io.partita.engine.api.background.BackgroundLoop;
+import io.partita.engine.api.session.SessionService;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.session.wire.Messages;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All sessions of a server. An idle session has no thread, and a running request has its own, so that statements which wait for locks
+ * cannot keep a commit from running. A watch ends the sessions of revoked keys, and the largest ones when all together hold too much.
+ */
+final class Sessions implements SessionService {
+    private static final Duration WATCH_STEP = Duration.ofMillis(50);
+    private static final Duration LAST_WAIT = Duration.ofSeconds(5);
+
+    private final SessionLimits limits;
+    private final ExecutorService workers = Executors.newCachedThreadPool(Sessions::thread);
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(Sessions::thread);
+    private final BackgroundLoop watch = new BackgroundLoop(timer, this::look, failure -> WATCH_STEP);
+    private final Set<ServedSession> open = ConcurrentHashMap.newKeySet();
+
+    /** Guarded by this. */
+    private final Map<Object, Shared> workspaces = new HashMap<>();
+
+    private record Shared(Workspace workspace, Set<ServedSession> sessions) {}
+
+    Sessions(SessionLimits limits) {
+        this.limits = limits;
+    }
+
+    private static Thread thread(Runnable task) {
+        Thread thread = new Thread(task, "partita-session");
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    @Override
+    public String protocol() {
+        return Messages.PROTOCOL;
+    }
+
+    @Override
+    public synchronized @Nullable Listener open(User user, String tablePrefix, Client client) {
+        Object key = List.of(user.identity(), tablePrefix);
+        if (open.size() >= limits.sessions()
+                || (!workspaces.containsKey(key) && workspaces.size() >= limits.workspaces())) {
+            return null;
+        }
+        Shared shared = workspaces.computeIfAbsent(
+                key, absent -> new Shared(new Workspace(user, tablePrefix), new HashSet<>()));
+        SessionState state =
+                new SessionState(shared.workspace(), limits, progress -> client.send(Messages.of(progress)));
+        ServedSession session = new ServedSession(user, client, state, workers, ended -> {
+            if (remove(key, ended)) {
+                shared.workspace().close();
+            }
+        });
+        shared.sessions().add(session);
+        open.add(session);
+        watch.wakeAfter(WATCH_STEP);
+        return session;
+    }
+
+    /** Returns whether it was the last session of its workspace. */
+    private synchronized boolean remove(Object key, ServedSession session) {
+        open.remove(session);
+        Set<ServedSession> sharing = workspaces.get(key).sessions();
+        sharing.remove(session);
+        return sharing.isEmpty() && workspaces.remove(key) != null;
+    }
+
+    private @Nullable Duration look() {
+        open.forEach(ServedSession::checkUser);
+        bound(SessionState::heldBytes, limits.heldBytes(), QueryErrorCode.MEMORY_EXCEEDED, "memory");
+        bound(SessionState::spilledBytes, SessionLimits.SPILL_BYTES, QueryErrorCode.SPILL_EXCEEDED, "temporary files");
+        return open.isEmpty() ? null : WATCH_STEP;
+    }
+
+    private void bound(ToLongFunction<SessionState> use, long most, QueryErrorCode code, String resource) {
+        record Use(ServedSession session, long bytes) {}
+        List<Use> uses = open.stream()
+                .map(session -> new Use(session, use.applyAsLong(session.state())))
+                .filter(each -> each.bytes() > 0)
+                .sorted(Comparator.comparingLong(Use::bytes))
+                .toList();
+        long sum = 0;
+        for (Use each : uses) {
+            sum += each.bytes();
+            if (sum > most) {
+                each.session()
+                        .end(
+                                new QueryException(
+                                        code,
+                                        "the sessions of the server need more than " + most + " bytes of " + resource
+                                                + ", and this one is among the largest; try again later, work on fewer rows, or connect with execution=driver"));
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+        open.forEach(ServedSession::disconnected);
+        workers.shutdown();
+        try {
+            if (!workers.awaitTermination(LAST_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+                // The schema record says what remains of a change, so the next client of the table settles it.
+                workers.shutdownNow();
+            }
+        } catch (InterruptedException interruption) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package io.partita.session.service;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.scope.PrefixedStore;
+import io.partita.engine.api.scope.TablePrefix;
+import io.partita.engine.api.session.SessionService;
+import io.partita.planner.QueryEngine;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The query layer that the sessions of one user with one table prefix share. Users share none, because catalogs, samples and plans
+ * show what their user may read. Safe to share between threads.
+ */
+final class Workspace {
+    private static final int KNOWN_DEFINITIONS = 1_000;
+
+    private final SessionService.User user;
+    private final String prefix;
+    private final Set<Long> definitions = new LinkedHashSet<>();
+    private @Nullable ItemStore store;
+    private @Nullable QueryEngine engine;
+
+    Workspace(SessionService.User user, String prefix) {
+        this.user = user;
+        this.prefix = prefix;
+    }
+
+    /** The first statement opens it, because the thread of a handshake must not wait. */
+    synchronized QueryEngine engine() {
+        if (engine == null) {
+            store = user.openStore(prefix);
+            engine = new QueryEngine(prefix.isEmpty() ? store : new PrefixedStore(store, new TablePrefix(prefix)));
+        }
+        return engine;
+    }
+
+    /** A mark for a definition that runs here. */
+    synchronized long markDefinition() {
+        long mark = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+        remember(mark);
+        return mark;
+    }
+
+    /** Forgets the catalog if the definition with this mark ran elsewhere. */
+    synchronized void catchUp(long mark) {
+        if (mark != 0 && !definitions.contains(mark)) {
+            engine().catalog().invalidateAll();
+            remember(mark);
+        }
+    }
+
+    private void remember(long mark) {
+        definitions.add(mark);
+        if (definitions.size() > KNOWN_DEFINITIONS) {
+            definitions.remove(definitions.iterator().next());
+        }
+    }
+
+    synchronized void close() {
+        if (engine != null && store != null) {
+            engine.close();
+            store.close();
+        }
+    }
+}

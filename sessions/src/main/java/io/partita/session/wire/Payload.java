@@ -1,0 +1,37 @@
+package io.partita.session.wire;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.request.TransactWriteRequest;
+import io.partita.planner.model.type.ColumnDescription;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What has come of a request, or of one entry of a batch. */
+public sealed interface Payload {
+    record Done() implements Payload {}
+
+    record Count(long items) implements Payload {}
+
+    /**
+     * Some rows of a result.
+     *
+     * @param columns only with the first rows
+     * @param rest the number by which to fetch further rows, or 0 if the result is closed
+     * @param failure what the reader meets after these rows, or null
+     */
+    record Rows(
+            List<ColumnDescription> columns,
+            List<List<@Nullable AttributeValue>> rows,
+            long rest,
+            @Nullable Failure failure)
+            implements Payload {}
+
+    record Explained(String plan) implements Payload {}
+
+    record Each(List<Payload> results) implements Payload {}
+
+    /** The commit of a transaction. With it the client can resolve an unknown outcome at any node. */
+    record Ended(TransactWriteRequest commit) implements Payload {}
+
+    record Failed(Failure failure) implements Payload {}
+}

@@ -1,0 +1,59 @@
+package io.partita.session.wire;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.PreparedQuery;
+import io.partita.planner.model.session.Isolation;
+import io.partita.planner.model.session.SessionOptions;
+import java.time.ZoneId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What a client asks of its session. It waits for the {@link Reply} before it asks again. */
+public sealed interface SessionRequest {
+    /**
+     * Executes a statement. The server finds the plan by the text, so a prepared statement has no state there.
+     *
+     * @param parameters one list, or one for each entry of a batch
+     * @param definition the mark of the last definition that the client's process has executed at any node, or 0
+     */
+    record Execute(
+            PreparedQuery.Source source,
+            List<List<@Nullable AttributeValue>> parameters,
+            boolean isBatch,
+            Settings settings,
+            Mode mode,
+            long definition)
+            implements SessionRequest {
+        public Execute {
+            if (!isBatch && parameters.size() != 1) {
+                throw new IllegalArgumentException("a statement has one list of parameters");
+            }
+        }
+    }
+
+    record Explain(PreparedQuery.Source source, List<@Nullable AttributeValue> parameters) implements SessionRequest {}
+
+    /** Asks for the next rows of an open result. */
+    record Fetch(long result) implements SessionRequest {}
+
+    record Close(long result) implements SessionRequest {}
+
+    record Save(Mode mode, int position) implements SessionRequest {}
+
+    record Restore(int position) implements SessionRequest {}
+
+    /** Ends the transaction, and asks for its commit. Nothing is written before {@link Send}. */
+    record End(String token) implements SessionRequest {}
+
+    record Send(SessionOptions options) implements SessionRequest {}
+
+    record Discard() implements SessionRequest {}
+
+    /** What an execution has beside its options. */
+    record Settings(long maxRows, int fetchSize, ZoneId timeZone) {}
+
+    /** Whether a request belongs to the transaction of the session. The first such request begins it. */
+    record Mode(boolean inTransaction, Isolation isolation, boolean isReadOnly) {
+        public static final Mode AUTO_COMMIT = new Mode(false, Isolation.READ_COMMITTED, false);
+    }
+}

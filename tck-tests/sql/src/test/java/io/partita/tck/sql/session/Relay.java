@@ -1,0 +1,100 @@
+package io.partita.tck.sql.session;
+
+import io.partita.engine.api.session.Frame;
+import io.partita.session.wire.Messages;
+import io.partita.session.wire.SessionRequest;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/** A gateway on loopback that sees the small requests of sessions, and can lose their connections. */
+final class Relay implements AutoCloseable {
+    final AtomicInteger requests = new AtomicInteger();
+    final AtomicReference<@Nullable Class<?>> cutBefore = new AtomicReference<>();
+    final AtomicReference<@Nullable Class<?>> cutAfter = new AtomicReference<>();
+    volatile boolean passesUpgrades = true;
+
+    private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final Set<Socket> sessions = ConcurrentHashMap.newKeySet();
+
+    Relay(int port) throws IOException {
+        Future<?> unused = threads.submit(() -> {
+            while (true) {
+                connect(listener.accept(), new Socket(InetAddress.getLoopbackAddress(), port));
+            }
+        });
+    }
+
+    int port() {
+        return listener.getLocalPort();
+    }
+
+    private void connect(Socket client, Socket server) {
+        Future<?> unused = threads.submit(() -> {
+            try (client;
+                    server) {
+                return server.getInputStream().transferTo(client.getOutputStream());
+            }
+        });
+        unused = threads.submit(() -> {
+            try (client;
+                    server) {
+                forward(client, server);
+                return null;
+            }
+        });
+    }
+
+    private void forward(Socket client, Socket server) throws IOException {
+        byte[] buffer = new byte[1 << 16];
+        for (int length; (length = client.getInputStream().read(buffer)) > 0; ) {
+            ByteBuffer frames = ByteBuffer.wrap(buffer, 0, length);
+            while (frames.hasRemaining()
+                    && List.of(Messages.REQUEST, Messages.HEARTBEAT).contains(buffer[frames.position()])) {
+                Frame frame = new Frame(frames.get(), new byte[frames.getInt() - Integer.BYTES]);
+                frames.get(frame.body());
+                if (frame.type() == Messages.REQUEST && !passes(Messages.request(frame, count -> {}), client)) {
+                    return;
+                }
+            }
+            String text = new String(buffer, 0, length, StandardCharsets.ISO_8859_1);
+            server.getOutputStream()
+                    .write((passesUpgrades ? text : text.replaceFirst("Upgrade: .*\r\n", ""))
+                            .getBytes(StandardCharsets.ISO_8859_1));
+        }
+    }
+
+    private boolean passes(SessionRequest request, Socket client) throws IOException {
+        requests.incrementAndGet();
+        sessions.add(client);
+        if (cutAfter.compareAndSet(request.getClass(), null)) {
+            client.close();
+        }
+        return !cutBefore.compareAndSet(request.getClass(), null);
+    }
+
+    void cutSessions() throws IOException {
+        for (Socket session : sessions) {
+            session.close();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        listener.close();
+        threads.shutdown();
+    }
+}

@@ -1,0 +1,264 @@
+package io.partita.tck.sql.session;
+
+import static io.partita.tck.sql.session.Sql.run;
+import static io.partita.tck.sql.session.Sql.stateOf;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.StoreLocation;
+import io.partita.engine.api.request.ReadOptions;
+import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
+import io.partita.engine.server.PartitaServer;
+import io.partita.engine.server.ServerOptions;
+import io.partita.engine.server.protocol.Authentication;
+import io.partita.jdbc.PartitaConnection;
+import io.partita.jdbc.PartitaStatement;
+import io.partita.jdbc.TransactionOutcome;
+import io.partita.jdbc.UnknownOutcomeException;
+import io.partita.session.wire.SessionRequest;
+import io.partita.tck.fixtures.Eventually;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Timeout(300)
+class SessionsTest {
+    private static final String NUMBERS =
+            "WITH RECURSIVE r(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM r WHERE i < 3000) ";
+    private static final String BALANCES = "SELECT n FROM accounts ORDER BY id";
+
+    private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+    private final ItemStore store = closing(new EmbeddedItemStoreProvider().open(new StoreLocation.Memory()));
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final AtomicInteger itemRequests = new AtomicInteger();
+    private Relay relay;
+    private Connection session;
+    private Connection other;
+
+    private <T extends AutoCloseable> T closing(T resource) {
+        opened.push(resource);
+        return resource;
+    }
+
+    private PartitaServer serve(int maxSessions) throws IOException {
+        return closing(PartitaServer.open(
+                store,
+                ServerOptions.builder(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Authentication.NONE)
+                        .maxSessions(maxSessions)
+                        .observer(exchange ->
+                                itemRequests.addAndGet(exchange.operation().endsWith("GetItem") ? 1 : 0))
+                        .build()));
+    }
+
+    private Connection connect(String execution, int... ports) throws SQLException {
+        return closing(DriverManager.getConnection(IntStream.of(ports)
+                .mapToObj(port -> "127.0.0.1:" + port)
+                .collect(Collectors.joining(",", "jdbc:partita://", "?silenceTimeout=60&execution=" + execution))));
+    }
+
+    @BeforeEach
+    void start() throws Exception {
+        int port = serve(10).address().getPort();
+        relay = closing(new Relay(port));
+        session = connect("server", relay.port());
+        other = connect("server", port);
+        run(
+                session,
+                "CREATE TABLE accounts (id INT PRIMARY KEY, n INT)",
+                "INSERT INTO accounts VALUES (1, 10), (2, 20)");
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        threads.shutdownNow();
+        for (AutoCloseable each : opened) {
+            each.close();
+        }
+    }
+
+    @Test
+    void aPreparedJoinIsOneRoundTrip() throws Exception {
+        PreparedStatement join = session.prepareStatement(
+                "SELECT a.n + b.n FROM accounts a JOIN accounts b ON b.id = a.id + 1 WHERE a.id = ?");
+        join.setInt(1, 1);
+        join.executeQuery().close();
+        relay.requests.set(0);
+        itemRequests.set(0);
+        try (ResultSet rows = join.executeQuery()) {
+            assertThat(rows.next()).isTrue();
+            assertThat(rows.getInt(1)).isEqualTo(30);
+        }
+        assertThat(relay.requests).hasValue(1);
+        assertThat(itemRequests).hasValue(0);
+        assertThat(join.unwrap(PartitaStatement.class).consumed().readUnits()).isPositive();
+    }
+
+    @Test
+    void resultsStreamSideBySideUpToTheirBound() throws Exception {
+        List<ResultSet> results = new ArrayList<>();
+        for (int i = 0; i <= 100; i++) {
+            Statement statement = session.createStatement();
+            statement.setFetchSize(1);
+            results.add(statement.executeQuery(BALANCES));
+            assertThat(results.get(i).next()).isTrue();
+        }
+        assertThat(stateOf(results.get(0)::next)).isEqualTo("54000");
+        assertThat(results.get(1).next()).isTrue();
+        assertThat(results.get(1).getInt(1)).isEqualTo(20);
+        assertThat(run(session, NUMBERS + "SELECT i FROM r").split(" ", -1))
+                .hasSize(3000)
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void cancelAndTimeOutLeaveTheTransaction() throws Exception {
+        run(other, "BEGIN", "SELECT n FROM accounts WHERE id = 1 FOR UPDATE");
+        run(session, "BEGIN", "UPDATE accounts SET n = 21 WHERE id = 2");
+        Statement waiting = session.createStatement();
+        Sql.Attempt lock = () -> waiting.execute("SELECT n FROM accounts WHERE id = 1 FOR UPDATE");
+        relay.requests.set(0);
+        Future<String> state = threads.submit(() -> stateOf(lock));
+        Eventually.holds(() -> assertThat(relay.requests).hasValue(1));
+        waiting.cancel();
+        assertThat(state.get()).isEqualTo("57014");
+        waiting.setQueryTimeout(1);
+        assertThat(stateOf(lock)).isEqualTo("57P05");
+        assertThat(run(session, "COMMIT", BALANCES)).isEqualTo("10 21");
+    }
+
+    @Test
+    void aLostReadIsRepeatedAndALostWriteIsUnknown() throws Exception {
+        relay.cutAfter.set(SessionRequest.Execute.class);
+        assertThat(run(session, BALANCES)).isEqualTo("10 20");
+        relay.cutBefore.set(SessionRequest.Execute.class);
+        assertThat(stateOf(() -> run(session, "UPDATE accounts SET n = 0 WHERE id = 1")))
+                .isEqualTo("08007");
+        assertThat(run(session, BALANCES)).isEqualTo("10 20");
+    }
+
+    @Test
+    void aLostTransactionFailsToItsEndAndFreesItsLocks() throws Exception {
+        session.setAutoCommit(false);
+        run(session, "SELECT n FROM accounts WHERE id = 1 FOR UPDATE", "UPDATE accounts SET n = 0 WHERE id = 1");
+        relay.cutSessions();
+        for (int i = 0; i < 2; i++) {
+            assertThat(stateOf(() -> run(session, "UPDATE accounts SET n = 30 WHERE id = 2")))
+                    .isEqualTo("40001");
+        }
+        assertThat(stateOf(session::commit)).isEqualTo("40001");
+        assertThat(run(other, "BEGIN", "SELECT n FROM accounts WHERE id = 1 FOR UPDATE"))
+                .isEqualTo("10");
+        assertThat(run(session, BALANCES)).isEqualTo("10 20");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLostCommitHappensOnce(boolean arrives) throws Exception {
+        run(
+                session,
+                "BEGIN ISOLATION LEVEL SERIALIZABLE",
+                BALANCES,
+                "UPDATE accounts SET n = n + 1 WHERE id = 1",
+                "INSERT INTO accounts VALUES (3, 30)");
+        (arrives ? relay.cutAfter : relay.cutBefore).set(SessionRequest.Send.class);
+        boolean isCommitted = true;
+        try {
+            session.commit();
+        } catch (UnknownOutcomeException unknown) {
+            PartitaConnection asking = session.unwrap(PartitaConnection.class);
+            Eventually.holds(
+                    () -> assertThat(asking.resolve(unknown.token())).isNotEqualTo(TransactionOutcome.UNKNOWN));
+            isCommitted = asking.resolve(unknown.token()) == TransactionOutcome.COMMITTED;
+        }
+        assertThat(run(session, BALANCES)).isEqualTo(isCommitted ? "11 20 30" : "10 20");
+    }
+
+    @Test
+    void aChangeOfATableGoesOnWithoutItsClient() throws Exception {
+        relay.cutAfter.set(SessionRequest.Execute.class);
+        assertThat(stateOf(() -> run(session, "ALTER TABLE accounts RENAME COLUMN n TO balance")))
+                .isEqualTo("08007");
+        Eventually.holds(() -> assertThat(store.scan(new ScanRequest("accounts", null, 0, 1, ReadOptions.DEFAULT))
+                        .items())
+                .hasSize(2)
+                .allMatch(item -> item.get("balance") != null && item.get("n") == null));
+    }
+
+    @Test
+    void progressReachesTheListener() throws Exception {
+        List<String> tasks = new ArrayList<>();
+        PartitaStatement statement = session.createStatement().unwrap(PartitaStatement.class);
+        statement.setProgressListener((task, rows, total) -> tasks.add(task));
+        statement.execute("ALTER TABLE accounts ADD CHECK (n > 0)");
+        assertThat(tasks).contains("checking accounts");
+    }
+
+    @Test
+    void aFollowingQueryLeavesTheSessionFree() throws Exception {
+        run(session, "ALTER TABLE accounts SET (stream = 'new_and_old')");
+        ResultSet changes = session.createStatement().executeQuery("SELECT * FROM CHANGES(accounts) FOLLOW");
+        Future<Boolean> next = threads.submit(changes::next);
+        Eventually.holds(() -> {
+            run(session, "UPDATE accounts SET n = n + 1 WHERE id = 1");
+            assertThat(next.isDone()).isTrue();
+        });
+        assertThat(next.get()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 10})
+    void aServerThatStopsHandsOverAfterTheTransaction(int sessionsOfTheNext) throws Exception {
+        PartitaServer first = serve(10);
+        Connection moving = connect(
+                "server",
+                first.address().getPort(),
+                serve(sessionsOfTheNext).address().getPort());
+        moving.setAutoCommit(false);
+        run(moving, "UPDATE accounts SET n = n - 1 WHERE id = 1");
+        Future<?> stop = threads.submit(first::close);
+        Eventually.holds(() -> assertThat(first.isListening()).isFalse());
+        run(moving, "UPDATE accounts SET n = n + 1 WHERE id = 2", "COMMIT");
+        stop.get();
+        assertThat(run(moving, "UPDATE accounts SET n = n * 2 WHERE id = 1", "COMMIT", BALANCES))
+                .isEqualTo("18 21");
+    }
+
+    @Test
+    void theDriverExecutesWhereThereIsNoSession() throws Exception {
+        int full = serve(1).address().getPort();
+        connect("server", full);
+        relay.requests.set(0);
+        assertThat(run(connect("driver", relay.port()), BALANCES)).isEqualTo("10 20");
+        assertThat(run(connect("auto&cache=true", relay.port()), BALANCES)).isEqualTo("10 20");
+        relay.passesUpgrades = false;
+        for (int port : List.of(relay.port(), full, serve(0).address().getPort())) {
+            assertThat(run(connect("auto", port), "BEGIN", "DELETE FROM accounts WHERE id = 1", BALANCES))
+                    .isEqualTo("20");
+            assertThat(stateOf(() -> connect("server", port))).isEqualTo("08001");
+        }
+        assertThat(relay.requests).hasValue(0);
+    }
+}
