@@ -29,7 +29,9 @@ public final class ViewQueryBinder {
         // To try again at each use would multiply the work with each view that reads another.
         if (isOfOneTable(query) && !inner.views().derived().contains(view)) {
             BoundStatement bound = new QueryBinder(inner).bind(query);
-            if (bound instanceof BoundStatement.Queried queried && isPlain(queried.query())) {
+            if (bound instanceof BoundStatement.Queried queried
+                    && isPlain(queried.query())
+                    && queried.query().conjuncts().stream().noneMatch(Scalar::isVolatile)) {
                 BoundQuery items = named(queried.query(), names, inner);
                 return new BoundView.OfItems(view, items.with(items.output(), ofView(view, items.columns())));
             }
