@@ -39,6 +39,10 @@ final class BucketPages {
         @Nullable
         Item lastKey;
 
+        /** No unread item comes before it. */
+        @Nullable
+        Item reached;
+
         Bucket(KeyCondition key) {
             this.key = key;
         }
@@ -46,7 +50,7 @@ final class BucketPages {
         /** After a query, no further item of the bucket comes before this one. Null if it has ended. */
         @Nullable
         Item horizon() {
-            return items.isEmpty() ? lastKey : items.peek();
+            return items.isEmpty() ? reached : items.peek();
         }
     }
 
@@ -55,7 +59,8 @@ final class BucketPages {
         this.index = index;
         this.ascending = range.ascending();
         String sortKey = IndexBuckets.leading(index.key()).name();
-        Comparator<Item> rising = Comparator.comparing(item -> item.get(sortKey), Values::compare);
+        Comparator<Item> rising =
+                Comparator.comparing(item -> item.get(sortKey), Comparator.nullsFirst(Values::compare));
         this.order = ascending ? rising : rising.reversed();
         BucketQueries.of(index, range).forEach(key -> buckets.add(new Bucket(key)));
     }
@@ -96,6 +101,11 @@ final class BucketPages {
                 Page page = queries.get(pages.size()).get();
                 bucket.items.addAll(page.items());
                 bucket.lastKey = page.lastKey();
+                // A transaction's own rows can fill a page, and its last key is then only the position in the store.
+                boolean isFull = page.lastKey() != null
+                        && options.limit() > 0
+                        && page.items().size() == options.limit();
+                bucket.reached = isFull ? bucket.items.getLast() : page.lastKey();
                 pages.add(page);
             }
             return pages;

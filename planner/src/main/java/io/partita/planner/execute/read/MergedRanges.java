@@ -45,7 +45,7 @@ final class MergedRanges implements Cursor<Item> {
     private final Arguments arguments;
     private final MemoryBound memory;
     private final PriorityQueue<Entry> queue = new PriorityQueue<>(this::compare);
-    private final Set<Source> sources = new LinkedHashSet<>();
+    private final Set<RangeSource> sources = new LinkedHashSet<>();
 
     /** The attribute of the timestamp, or null. */
     private final @Nullable String timestamp;
@@ -55,7 +55,7 @@ final class MergedRanges implements Cursor<Item> {
 
     private final int firstPage;
     /** The only source, until two of its items are so close in time that they need the queue; or null. */
-    private @Nullable Source direct;
+    private @Nullable RangeSource direct;
 
     /** The next item of that source. */
     private @Nullable Item pending;
@@ -70,7 +70,7 @@ final class MergedRanges implements Cursor<Item> {
             long number,
             @Nullable Item item,
             long bytes,
-            Source source) {}
+            RangeSource source) {}
 
     /** @param firstPage how many items the first page of a range has */
     MergedRanges(
@@ -100,9 +100,9 @@ final class MergedRanges implements Cursor<Item> {
 
     /** Reads the first page of each range, so many at a time. */
     MergedRanges opened(List<OrderedRange> ranges, List<Kind> kinds, int ahead) {
-        List<Source> first = new ArrayList<>();
+        List<RangeSource> first = new ArrayList<>();
         for (OrderedRange range : ranges) {
-            kinds.forEach(kind -> first.add(new Source(range, kind, kinds.size() > 1)));
+            kinds.forEach(kind -> first.add(new RangeSource(range, kind, kinds.size() > 1)));
         }
         sources.addAll(first);
         try {
@@ -210,7 +210,7 @@ final class MergedRanges implements Cursor<Item> {
     }
 
     /** One read of a range. */
-    private final class Source {
+    private final class RangeSource {
         private final OrderedRange range;
         private final Kind kind;
         private final boolean skipsOtherKind;
@@ -223,7 +223,7 @@ final class MergedRanges implements Cursor<Item> {
         /** The position after which this source ends, because another one goes on from there; or null. */
         private @Nullable List<AttributeValue> end;
 
-        Source(OrderedRange range, Kind kind, boolean skipsOtherKind) {
+        RangeSource(OrderedRange range, Kind kind, boolean skipsOtherKind) {
             this.range = range;
             this.kind = kind;
             this.skipsOtherKind = skipsOtherKind;
@@ -293,7 +293,7 @@ final class MergedRanges implements Cursor<Item> {
         }
 
         /** The source of the items with the text of this one. It skips those that a bound such as {@code (at, id) > (?, ?)} excludes. */
-        private Source ofTies(Item item, List<AttributeValue> position, @Nullable AttributeValue time) {
+        private RangeSource ofTies(Item item, List<AttributeValue> position, @Nullable AttributeValue time) {
             Bound start = RangeBounds.startAmong(path, position, time, arguments);
             AccessTarget target = path.key().target();
             if (start == null
@@ -310,8 +310,8 @@ final class MergedRanges implements Cursor<Item> {
                     : new OrderedRange(range.from(), start, false);
         }
 
-        private Source branch(OrderedRange part, @Nullable List<AttributeValue> itsEnd) {
-            Source source = new Source(part, kind, skipsOtherKind);
+        private RangeSource branch(OrderedRange part, @Nullable List<AttributeValue> itsEnd) {
+            RangeSource source = new RangeSource(part, kind, skipsOtherKind);
             source.end = itsEnd;
             sources.add(source);
             return source;

@@ -37,7 +37,7 @@ final class BlockExpressions {
     private final SubqueryStrategy subqueries;
 
     /** What is between an expression and the place where it stands. */
-    private enum Reach {
+    private enum SubqueryPlace {
         /** AND alone: it must be true. */
         CONJUNCT,
         /** AND, OR and NOT. */
@@ -58,37 +58,38 @@ final class BlockExpressions {
     }
 
     RexNode toRex(Scalar scalar) {
-        return toRex(scalar, Reach.OPERAND);
+        return toRex(scalar, SubqueryPlace.OPERAND);
     }
 
-    private RexNode toRex(Scalar scalar, Reach reach) {
+    private RexNode toRex(Scalar scalar, SubqueryPlace place) {
         block.tree().planner().bounds().addExpression();
         if (scalar instanceof Scalar.Column column) {
-            return field(block.field(column.index()), reach);
+            return field(block.field(column.index()), place);
         } else if (scalar instanceof Scalar.Argument argument && !argument.spread()) {
             return block.rex().makeDynamicParam(Types.ANY, argument.slot());
         } else if (scalar instanceof Scalar.Call call) {
-            return call(call, reach);
+            return call(call, place);
         }
         return block.rex().makeCall(Types.ANY, ScalarOperator.of(scalar), List.of());
     }
 
-    private RexNode call(Scalar.Call call, Reach reach) {
+    private RexNode call(Scalar.Call call, SubqueryPlace place) {
         if (call.function().isVolatile()) {
             block.tree().planner().commonPlans().noteRandomValue();
         }
         SqlOperator standard = StandardOperators.of(call);
         if (standard == null) {
             boolean decides = call.function() == ScalarFunctions.CASE || call.function() == ScalarFunctions.COALESCE;
-            Reach inside = decides || reach == Reach.PERHAPS ? Reach.PERHAPS : Reach.OPERAND;
+            SubqueryPlace inside =
+                    decides || place == SubqueryPlace.PERHAPS ? SubqueryPlace.PERHAPS : SubqueryPlace.OPERAND;
             RelDataType type = PredicateKinds.isPredicate(call) ? Types.TRUTH : Types.ANY;
             List<RexNode> operands = call.operands().stream()
                     .map(operand -> toRex(operand, inside))
                     .toList();
             return block.rex().makeCall(type, ScalarOperator.of(call.function()), operands);
         }
-        boolean connects = reach == Reach.CONJUNCT && call.function() != ScalarFunctions.AND;
-        Reach below = connects ? Reach.CONNECTED : reach;
+        boolean connects = place == SubqueryPlace.CONJUNCT && call.function() != ScalarFunctions.AND;
+        SubqueryPlace below = connects ? SubqueryPlace.CONNECTED : place;
         List<RexNode> operands = StandardOperators.takesConditions(standard)
                 ? call.operands().stream()
                         .map(operand -> condition(operand, below))
@@ -99,7 +100,7 @@ final class BlockExpressions {
 
     /** The same as a condition, which Calcite wants to have the type of one. */
     RexNode condition(Scalar scalar) {
-        RexNode condition = condition(scalar, Reach.CONJUNCT);
+        RexNode condition = condition(scalar, SubqueryPlace.CONJUNCT);
         List<RexNode> conjuncts = RelOptUtil.conjunctions(condition);
         if (conjuncts.size() <= MOST_CONJUNCTS) {
             return condition;
@@ -113,8 +114,8 @@ final class BlockExpressions {
         return RexUtil.composeConjunction(block.rex(), bundled);
     }
 
-    private RexNode condition(Scalar scalar, Reach reach) {
-        RexNode node = toRex(scalar, reach);
+    private RexNode condition(Scalar scalar, SubqueryPlace place) {
+        RexNode node = toRex(scalar, place);
         return node.getType().getSqlTypeName() == SqlTypeName.BOOLEAN
                 ? node
                 : block.rex().makeAbstractCast(Types.TRUTH, node, false);
@@ -126,37 +127,37 @@ final class BlockExpressions {
                 .makeCall(
                         Types.CERTAIN_TRUTH,
                         ScalarOperator.of(ScalarFunctions.IS_TRUE),
-                        List.of(condition(scalar, Reach.OPERAND)));
+                        List.of(condition(scalar, SubqueryPlace.OPERAND)));
     }
 
     // ---- fields ----
 
-    private RexNode field(BoundField field, Reach reach) {
+    private RexNode field(BoundField field, SubqueryPlace place) {
         if (field instanceof BoundField.Outer outer) {
             return block.outer(outer);
         } else if (field instanceof BoundField.Value value) {
-            return value(value, reach);
+            return value(value, place);
         } else if (field instanceof BoundField.Rows rows) {
             return executed(field, rows.query(), Form.ROWS);
         } else if (field instanceof BoundField.Exists exists) {
-            return isJoined(reach, 1)
+            return isJoined(place, 1)
                     ? RexSubQuery.exists(joined(exists.query()))
                     : executed(field, exists.query(), Form.EXISTS);
         } else if (field instanceof BoundField.In in) {
-            return isJoined(reach, in.operands().size())
+            return isJoined(place, in.operands().size())
                     ? RexSubQuery.in(joined(in.query()), ImmutableList.copyOf(toRex(in.operands())))
                     : matched(in, in.query(), in.operands(), ComparisonOperator.EQUAL);
         } else if (field instanceof BoundField.Quantified quantified) {
-            return quantified(quantified, reach);
+            return quantified(quantified, place);
         }
         return block.column(field);
     }
 
     /** Several rows are a mistake only where the value is asked for; a join would find them anyway. */
-    private RexNode value(BoundField.Value value, Reach reach) {
+    private RexNode value(BoundField.Value value, SubqueryPlace place) {
         RelNode rows = subqueries == SubqueryStrategy.ROW_BY_ROW ? null : joined(value.query());
         boolean isExecuted = rows == null
-                || (reach == Reach.PERHAPS
+                || (place == SubqueryPlace.PERHAPS
                         && !isOneRow(rows)
                         && RelOptUtil.getVariablesUsed(rows).isEmpty());
         return isExecuted ? executed(value, value.query(), Form.VALUE) : RexSubQuery.scalar(rows);
@@ -173,9 +174,9 @@ final class BlockExpressions {
      *
      * @param width of the rows that are compared; whether wider ones are unknown or different, no join tells
      */
-    private boolean isJoined(Reach reach, int width) {
+    private boolean isJoined(SubqueryPlace place, int width) {
         return switch (subqueries) {
-            case OF_CONDITIONS -> reach == Reach.CONJUNCT || (reach == Reach.CONNECTED && width == 1);
+            case OF_CONDITIONS -> place == SubqueryPlace.CONJUNCT || (place == SubqueryPlace.CONNECTED && width == 1);
             case OF_VALUES -> width == 1;
             case ROW_BY_ROW -> false;
         };
@@ -198,10 +199,10 @@ final class BlockExpressions {
      * ANY as Calcite has it; ALL is true where the opposite is true of none. Calcite gives {@code <> ANY} the rows of
      * another subquery beside it.
      */
-    private RexNode quantified(BoundField.Quantified quantified, Reach reach) {
+    private RexNode quantified(BoundField.Quantified quantified, SubqueryPlace place) {
         boolean all = quantified.quantifier() != Quantifier.ANY;
         ComparisonOperator operator = all ? opposite(quantified.operator()) : quantified.operator();
-        RexNode any = operator != ComparisonOperator.NOT_EQUAL && isJoined(reach, 1)
+        RexNode any = operator != ComparisonOperator.NOT_EQUAL && isJoined(place, 1)
                 ? any(operator, joined(quantified.query()), ImmutableList.of(toRex(quantified.operand())))
                 : matched(quantified, quantified.query(), List.of(quantified.operand()), operator);
         return all ? block.rex().makeCall(SqlStdOperatorTable.NOT, any) : any;
