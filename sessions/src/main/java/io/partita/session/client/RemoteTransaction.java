@@ -146,16 +146,14 @@ final class RemoteTransaction implements SessionTransaction {
         }
     }
 
-    /** Takes a step of a commit. A transaction whose step is not sent must not stay in the server. */
+    /** Takes a step of a commit. A transaction whose step fails must not stay in the server. */
     private static Payload finish(SessionChannel channel, SessionRequest step) throws SessionLost {
-        Reply reply;
         try {
-            reply = channel.exchange(step, CallLimit.current());
-        } catch (QueryException unsent) {
+            return channel.exchange(step, CallLimit.current()).orThrow();
+        } catch (QueryException failure) {
             channel.release(new SessionRequest.Discard());
-            throw unsent;
+            throw failure;
         }
-        return reply.orThrow();
     }
 
     @Override

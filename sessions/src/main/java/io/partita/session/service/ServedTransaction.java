@@ -56,9 +56,10 @@ final class ServedTransaction {
 
     Payload end(String token) {
         LocalTransaction ending = current;
-        require(ending != null && commit == null, "there is no transaction");
+        require(commit == null, "the transaction has ended");
         try {
-            commit = ending.end(token);
+            // There is none if all its statements have failed while they were prepared.
+            commit = ending == null ? null : ending.end(token);
             return commit == null
                     ? new Payload.Done()
                     : new Payload.Ended(commit.commit().request());

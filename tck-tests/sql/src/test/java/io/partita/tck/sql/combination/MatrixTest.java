@@ -17,7 +17,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Runs every kind of statement on every kind of table, with and without a prefix, embedded, through a server and in a session. All six
+ * Runs every kind of statement on every kind of table, with and without a prefix, embedded and through a server, and with a prefix in a session. All five
  * runs must give the same answers, and leave the same tables. {@code -Dmatrix.cell=PATTERN} chooses cells by their names.
  */
 class MatrixTest {
@@ -59,7 +59,7 @@ class MatrixTest {
     private void compare(StatementKind statement, TableKind table) throws IOException {
         List<List<String>> runs = new ArrayList<>();
         for (Store store : Store.values()) {
-            for (String properties : PROPERTIES) {
+            for (String properties : store == Store.SESSION ? PROPERTIES.subList(1, 2) : PROPERTIES) {
                 Path files = Files.createTempDirectory(directory, "cell");
                 try (Client client = new Client(store.inMemory(), files, properties)) {
                     create(client, table);

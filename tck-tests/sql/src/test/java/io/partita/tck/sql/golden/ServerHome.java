@@ -33,7 +33,7 @@ public final class ServerHome implements Home {
 
     /** Lets its connections run their statements in the server. */
     public ServerHome withSessions() {
-        properties = Map.of("execution", "server");
+        properties = Map.of("execution", "server", "silenceTimeout", "60");
         return this;
     }
 

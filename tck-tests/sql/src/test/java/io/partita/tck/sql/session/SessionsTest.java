@@ -208,6 +208,15 @@ class SessionsTest {
     }
 
     @Test
+    void aTransactionWhoseOnlyStatementFailedCommitsNothing() throws Exception {
+        PreparedStatement stale = session.prepareStatement(BALANCES);
+        run(other, "DROP TABLE accounts");
+        session.setAutoCommit(false);
+        assertThat(stateOf(stale::execute)).isEqualTo("42P01");
+        assertThat(stateOf(session::commit)).isEqualTo("done");
+    }
+
+    @Test
     void progressReachesTheListener() throws Exception {
         List<String> tasks = new ArrayList<>();
         PartitaStatement statement = session.createStatement().unwrap(PartitaStatement.class);
