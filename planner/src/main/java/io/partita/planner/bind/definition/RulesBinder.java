@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Binds the rules that the schema record of a table holds as text. */
 public final class RulesBinder {
+    /** The most bytes that a number or a time takes in a packed key. */
+    private static final int FIXED_BYTES = 48;
 
     private final SqlCatalog catalog;
     private final ColumnScope scope;
@@ -107,7 +109,7 @@ public final class RulesBinder {
         Scalar value = binder.bind(RuleText.parse(text));
         SqlType type = binder.types().of(value);
         boolean isFixed = type.isTemporal() || type == SqlType.BOOLEAN || type.stored() == AttributeType.N;
-        return new KeyPart(text, value, null, type, false, isFixed ? KeyPart.FIXED_BYTES : PackedBytes.LIMIT + 1);
+        return new KeyPart(text, value, null, type, false, isFixed ? FIXED_BYTES : PackedBytes.LIMIT + 1);
     }
 
     private KeyPart part(Column column) {
@@ -122,13 +124,20 @@ public final class RulesBinder {
             case BOOLEAN -> Coercion.FLAG.of(attribute);
             default -> declared.name().equals(FoldedCase.TYPE) ? FoldedCase.of(attribute) : attribute;
         };
-
+        boolean isFixed = (column.type() != SqlType.STRING && column.type() != SqlType.BINARY)
+                || declared.name().equals("UUID");
+        int bytes = isFixed
+                ? FIXED_BYTES
+                : declared.arguments().stream()
+                        .findFirst()
+                        .map(length -> 4 * Math.min(length, PackedBytes.LIMIT) + 3)
+                        .orElse(PackedBytes.LIMIT + 1);
         return new KeyPart(
                 RuleText.ofName(column.name()),
                 value,
                 column.name(),
                 column.type(),
                 column.isRequired() || key.contains(column.name()),
-                KeyPart.mostBytesOf(column.type(), declared));
+                bytes);
     }
 }

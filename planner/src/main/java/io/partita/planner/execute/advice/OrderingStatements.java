@@ -10,16 +10,13 @@ import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.model.catalog.Ordering;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
-import io.partita.planner.model.constraint.KeyPart;
 import io.partita.planner.model.constraint.KeyParts;
 import io.partita.planner.model.constraint.RuleText;
-import io.partita.planner.model.expression.PackedBytes;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.path.AccessTarget;
 import io.partita.planner.model.path.ColumnRange;
-import io.partita.planner.model.path.KeyColumn;
 import io.partita.planner.model.path.OrderedKey;
 import io.partita.planner.model.path.PackedTerms;
 import io.partita.planner.model.path.RangeMatcher;
@@ -28,7 +25,6 @@ import io.partita.planner.model.plan.TableAccess;
 import io.partita.planner.model.predicate.AttributePaths;
 import io.partita.planner.model.predicate.KnownValues;
 import io.partita.planner.model.predicate.PredicateSimplifier;
-import io.partita.planner.model.type.DeclaredType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -90,20 +86,7 @@ final class OrderingStatements {
         return first(
                 List.of(order.value()),
                 given,
-                key -> givesOrder(key.columns().get(0)) && key.columns().get(0).is(order.value(), known));
-    }
-
-    /** Buckets pack each column. That cuts off long texts, and reads local times as UTC. */
-    private boolean givesOrder(KeyColumn first) {
-        return first.givesOrder()
-                && (!needsBuckets
-                        || table.column(first.attribute().name()).stream()
-                                .allMatch(column ->
-                                        KeyPart.mostBytesOf(column.type(), DeclaredType.of(column.declaredType()))
-                                                        <= PackedBytes.KEPT_BYTES
-                                                && (isInUtc
-                                                        || first.holdsInstants()
-                                                        || !column.type().isTimestamp())));
+                key -> key.columns().get(0).givesOrder() && key.columns().get(0).is(order.value(), known));
     }
 
     private Optional<String> first(List<Scalar> read, List<Scalar> given, Predicate<OrderedKey> serves) {

@@ -6,9 +6,9 @@ import io.partita.planner.model.path.ScanCost;
 import io.partita.planner.model.path.ScanRefusal;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -16,10 +16,12 @@ import org.jspecify.annotations.Nullable;
 public final class StatementScans {
     private final UnaryOperator<SqlTable> latest;
     private final ScanQuota ofStatement;
-    private final Map<String, ScanQuota> ofTables = new ConcurrentHashMap<>();
-    private final Map<String, ScanQuota> ofKeys = new ConcurrentHashMap<>();
+
     private volatile boolean limited;
     private volatile @Nullable ScanBound ofTotal;
+
+    /** Made when it is first needed, because most statements do not scan. */
+    private @Nullable Map<String, ScanQuota> quotas;
 
     /**
      * The scans of a statement that begins.
@@ -55,7 +57,14 @@ public final class StatementScans {
 
     /** What all reads by key of a table count for, up to so many units. */
     ScanQuota ofKeys(SqlTable table, double most) {
-        return ofKeys.computeIfAbsent(table.name(), name -> new ScanQuota(most));
+        return quota("keys of " + table.name(), most);
+    }
+
+    private synchronized ScanQuota quota(String name, double limit) {
+        if (quotas == null) {
+            quotas = new HashMap<>();
+        }
+        return quotas.computeIfAbsent(name, absent -> new ScanQuota(limit));
     }
 
     double left() {
@@ -82,8 +91,7 @@ public final class StatementScans {
         List<ScanBound> bounds = new ArrayList<>();
         Double minute = cost.minute();
         if (minute != null) {
-            String name = scan.table().name() + "." + scan.index();
-            ScanQuota ofTable = ofTables.computeIfAbsent(name, scanned -> new ScanQuota(minute));
+            ScanQuota ofTable = quota("capacity of " + ScanRefusal.what(scan), minute);
             bounds.add(new ScanBound(ofTable, ScanRefusal.byCapacity(scan, minute)));
         }
         bounds.add(new ScanBound(ofStatement, ScanRefusal.byLimit(scan, ofStatement.limit())));

@@ -5,10 +5,8 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.FoldedCase;
-import io.partita.planner.model.expression.PackedBytes;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarText;
-import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.SqlType;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -27,23 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record KeyPart(
         String text, Scalar value, @Nullable String column, SqlType type, boolean isRequired, int mostBytes) {
-    /** The most bytes that a number or a time takes in a packed key. */
-    public static final int FIXED_BYTES = 48;
-
     /** Stored keys depend on no session. */
     private static final ZoneId ZONE = ZoneOffset.UTC;
-
-    /** The most bytes that a column takes in a packed key; above the limit if it has no length. */
-    public static int mostBytesOf(SqlType type, DeclaredType declared) {
-        boolean isFixed = (type != SqlType.STRING && type != SqlType.BINARY)
-                || declared.name().equals("UUID");
-        return isFixed
-                ? FIXED_BYTES
-                : declared.arguments().stream()
-                        .findFirst()
-                        .map(length -> 4 * Math.min(length, PackedBytes.LIMIT) + 3)
-                        .orElse(PackedBytes.LIMIT + 1);
-    }
 
     public boolean ignoresCase() {
         return value instanceof Scalar.Call call && call.function() == FoldedCase.FOLD;

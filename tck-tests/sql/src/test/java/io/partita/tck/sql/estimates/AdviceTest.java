@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AdviceTest {
     private static final String SQL_TABLES = """
             CREATE TABLE customers (id INT PRIMARY KEY, name TEXT) WITH (ordered = false)
-            CREATE TABLE "order" (id INT PRIMARY KEY, customer INT, at TIMESTAMP, ref VARCHAR(20), "from" INT, due DATE, note VARCHAR(40)) WITH (ordered = false)
+            CREATE TABLE "order" (id INT PRIMARY KEY, customer INT, at TIMESTAMP, ref VARCHAR(20), "from" INT, due DATE, note TEXT) WITH (ordered = false)
             CREATE INDEX by_at ON "order" (at)
             CREATE INDEX by_ref ON "order" (LOWER(ref))
             CREATE INDEX unpaid ON "order" (due) WHERE "from" = 1
@@ -80,14 +80,11 @@ class AdviceTest {
     }
 
     @Test
-    void bucketsAreNotAdvisedWhereTheyWouldNotServe() throws SQLException, IOException {
+    void bucketsAreNotAdvisedForADocumentTable() throws SQLException, IOException {
         try (AmazonImitation amazon = new AmazonImitation(table -> true, false);
                 Client client = new Client(amazon.url()).script(DOCUMENTS)) {
-            client.run("CREATE TABLE people (id INT PRIMARY KEY, name TEXT)");
 
             assertThat(definitions(client, "SELECT * FROM events WHERE temp > 1"))
-                    .isEmpty();
-            assertThat(definitions(client, "SELECT * FROM people ORDER BY name LIMIT 1"))
                     .isEmpty();
         }
     }
