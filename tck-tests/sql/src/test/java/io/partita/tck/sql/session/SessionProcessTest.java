@@ -3,7 +3,13 @@ package io.partita.tck.sql.session;
 import static io.partita.tck.sql.session.Sql.run;
 import static io.partita.tck.sql.session.Sql.stateOf;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.partita.jdbc.PartitaConnection;
+import io.partita.jdbc.TransactionOutcome;
+import io.partita.jdbc.UnknownOutcomeException;
+import io.partita.session.wire.SessionRequest;
+import io.partita.tck.fixtures.Eventually;
 import io.partita.tck.fixtures.FreePorts;
 import io.partita.tck.fixtures.ServingProcess;
 import java.nio.file.Files;
@@ -24,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A server in a process with a heap of 512 MB. */
 @Timeout(600)
-class ManySessionsTest {
+class SessionProcessTest {
     private static final String LOOKUP = "SELECT id FROM wide WHERE id = 7";
 
     private final List<Connection> sessions = new ArrayList<>();
@@ -77,6 +83,35 @@ class ManySessionsTest {
             assertThat(stateOf(() -> count(first))).isEqualTo("08006");
             assertThat(count(stalled)).isEqualTo(9_999);
             assertThat(Files.readString(log)).doesNotContain("Exception");
+        }
+    }
+
+    /** The order of maps and sets differs between processes, and the store must still know the request. */
+    @Test
+    void theDriverResolvesTheCommitOfAnotherProcess(@TempDir Path directory) throws Exception {
+        int port = FreePorts.one();
+        try (ServingProcess server =
+                        new ServingProcess(port, directory.resolve("log"), List.of("server", "--memory", "--no-auth"));
+                Relay relay = new Relay(port)) {
+            server.start("-XX:TieredStopAtLevel=1").awaitReady();
+            PartitaConnection session = DriverManager.getConnection(
+                            "jdbc:partita://127.0.0.1:" + relay.port() + "?execution=server&silenceTimeout=60")
+                    .unwrap(PartitaConnection.class);
+            sessions.add(session);
+            run(
+                    session,
+                    "CREATE TABLE docs (id NUMBER PARTITION KEY)",
+                    "INSERT INTO docs VALUE {'id': 1, 'n': 1}",
+                    "BEGIN",
+                    "UPDATE docs SET n = n + 1 WHERE id = 1",
+                    "INSERT INTO docs VALUE {'id': 2, 'z': {'q': 1, 'b': 2, 'x': 3, 'e': 4}, 's': <<'q', 'b', 'x', 'e'>>, 'a': 1, 'm': 2}");
+            relay.cutAfter.set(SessionRequest.Send.class);
+            UnknownOutcomeException unknown = catchThrowableOfType(UnknownOutcomeException.class, session::commit);
+            if (unknown != null) {
+                Eventually.holds(
+                        () -> assertThat(session.resolve(unknown.token())).isEqualTo(TransactionOutcome.COMMITTED));
+            }
+            assertThat(run(session, "SELECT COUNT(*), SUM(n) FROM docs")).isEqualTo("2 2");
         }
     }
 
