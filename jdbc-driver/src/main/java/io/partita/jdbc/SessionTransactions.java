@@ -16,10 +16,10 @@ import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.SessionOptions;
-import io.partita.session.Session;
+import io.partita.session.ExecutionScope;
 import io.partita.session.SessionCommit;
 import io.partita.session.SessionTransaction;
-import io.partita.session.StatementRunner;
+import io.partita.session.SqlSession;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * for what is being executed in it, so that nobody closes a connection in the middle of a commit.
  */
 final class SessionTransactions {
-    private final Session session;
+    private final SqlSession session;
     private final QueryEngine engine;
     private final StoreTarget target;
     private final LongSupplier nanoClock;
@@ -61,14 +61,14 @@ final class SessionTransactions {
         }
     }
 
-    SessionTransactions(Session session, QueryEngine engine, StoreTarget target, LongSupplier nanoClock) {
+    SessionTransactions(SqlSession session, QueryEngine engine, StoreTarget target, LongSupplier nanoClock) {
         this.session = session;
         this.engine = engine;
         this.target = target;
         this.nanoClock = nanoClock;
     }
 
-    Session session() {
+    SqlSession session() {
         return session;
     }
 
@@ -123,7 +123,7 @@ final class SessionTransactions {
         }
     }
 
-    private StatementRunner runner() {
+    private ExecutionScope runner() {
         Current known = current;
         if (known == null && !autoCommit) {
             known = begun();

@@ -11,7 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A session whose statements run in this process. */
-public record LocalSession(QueryEngine engine) implements Session {
+public record LocalSession(QueryEngine engine) implements SqlSession {
     @Override
     public Outcome execute(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution) {
         return query.execute(parameters, execution);

@@ -4,7 +4,7 @@ import io.partita.planner.model.session.Isolation;
 import org.jspecify.annotations.Nullable;
 
 /** A transaction of a session. Its methods have the meaning of those of the planner's transaction. */
-public interface SessionTransaction extends StatementRunner {
+public interface SessionTransaction extends ExecutionScope {
     boolean hasBegun();
 
     boolean hasWork();

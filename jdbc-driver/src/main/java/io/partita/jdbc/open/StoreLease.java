@@ -5,7 +5,7 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.planner.QueryEngine;
 import io.partita.session.LocalSession;
-import io.partita.session.Session;
+import io.partita.session.SqlSession;
 import io.partita.session.client.RemoteSession;
 import io.partita.session.client.SessionSource;
 import java.time.Duration;
@@ -36,7 +36,7 @@ public final class StoreLease implements AutoCloseable {
      *
      * @throws StoreException UNAVAILABLE if it demands a session in a server, and there is none
      */
-    public Session session(ConnectionSettings settings) {
+    public SqlSession session(ConnectionSettings settings) {
         LocalSession local = new LocalSession(engine(settings));
         String execution = settings.text(ConnectionProperty.EXECUTION);
         SessionSource source = execution.equals("driver") || settings.cache() != null

@@ -12,10 +12,10 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
-import io.partita.session.Effect;
 import io.partita.session.LocalSession;
-import io.partita.session.Session;
 import io.partita.session.SessionTransaction;
+import io.partita.session.SqlSession;
+import io.partita.session.StatementEffect;
 import io.partita.session.wire.Failure;
 import io.partita.session.wire.Messages;
 import io.partita.session.wire.Payload;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * A session in a server. It moves to another node when its own ends it, and runs its statements in this process while no node gives it
  * a session. A query that follows changes always runs here, because it would take the turn of all other statements.
  */
-public final class RemoteSession implements Session {
+public final class RemoteSession implements SqlSession {
     private static final int ATTEMPTS = 3;
 
     /** After a refusal, this much time passes before the next request for a session. */
@@ -89,19 +89,19 @@ public final class RemoteSession implements Session {
             List<List<@Nullable AttributeValue>> parameters,
             boolean isBatch,
             Execution execution) {
-        Effect effect = Effect.of(query.lastPlan());
-        if (effect == Effect.FOLLOWS) {
+        StatementEffect effect = StatementEffect.of(query.lastPlan());
+        if (effect == StatementEffect.FOLLOWS) {
             return null;
         }
         try {
             Answered answered = atAnyNode(
                     request(query, parameters, isBatch, execution, SessionRequest.Mode.AUTO_COMMIT),
                     execution,
-                    effect == Effect.READS);
+                    effect == StatementEffect.READS);
             return answered == null ? null : new RemoteExecution(answered.channel(), execution, answered.reply());
         } finally {
             // The catalog of this process still describes statements and tables.
-            if (effect == Effect.DEFINES) {
+            if (effect == StatementEffect.DEFINES) {
                 local.engine().catalog().invalidateAll();
             } else if (query.lastPlan() instanceof Plan.Writing writing) {
                 wrote(writing.write().table().name(), parameters.size());

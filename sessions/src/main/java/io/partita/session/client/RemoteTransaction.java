@@ -13,10 +13,10 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.SessionOptions;
-import io.partita.session.Effect;
 import io.partita.session.LocalTransaction;
 import io.partita.session.SessionCommit;
 import io.partita.session.SessionTransaction;
+import io.partita.session.StatementEffect;
 import io.partita.session.wire.Payload;
 import io.partita.session.wire.Reply;
 import io.partita.session.wire.SessionRequest;
@@ -46,7 +46,7 @@ final class RemoteTransaction implements SessionTransaction {
 
     @Override
     public Outcome execute(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution) {
-        if (Effect.of(query.lastPlan()) == Effect.FOLLOWS) {
+        if (StatementEffect.of(query.lastPlan()) == StatementEffect.FOLLOWS) {
             return session.execute(query, parameters, execution);
         }
         RemoteExecution remote = run(session.request(query, List.of(parameters), false, execution, mode), execution);

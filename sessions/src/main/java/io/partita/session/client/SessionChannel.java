@@ -2,7 +2,7 @@ package io.partita.session.client;
 
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.session.Frame;
+import io.partita.engine.api.session.SessionFrame;
 import io.partita.engine.api.session.SessionLink;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -57,7 +57,7 @@ final class SessionChannel {
      * @throws QueryException if it was not sent, and the session goes on
      */
     Reply exchange(SessionRequest request, CallLimit limit) throws SessionLost {
-        Frame frame = Messages.of(request);
+        SessionFrame frame = Messages.of(request);
         awaitTurn(limit);
         boolean isSent = false;
         try {
@@ -127,8 +127,8 @@ final class SessionChannel {
         }
     }
 
-    private @Nullable Frame receive(int millis) throws IOException, SessionLost {
-        Frame frame = link.receive(millis);
+    private @Nullable SessionFrame receive(int millis) throws IOException, SessionLost {
+        SessionFrame frame = link.receive(millis);
         if (frame != null && frame.type() == Messages.FAREWELL) {
             throw lost(Messages.reason(frame), false, null);
         }
@@ -140,7 +140,7 @@ final class SessionChannel {
         Wait wait = new Wait(limit);
         while (true) {
             long progress = link.progress();
-            Frame frame = receive(STEP_MILLIS);
+            SessionFrame frame = receive(STEP_MILLIS);
             if (frame != null && frame.type() == Messages.PROGRESS && limit instanceof Execution execution) {
                 execution.report(Messages.progress(frame));
             }

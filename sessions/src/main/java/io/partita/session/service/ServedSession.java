@@ -2,7 +2,7 @@ package io.partita.session.service;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.session.Frame;
+import io.partita.engine.api.session.SessionFrame;
 import io.partita.engine.api.session.SessionService;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -48,7 +48,7 @@ final class ServedSession implements SessionService.Listener {
     }
 
     @Override
-    public synchronized void received(Frame frame) {
+    public synchronized void received(SessionFrame frame) {
         checkUser();
         if (hasEnded) {
             return;
@@ -62,7 +62,7 @@ final class ServedSession implements SessionService.Listener {
         }
     }
 
-    private void begin(Frame request) {
+    private void begin(SessionFrame request) {
         if (isBusy) {
             end("a request came before the reply to the last one");
             return;
@@ -72,8 +72,8 @@ final class ServedSession implements SessionService.Listener {
         isBusy = true;
     }
 
-    private void answer(Frame request) {
-        Frame reply;
+    private void answer(SessionFrame request) {
+        SessionFrame reply;
         try {
             reply = state.answer(request);
         } catch (RuntimeException | Error defect) {
@@ -86,7 +86,7 @@ final class ServedSession implements SessionService.Listener {
         }
     }
 
-    private synchronized boolean finish(Frame reply) {
+    private synchronized boolean finish(SessionFrame reply) {
         isBusy = false;
         if (isConnected) {
             client.send(reply);

@@ -7,7 +7,7 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.ColumnDescription;
-import io.partita.session.Effect;
+import io.partita.session.StatementEffect;
 import io.partita.session.wire.Failure;
 import io.partita.session.wire.Payload;
 import io.partita.session.wire.SessionRequest;
@@ -75,9 +75,9 @@ final class ServedStatement {
     }
 
     /** The rows of a write may be its generated keys, which the row limit does not cut. */
-    void open(RowCursor rows, Effect effect) {
+    void open(RowCursor rows, StatementEffect effect) {
         cursor = rows;
-        maxRows = effect == Effect.READS ? execution.maxRows() : 0;
+        maxRows = effect == StatementEffect.READS ? execution.maxRows() : 0;
     }
 
     /** The next rows. Pages grow, so that a reader of a few rows causes little work. The caller closes a result that has no rest. */

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The transaction of a session in a server, from its first request until its commit is sent. Any thread may measure it. */
 final class ServedTransaction {
-    private final Workspace workspace;
+    private final UserWorkspace workspace;
     private volatile @Nullable LocalTransaction current;
     private @Nullable LocalCommit commit;
 
-    ServedTransaction(Workspace workspace) {
+    ServedTransaction(UserWorkspace workspace) {
         this.workspace = workspace;
     }
 

@@ -1,7 +1,7 @@
 package io.partita.session.service;
 
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.session.Frame;
+import io.partita.engine.api.session.SessionFrame;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.execute.BatchResult;
 import io.partita.planner.execute.Outcome;
@@ -9,9 +9,9 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
-import io.partita.session.Effect;
+import io.partita.session.ExecutionScope;
 import io.partita.session.LocalSession;
-import io.partita.session.StatementRunner;
+import io.partita.session.StatementEffect;
 import io.partita.session.wire.Messages;
 import io.partita.session.wire.Payload;
 import io.partita.session.wire.Reply;
@@ -28,7 +28,7 @@ final class SessionState {
     /** About what a decoded value takes on the heap beside its content. */
     private static final long ELEMENT_BYTES = 64;
 
-    private final Workspace workspace;
+    private final UserWorkspace workspace;
     private final SessionLimits limits;
     private final Consumer<Execution.Progress> progress;
     private final ServedTransaction transaction;
@@ -43,7 +43,7 @@ final class SessionState {
     private long lastNumber;
     private long definition;
 
-    SessionState(Workspace workspace, SessionLimits limits, Consumer<Execution.Progress> progress) {
+    SessionState(UserWorkspace workspace, SessionLimits limits, Consumer<Execution.Progress> progress) {
         this.workspace = workspace;
         this.limits = limits;
         this.progress = progress;
@@ -54,7 +54,7 @@ final class SessionState {
         return stopper;
     }
 
-    Frame answer(Frame frame) {
+    SessionFrame answer(SessionFrame frame) {
         definition = 0;
         requestBytes.set(3L * frame.body().length);
         try {
@@ -72,7 +72,7 @@ final class SessionState {
     }
 
     /** The reply to a request whose {@link #answer} has thrown. */
-    Frame afterDefect() {
+    SessionFrame afterDefect() {
         String message = "the server has failed, and a write may or may not have been done; its log has the cause";
         return failed(new QueryException(QueryErrorCode.OUTCOME_UNKNOWN, message));
     }
@@ -86,11 +86,11 @@ final class SessionState {
         }
     }
 
-    private Frame failed(QueryException failure) {
+    private SessionFrame failed(QueryException failure) {
         return reply(new Payload.Failed(stopper.explained(failure)));
     }
 
-    private Frame reply(Payload result) {
+    private SessionFrame reply(Payload result) {
         ServedStatement statement = stopper.statement();
         return Messages.of(new Reply(
                 result,
@@ -150,21 +150,21 @@ final class SessionState {
 
     private Payload run(PreparedQuery query, SessionRequest.Execute request, ServedStatement statement) {
         Plan plan = query.lastPlan();
-        Effect effect = Effect.of(plan);
+        StatementEffect effect = StatementEffect.of(plan);
         boolean inTransaction = request.mode().inTransaction();
         if (plan instanceof Plan.Transacting
                 || plan instanceof Plan.SettingTimeZone
-                || (effect == Effect.DEFINES && inTransaction)
+                || (effect == StatementEffect.DEFINES && inTransaction)
                 || (request.isBatch() && plan instanceof Plan.Reading)) {
             throw new QueryException(
                     QueryErrorCode.INVALID_STATEMENT, "a session does not take this statement in this kind of request");
-        } else if (effect == Effect.DEFINES) {
+        } else if (effect == StatementEffect.DEFINES) {
             definition = workspace.markDefinition();
         } else {
             statement.tieToClient();
             stopper.watch(statement);
         }
-        StatementRunner runner = inTransaction ? transaction.in(request.mode()) : new LocalSession(workspace.engine());
+        ExecutionScope runner = inTransaction ? transaction.in(request.mode()) : new LocalSession(workspace.engine());
         if (request.isBatch()) {
             return new Payload.Each(runner.executeEach(query, request.parameters(), statement.execution()).stream()
                     .map(this::entry)

@@ -37,7 +37,7 @@ final class Sessions implements SessionService {
     /** Guarded by this. */
     private final Map<Object, Shared> workspaces = new HashMap<>();
 
-    private record Shared(Workspace workspace, Set<ServedSession> sessions) {}
+    private record Shared(UserWorkspace workspace, Set<ServedSession> sessions) {}
 
     Sessions(SessionLimits limits) {
         this.limits = limits;
@@ -62,7 +62,7 @@ final class Sessions implements SessionService {
             return null;
         }
         Shared shared = workspaces.computeIfAbsent(
-                key, absent -> new Shared(new Workspace(user, tablePrefix), new HashSet<>()));
+                key, absent -> new Shared(new UserWorkspace(user, tablePrefix), new HashSet<>()));
         SessionState state =
                 new SessionState(shared.workspace(), limits, progress -> client.send(Messages.of(progress)));
         ServedSession session = new ServedSession(user, client, state, workers, ended -> {

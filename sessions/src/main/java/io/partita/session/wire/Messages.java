@@ -1,6 +1,6 @@
 package io.partita.session.wire;
 
-import io.partita.engine.api.session.Frame;
+import io.partita.engine.api.session.SessionFrame;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
@@ -42,15 +42,15 @@ public final class Messages {
 
     private Messages() {}
 
-    public static Frame signal(byte type) {
-        return new Frame(type, new byte[0]);
+    public static SessionFrame signal(byte type) {
+        return new SessionFrame(type, new byte[0]);
     }
 
-    public static Frame farewell(String reason) {
-        return new Frame(FAREWELL, reason.getBytes(StandardCharsets.UTF_8));
+    public static SessionFrame farewell(String reason) {
+        return new SessionFrame(FAREWELL, reason.getBytes(StandardCharsets.UTF_8));
     }
 
-    public static String reason(Frame farewell) {
+    public static String reason(SessionFrame farewell) {
         return new String(farewell.body(), StandardCharsets.UTF_8);
     }
 
@@ -59,23 +59,24 @@ public final class Messages {
      *
      * @throws QueryException LIMIT_EXCEEDED if no server takes it
      */
-    public static Frame of(SessionRequest request) {
+    public static SessionFrame of(SessionRequest request) {
         byte[] body = REQUESTS.write(request);
-        if (body.length > Frame.MAX_REQUEST_BYTES) {
+        if (body.length > SessionFrame.MAX_REQUEST_BYTES) {
             throw new QueryException(
                     QueryErrorCode.LIMIT_EXCEEDED,
                     "the statement and its parameters have " + body.length + " bytes, and a session takes "
-                            + Frame.MAX_REQUEST_BYTES + "; send less at a time, or connect with execution=driver");
+                            + SessionFrame.MAX_REQUEST_BYTES
+                            + "; send less at a time, or connect with execution=driver");
         }
-        return new Frame(REQUEST, body);
+        return new SessionFrame(REQUEST, body);
     }
 
-    public static Frame of(Reply reply) {
-        return new Frame(REPLY, REPLIES.write(reply));
+    public static SessionFrame of(Reply reply) {
+        return new SessionFrame(REPLY, REPLIES.write(reply));
     }
 
-    public static Frame of(Execution.Progress progress) {
-        return new Frame(PROGRESS, REPORTS.write(progress));
+    public static SessionFrame of(Execution.Progress progress) {
+        return new SessionFrame(PROGRESS, REPORTS.write(progress));
     }
 
     /**
@@ -83,15 +84,15 @@ public final class Messages {
      *
      * @param elements gets the size of each collection before it is made, and throws if there is no room for it
      */
-    public static SessionRequest request(Frame frame, IntConsumer elements) {
+    public static SessionRequest request(SessionFrame frame, IntConsumer elements) {
         return REQUESTS.read(frame.body(), elements);
     }
 
-    public static Reply reply(Frame frame) {
+    public static Reply reply(SessionFrame frame) {
         return REPLIES.read(frame.body(), count -> {});
     }
 
-    public static Execution.Progress progress(Frame frame) {
+    public static Execution.Progress progress(SessionFrame frame) {
         return REPORTS.read(frame.body(), count -> {});
     }
 }

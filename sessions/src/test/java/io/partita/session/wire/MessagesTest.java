@@ -7,7 +7,7 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.session.Frame;
+import io.partita.engine.api.session.SessionFrame;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
@@ -59,7 +59,7 @@ class MessagesTest {
                 -3);
     }
 
-    private static SessionRequest read(Frame frame) {
+    private static SessionRequest read(SessionFrame frame) {
         return Messages.request(frame, count -> {});
     }
 
@@ -77,7 +77,7 @@ class MessagesTest {
         fuzz(random, Messages.of(REPLY), Messages::reply);
     }
 
-    private static void fuzz(Random random, Frame valid, Consumer<Frame> reader) {
+    private static void fuzz(Random random, SessionFrame valid, Consumer<SessionFrame> reader) {
         for (int round = Integer.getInteger("fuzz.rounds", 20_000); round > 0; round--) {
             int length = valid.body().length;
             byte[] body = Arrays.copyOf(valid.body(), random.nextInt(4) == 0 ? 1 + random.nextInt(2 * length) : length);
@@ -87,7 +87,7 @@ class MessagesTest {
                         random.nextInt(random.nextBoolean() ? 12 : 256));
             }
             try {
-                reader.accept(new Frame(valid.type(), body));
+                reader.accept(new SessionFrame(valid.type(), body));
             } catch (StoreException refusal) {
                 assertThat(refusal.code()).isEqualTo(ErrorCode.CORRUPTION);
             }
@@ -101,7 +101,8 @@ class MessagesTest {
             lists[i] = (byte) (i % 2 == 0 ? MessageWriter.TYPES.indexOf(AttributeType.L) : 1);
         }
         assertThatThrownBy(() -> new MessageReader(lists, count -> {}).value()).hasMessageContaining("too deeply");
-        assertThatThrownBy(() -> Messages.of(execute(List.of(AttributeValue.of(new byte[Frame.MAX_REQUEST_BYTES])))))
+        assertThatThrownBy(() ->
+                        Messages.of(execute(List.of(AttributeValue.of(new byte[SessionFrame.MAX_REQUEST_BYTES])))))
                 .hasMessageContaining("send less");
     }
 }

@@ -6,11 +6,11 @@ import org.jspecify.annotations.Nullable;
 /** The client's end of a session. For one thread at a time, but any thread may close it. */
 public interface SessionLink extends AutoCloseable {
     /** Sends a frame after the earlier ones. It does not wait for a server that has stopped reading. */
-    void send(Frame frame) throws IOException;
+    void send(SessionFrame frame) throws IOException;
 
     /** The next frame, or null if no byte has arrived for this long. */
     @Nullable
-    Frame receive(int millis) throws IOException;
+    SessionFrame receive(int millis) throws IOException;
 
     /** A number that grows while a large frame makes progress in either direction. */
     long progress();

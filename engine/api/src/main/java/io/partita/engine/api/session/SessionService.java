@@ -24,15 +24,15 @@ public interface SessionService extends AutoCloseable {
 
     /** The way to the client. No method blocks. */
     interface Client {
-        void send(Frame frame);
+        void send(SessionFrame frame);
 
         /** Sends a last frame, and closes the connection soon after. */
-        void sendLast(Frame frame);
+        void sendLast(SessionFrame frame);
     }
 
     /** What the connection reports to its session. No method blocks. */
     interface Listener {
-        void received(Frame frame);
+        void received(SessionFrame frame);
 
         /** The server stops in order: the session is to end as soon as its client loses nothing by that. */
         void handOver();

@@ -1,6 +1,6 @@
 package io.partita.engine.remote.http;
 
-import io.partita.engine.api.session.Frame;
+import io.partita.engine.api.session.SessionFrame;
 import io.partita.engine.api.session.SessionLink;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -40,7 +40,7 @@ public final class FramedConnection implements SessionLink {
     }
 
     @Override
-    public void send(Frame frame) throws IOException {
+    public void send(SessionFrame frame) throws IOException {
         byte[] bytes = frame.bytes();
         OutputStream stream = connection.link().requests();
         if (bytes.length <= CHUNK_BYTES && writing.isDone()) {
@@ -69,19 +69,19 @@ public final class FramedConnection implements SessionLink {
     }
 
     @Override
-    public @Nullable Frame receive(int millis) throws IOException {
+    public @Nullable SessionFrame receive(int millis) throws IOException {
         HttpConnection.Link link = connection.link();
         link.socket().setSoTimeout(millis);
         int before = body.size();
         try {
-            link.answers().transfer(Frame.HEAD_BYTES - head.size(), head);
+            link.answers().transfer(SessionFrame.HEAD_BYTES - head.size(), head);
             ByteBuffer fields = ByteBuffer.wrap(head.toByteArray());
             int length = fields.getInt(1) - Integer.BYTES;
-            if (length < 0 || length > Frame.MAX_REPLY_BYTES) {
+            if (length < 0 || length > SessionFrame.MAX_REPLY_BYTES) {
                 throw new ProtocolException("a message of the server has the length " + length);
             }
             link.answers().transfer(length - body.size(), body);
-            Frame frame = new Frame(fields.get(0), body.toByteArray());
+            SessionFrame frame = new SessionFrame(fields.get(0), body.toByteArray());
             head.reset();
             body = new ByteArrayOutputStream();
             return frame;

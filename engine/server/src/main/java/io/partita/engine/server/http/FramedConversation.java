@@ -10,7 +10,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.handler.codec.ByteToMessageDecoder;
-import io.partita.engine.api.session.Frame;
+import io.partita.engine.api.session.SessionFrame;
 import io.partita.engine.api.session.SessionService;
 import java.util.List;
 import java.util.Map;
@@ -35,13 +35,13 @@ final class FramedConversation extends ByteToMessageDecoder {
     /** The way from a session to its client. */
     record Sender(Channel channel) implements SessionService.Client {
         @Override
-        public void send(Frame frame) {
+        public void send(SessionFrame frame) {
             ChannelFuture unused = channel.writeAndFlush(Unpooled.wrappedBuffer(frame.bytes()), channel.voidPromise());
         }
 
         /** A request may cross the frame. Closing at once would answer it with a reset, which can overtake the frame. */
         @Override
-        public void sendLast(Frame frame) {
+        public void sendLast(SessionFrame frame) {
             // The queue of the loop keeps the frame behind a reply that another thread has just sent.
             channel.eventLoop()
                     .execute(() -> channel.writeAndFlush(Unpooled.wrappedBuffer(frame.bytes()))
@@ -77,15 +77,15 @@ final class FramedConversation extends ByteToMessageDecoder {
 
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf bytes, List<Object> unused) {
-        while (!isRefused && bytes.readableBytes() >= Frame.HEAD_BYTES) {
+        while (!isRefused && bytes.readableBytes() >= SessionFrame.HEAD_BYTES) {
             int length = bytes.getInt(bytes.readerIndex() + 1) - Integer.BYTES;
-            if (length < 0 || length > Frame.MAX_REQUEST_BYTES) {
+            if (length < 0 || length > SessionFrame.MAX_REQUEST_BYTES) {
                 refuse("a message has the length " + length);
-            } else if (bytes.readableBytes() < Frame.HEAD_BYTES + length) {
+            } else if (bytes.readableBytes() < SessionFrame.HEAD_BYTES + length) {
                 break;
             } else {
                 byte type = bytes.readByte();
-                session.received(new Frame(
+                session.received(new SessionFrame(
                         type,
                         ByteBufUtil.getBytes(bytes.skipBytes(Integer.BYTES).readSlice(length))));
             }

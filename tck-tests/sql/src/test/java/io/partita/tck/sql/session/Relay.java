@@ -1,6 +1,6 @@
 package io.partita.tck.sql.session;
 
-import io.partita.engine.api.session.Frame;
+import io.partita.engine.api.session.SessionFrame;
 import io.partita.session.wire.Messages;
 import io.partita.session.wire.SessionRequest;
 import java.io.IOException;
@@ -64,7 +64,7 @@ final class Relay implements AutoCloseable {
             ByteBuffer frames = ByteBuffer.wrap(buffer, 0, length);
             while (frames.hasRemaining()
                     && List.of(Messages.REQUEST, Messages.HEARTBEAT).contains(buffer[frames.position()])) {
-                Frame frame = new Frame(frames.get(), new byte[frames.getInt() - Integer.BYTES]);
+                SessionFrame frame = new SessionFrame(frames.get(), new byte[frames.getInt() - Integer.BYTES]);
                 frames.get(frame.body());
                 if (frame.type() == Messages.REQUEST && !passes(Messages.request(frame, count -> {}), client)) {
                     return;

@@ -12,8 +12,8 @@ import io.partita.engine.api.endpoint.Credentials;
 import io.partita.engine.api.endpoint.EndpointOptions;
 import io.partita.engine.api.endpoint.Secret;
 import io.partita.engine.api.request.TableUpdate;
-import io.partita.engine.api.session.Frame;
 import io.partita.engine.api.session.SessionDialler;
+import io.partita.engine.api.session.SessionFrame;
 import io.partita.engine.api.session.SessionLink;
 import io.partita.engine.api.table.ResourcePolicy;
 import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
@@ -190,11 +190,11 @@ class SessionPoliciesTest {
                         .contains("ACCESS_DENIED")
                         .doesNotContain("secret");
             }
-            link.send(new Frame(Messages.REQUEST, new byte[] {99}));
+            link.send(new SessionFrame(Messages.REQUEST, new byte[] {99}));
             assertThat(Messages.reply(link.receive(0)).toString()).contains("is damaged");
             link.send(Messages.of(new SessionRequest.Restore(3)));
             assertThat(Messages.reply(link.receive(0)).toString()).contains("out of order");
-            link.send(new Frame(Messages.REQUEST, new byte[Frame.MAX_REQUEST_BYTES + 1]));
+            link.send(new SessionFrame(Messages.REQUEST, new byte[SessionFrame.MAX_REQUEST_BYTES + 1]));
             assertThat(Messages.reason(link.receive(0))).contains("has the length");
         }
         try (ItemStore stranger = remote("wrong")) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The query layer that the sessions of one user with one table prefix share. Users share none, because catalogs, samples and plans
  * show what their user may read. Safe to share between threads.
  */
-final class Workspace {
+final class UserWorkspace {
     private static final int KNOWN_DEFINITIONS = 1_000;
 
     private final SessionService.User user;
@@ -23,7 +23,7 @@ final class Workspace {
     private @Nullable ItemStore store;
     private @Nullable QueryEngine engine;
 
-    Workspace(SessionService.User user, String prefix) {
+    UserWorkspace(SessionService.User user, String prefix) {
         this.user = user;
         this.prefix = prefix;
     }

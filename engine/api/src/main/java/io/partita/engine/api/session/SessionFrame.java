@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
  * and the body. The array is not copied.
  */
 @SuppressWarnings("ArrayRecordComponent")
-public record Frame(byte type, byte[] body) {
+public record SessionFrame(byte type, byte[] body) {
     public static final int HEAD_BYTES = 1 + Integer.BYTES;
 
     /** The largest body that a server takes. */

@@ -5,7 +5,7 @@ import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowTree;
 
 /** What a statement does, as far as a session has to know. */
-public enum Effect {
+public enum StatementEffect {
     /** It changes no row, so it may be repeated. */
     READS,
     /** It waits for changes without end. */
@@ -14,7 +14,7 @@ public enum Effect {
     /** It changes tables, outside of any transaction. */
     DEFINES;
 
-    public static Effect of(Plan plan) {
+    public static StatementEffect of(Plan plan) {
         if (plan instanceof Plan.Reading reading) {
             return follows(reading.root()) ? FOLLOWS : READS;
         } else if (plan instanceof Plan.Explaining explaining) {

@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Executes the statements of one connection. Its own statements commit by themselves. Safe to share between threads. */
-public interface Session extends StatementRunner, AutoCloseable {
+public interface SqlSession extends ExecutionScope, AutoCloseable {
     /** Begins a transaction, after the previous one has ended. Nothing is sent before its first statement. */
     SessionTransaction begin(Isolation isolation);
 

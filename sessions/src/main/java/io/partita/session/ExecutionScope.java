@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Executes statements, each by itself or all in one transaction. It fails as the methods of {@link PreparedQuery} do. */
-public interface StatementRunner {
+public interface ExecutionScope {
     Outcome execute(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution);
 
     List<BatchResult> executeEach(
