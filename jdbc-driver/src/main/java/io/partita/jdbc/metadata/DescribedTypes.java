@@ -55,7 +55,7 @@ public final class DescribedTypes {
     private List<ColumnDescription> allColumns(SqlTable table) {
         return catalog.samples().describe(table).columns().stream()
                 .map(column -> new ColumnDescription(column.name(), column.type(), table.name(), column.name())
-                        .required(table.requires(column.name())))
+                        .required(table.requiresInStar(column.name())))
                 .toList();
     }
 

@@ -3,6 +3,7 @@ package io.partita.planner.model.catalog;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.restore.RestoreMark;
 import io.partita.engine.api.table.Fence;
+import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.parser.syntax.Position;
@@ -163,5 +164,13 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
         return isSqlTable()
                 ? column(attribute).filter(column -> !column.isNullable()).isPresent()
                 : primaryKey().contains(attribute);
+    }
+
+    /** As {@link #requires}, for {@code *}, which may show the entries of an index that leaves attributes out. */
+    public boolean requiresInStar(String attribute) {
+        return primaryKey().contains(attribute)
+                || (requires(attribute)
+                        && definition().indexes().stream()
+                                .allMatch(index -> index.projection().kind() == IndexProjection.Kind.ALL));
     }
 }

@@ -93,6 +93,10 @@ final class SchemaToolCalls extends Section {
 
     @Check
     void nullability() throws SQLException {
+        update(
+                "CREATE TABLE seats (id INT PRIMARY KEY, hall INT, label TEXT NOT NULL, GLOBAL INDEX by_hall (hall PARTITION KEY) PROJECTION KEYS_ONLY)");
+        equal(nulls("SELECT * FROM seats.by_hall"), "no yes yes");
+        update("DROP TABLE seats");
         equal(nulls("SELECT id, name, pay, pay + 1 FROM people"), "no no yes unknown");
         equal(nulls("SELECT * FROM people"), "no no yes yes yes yes");
         equal(nulls("SELECT p.id, t.id FROM people p LEFT JOIN things t ON t.id = p.id"), "no yes");
