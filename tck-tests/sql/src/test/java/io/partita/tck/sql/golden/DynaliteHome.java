@@ -15,6 +15,11 @@ final class DynaliteHome implements Home {
     }
 
     @Override
+    public boolean hasOrderedKeys() {
+        return false;
+    }
+
+    @Override
     public void close() {
         if (dynalite != null) {
             dynalite.close();

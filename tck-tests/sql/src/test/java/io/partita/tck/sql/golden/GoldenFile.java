@@ -87,14 +87,20 @@ final class GoldenFile {
         Block answered = block.with(Report.of(block, answer));
         recorded.add(answered);
         if (!record) {
-            assertThat(String.join("\n", comparable(answered).lines()))
-                    .isEqualTo(String.join("\n", comparable(block).lines()));
+            boolean hasSameCosts = home.hasSameCosts() && (home.hasOrderedKeys() || !readsRange(block));
+            assertThat(String.join("\n", comparable(answered, hasSameCosts).lines()))
+                    .isEqualTo(String.join("\n", comparable(block, hasSameCosts).lines()));
         }
         scenario().judge(block, answer);
     }
 
+    private static boolean readsRange(Block block) {
+        return block.has(Report.PLAN)
+                && block.section(Report.PLAN).stream().anyMatch(line -> line.matches(" *(Key|Index)Range .*"));
+    }
+
     /** The block with its sections in one order, and rows without an order in the order of their texts. */
-    private Block comparable(Block block) {
+    private Block comparable(Block block, boolean withCosts) {
         Map<String, List<String>> sections = new LinkedHashMap<>();
         block.sections().keySet().stream().sorted().forEach(name -> {
             List<String> lines = block.section(name);
@@ -108,7 +114,7 @@ final class GoldenFile {
             }
             sections.put(name, lines);
         });
-        if (!home.hasSameCosts()) {
+        if (!withCosts) {
             sections.keySet().removeAll(List.of("plan", "consumed"));
         }
         return block.with(sections);

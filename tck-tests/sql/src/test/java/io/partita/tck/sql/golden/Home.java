@@ -20,6 +20,11 @@ public interface Home {
         return !properties().containsKey("cache");
     }
 
+    /** Whether the keys of its SQL tables are ordered unless a statement says otherwise. */
+    default boolean hasOrderedKeys() {
+        return true;
+    }
+
     /** A database that is there when somebody connects to it. */
     static Home at(String url) {
         return at(url, Map.of());
