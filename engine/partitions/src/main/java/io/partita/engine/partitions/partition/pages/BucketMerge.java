@@ -18,14 +18,14 @@ public final class BucketMerge implements OrderedStore.Entries {
     private final int direction;
 
     /** The buckets that have not ended, sorted so that the one with the next entry is last. */
-    private final Head[] heads = new Head[KeySchema.BUCKETS];
+    private final BucketHead[] heads = new BucketHead[KeySchema.BUCKETS];
 
     private int count;
     private boolean hasBegun;
 
     /** A bucket, and the key of the entry at which it stands. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Head(OrderedStore.Entries bucket, byte[] key) {}
+    private record BucketHead(OrderedStore.Entries bucket, byte[] key) {}
 
     private BucketMerge(boolean descending) {
         this.direction = descending ? -1 : 1;
@@ -71,7 +71,7 @@ public final class BucketMerge implements OrderedStore.Entries {
                 }
             }
             System.arraycopy(heads, at, heads, at + 1, count++ - at);
-            heads[at] = new Head(bucket, key);
+            heads[at] = new BucketHead(bucket, key);
         }
     }
 
@@ -91,7 +91,7 @@ public final class BucketMerge implements OrderedStore.Entries {
         return current().bucket().value();
     }
 
-    private Head current() {
+    private BucketHead current() {
         if (count == 0) {
             throw new IllegalStateException("there is no entry here: next() was not called, or has said so");
         }
