@@ -129,12 +129,7 @@ public final class KeyEncoding {
         return XxHash64.hash(buffer.array(), 0, buffer.length());
     }
 
-    /** Appends the {@link #hash} of a partition key value in eight bytes, and behind it the value. */
-    public static void appendWithHash(KeyBuffer buffer, AttributeValue partition) {
-        appendWithHash(buffer, partition, -1);
-    }
-
-    /** The same with only some bits of the hash. */
+    /** Appends the bits of a mask of the {@link #hash} of a partition key value in eight bytes, and behind them the value. */
     public static void appendWithHash(KeyBuffer buffer, AttributeValue partition, long mask) {
         int start = buffer.length();
         buffer.writeLong(0);

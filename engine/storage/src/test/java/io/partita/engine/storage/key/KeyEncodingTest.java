@@ -197,7 +197,7 @@ class KeyEncodingTest {
             KeyBuffer expected = new KeyBuffer().writeByte(7).writeLong(KeyEncoding.hash(value));
             KeyEncoding.append(expected, value);
             KeyBuffer actual = new KeyBuffer().writeByte(7);
-            KeyEncoding.appendWithHash(actual, value);
+            KeyEncoding.appendWithHash(actual, value, -1);
             assertThat(actual.toByteArray()).isEqualTo(expected.toByteArray());
         }
     }
