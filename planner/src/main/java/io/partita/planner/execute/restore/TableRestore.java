@@ -2,10 +2,10 @@ package io.partita.planner.execute.restore;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.backup.Job;
+import io.partita.engine.api.backup.RestoreGroup;
 import io.partita.engine.api.backup.RestoreRequest;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.restore.RestoreGroup;
 import io.partita.engine.api.restore.RestoreMark;
 import io.partita.engine.api.scope.TablePrefix;
 import io.partita.engine.api.table.SchemaAttempts;

@@ -1,12 +1,12 @@
 package io.partita.shell.backup;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.backup.RestoreGroup;
 import io.partita.engine.api.backup.SourceTable;
 import io.partita.engine.api.capacity.CapacityChange;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
-import io.partita.engine.api.restore.RestoreGroup;
 import io.partita.engine.api.restore.RestoreMark;
 import io.partita.engine.api.restore.SavedSequences;
 import io.partita.engine.api.table.IndexDefinition;

@@ -1,6 +1,5 @@
 package io.partita.engine.api.backup;
 
-import io.partita.engine.api.restore.RestoreGroup;
 import io.partita.engine.api.table.TableDefinition;
 import java.time.Instant;
 import java.util.function.UnaryOperator;

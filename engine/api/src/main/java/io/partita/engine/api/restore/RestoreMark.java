@@ -1,5 +1,6 @@
 package io.partita.engine.api.restore;
 
+import io.partita.engine.api.backup.RestoreGroup;
 import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;

@@ -1,9 +1,9 @@
 package io.partita.engine.server.call;
 
 import com.fasterxml.jackson.core.JsonParser;
+import io.partita.engine.api.backup.RestoreGroup;
 import io.partita.engine.api.reduction.Reduction;
 import io.partita.engine.api.request.Snapshot;
-import io.partita.engine.api.restore.RestoreGroup;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.wire.Parameters;
 import io.partita.engine.server.wire.Structure;

@@ -1,4 +1,4 @@
-package io.partita.engine.api.restore;
+package io.partita.engine.api.backup;
 
 import io.partita.engine.api.error.StoreException;
 import java.util.HashMap;
@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tables that one statement restores. Each gets the group in its {@link RestoreMark}, so they refer to each other whichever client
+ * The tables that one statement restores. Each gets the group in its schema record, so they refer to each other whichever client
  * finishes the work.
  *
  * @param targets the new names, by the names of their sources
