@@ -250,9 +250,20 @@ final class ExpressionFormatter {
         enclosed(subquery ? "[" : "(", in.candidates(), subquery ? "]" : ")");
     }
 
+    /** Only a parameter, a path or a call can follow IN. */
     private void inCollection(InCollection in) {
-        in(in.operand(), in.negated());
-        expression(in.collection());
+        Expression first = in.collection() instanceof StepInto step ? step.base() : in.collection();
+        if (in.collection() instanceof Parameter
+                || in.collection() instanceof PathExpression
+                || first instanceof FunctionCall) {
+            in(in.operand(), in.negated());
+            expression(in.collection());
+        } else {
+            tested(in.operand());
+            sql.add(in.negated() ? " <> ALL (" : " = ANY (");
+            operand(in.collection());
+            sql.add(")");
+        }
     }
 
     private void inQuery(InQuery in) {

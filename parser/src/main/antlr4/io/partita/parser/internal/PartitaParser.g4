@@ -264,7 +264,7 @@ predicate
 test
     : (EQUAL | NOT_EQUAL | LESS | LESS_OR_EQUAL | GREATER | GREATER_OR_EQUAL) (
         arithmetic
-        | (ANY | SOME | ALL) (QUERY_OPEN query RPAREN | LPAREN (PARAMETER | list | collection) RPAREN)
+        | (ANY | SOME | ALL) (QUERY_OPEN query RPAREN | LPAREN arithmetic RPAREN)
     )
     | MATCHES arithmetic
     | IS NOT? (NULL | MISSING | TRUE | FALSE | DISTINCT FROM arithmetic | typeName)

@@ -125,14 +125,10 @@ final class PredicateBuilder {
             throw source.failure(
                     context.start, "only = ANY and <> ALL compare with a parameter or a list; the others take a query");
         }
-        if (context.PARAMETER() != null) {
-            Expression list = builders.literals().parameter(context.PARAMETER().getSymbol());
-            return new InCollection(left, list, negated, position);
-        }
-        if (context.collection() != null) {
-            return new InCollection(left, builders.expressions().collection(context.collection()), negated, position);
-        }
-        return new InList(left, builders.expressions().optional(context.list().expressions()), negated, position);
+        Expression elements = arithmetic(context.arithmetic());
+        return elements instanceof Expression.ListLiteral list
+                ? new InList(left, list.elements(), negated, position)
+                : new InCollection(left, elements, negated, position);
     }
 
     private static @Nullable ComparisonOperator operator(Token token) {

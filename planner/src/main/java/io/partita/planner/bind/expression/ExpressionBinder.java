@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Expressions over the attributes of one table, or over none. */
@@ -346,12 +347,24 @@ public final class ExpressionBinder {
 
     private Scalar conditional(Case conditional) {
         Scalar operand = conditional.operand().map(this::bind).orElse(null);
-        if (operand == null || !operand.isVolatile()) {
-            return branches(conditional, operand);
+        return operand == null
+                ? branches(conditional, null)
+                : drawnOnce(List.of(operand), drawn -> branches(conditional, drawn.get(0)));
+    }
+
+    /** Binds an operator that repeats its operands, so that each of them draws its value once. */
+    Scalar drawnOnce(List<Scalar> operands, Function<List<Scalar>, Scalar> operator) {
+        for (int place = 0; place < operands.size(); place++) {
+            Scalar operand = operands.get(place);
+            if (operand.isVolatile()) {
+                DrawnOnce.Mention mention = new DrawnOnce.Mention(place, types.of(operand));
+                List<Scalar> mentioned = new ArrayList<>(operands);
+                mentioned.set(place, new Scalar.Call(mention, List.of()));
+                Scalar result = drawnOnce(mentioned, operator);
+                return new Scalar.Call(new DrawnOnce(mention, types.of(result)), List.of(operand, result));
+            }
         }
-        DrawnOnce.Mention mention = new DrawnOnce.Mention(conditional.position().offset(), types.of(operand));
-        Scalar choice = branches(conditional, new Scalar.Call(mention, List.of()));
-        return new Scalar.Call(new DrawnOnce(mention, types.of(choice)), List.of(operand, choice));
+        return operator.apply(operands);
     }
 
     private Scalar branches(Case conditional, @Nullable Scalar operand) {

@@ -144,7 +144,8 @@ public final class FunctionBinder {
             case HAS_TYPE -> hasType(call);
             case BEGINS_WITH, CONTAINS -> search(call, function);
             case MAP -> map(call);
-            case NULLIF -> nullIfEqual(arguments.get(0), arguments.get(1));
+            case NULLIF ->
+                expressions.drawnOnce(expressions.bindAll(arguments), operands -> nullIfEqual(arguments, operands));
             case COALESCE -> expressions.common().call(function, expressions.bindAll(arguments));
             case REMAINDER ->
                 new Scalar.Call(
@@ -156,9 +157,8 @@ public final class FunctionBinder {
         };
     }
 
-    private Scalar nullIfEqual(Expression value, Expression other) {
-        List<Scalar> operands = expressions.bindAll(List.of(value, other));
-        List<Scalar> compared = expressions.compared().of(List.of(value, other), operands);
+    private Scalar nullIfEqual(List<Expression> written, List<Scalar> operands) {
+        List<Scalar> compared = expressions.compared().of(written, operands);
         return compared.stream().map(UntypedText::strip).toList().equals(operands)
                 ? new Scalar.Call(ScalarFunctions.NULLIF, compared)
                 : new Scalar.Call(

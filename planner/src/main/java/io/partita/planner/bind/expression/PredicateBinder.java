@@ -185,9 +185,15 @@ final class PredicateBinder {
             checkKey(operand, bound.expression(), bound.scalar());
             checkOrdered("BETWEEN", bound.expression(), bound.scalar());
         }
-        List<Scalar> compared = expressions
-                .compared()
-                .of(List.of(between.operand(), between.low(), between.high()), List.of(operand, low, high));
+        List<Scalar> operands = List.of(operand, low, high);
+        return between.symmetric()
+                ? expressions.drawnOnce(operands, drawn -> between(between, drawn))
+                : between(between, operands);
+    }
+
+    private Scalar between(Between between, List<Scalar> operands) {
+        List<Scalar> compared =
+                expressions.compared().of(List.of(between.operand(), between.low(), between.high()), operands);
         Scalar ordered = new Scalar.Call(ScalarFunctions.BETWEEN, compared);
         if (!between.symmetric()) {
             return ordered;
@@ -229,7 +235,12 @@ final class PredicateBinder {
 
     /** Binds {@code x IN ?} and {@code x IN tags}, which look among the elements of a list or a set. */
     private Scalar in(Expression.InCollection in) {
-        if (expressions.orArray(in.collection()) instanceof Expression.ListLiteral list) {
+        // A cast to an array type converts no element. As candidates, they are compared by the type of the operand.
+        Expression uncast = in.collection() instanceof Expression.Cast cast
+                        && TypeNames.ofCast(cast.type().name()) == SqlType.LIST
+                ? cast.operand()
+                : in.collection();
+        if (expressions.orArray(uncast) instanceof Expression.ListLiteral list) {
             return in(new InList(in.operand(), list.elements(), in.negated(), in.position()));
         }
         Scalar operand = operand(in.operand(), false);
@@ -308,9 +319,11 @@ final class PredicateBinder {
         Scalar right = expressions.bind(writtenRight);
         expressions.expect(distinct.left(), right);
         expressions.expect(writtenRight, left);
-        Scalar equal = new Scalar.Call(
-                ScalarFunctions.EQUAL,
-                expressions.compared().of(List.of(distinct.left(), writtenRight), List.of(left, right)));
-        return negated(!distinct.negated(), PredicateKinds.notDistinct(equal, left, right));
+        Scalar same = expressions.drawnOnce(List.of(left, right), operands -> {
+            Scalar equal = new Scalar.Call(
+                    ScalarFunctions.EQUAL, expressions.compared().of(List.of(distinct.left(), writtenRight), operands));
+            return PredicateKinds.notDistinct(equal, operands.get(0), operands.get(1));
+        });
+        return negated(!distinct.negated(), same);
     }
 }

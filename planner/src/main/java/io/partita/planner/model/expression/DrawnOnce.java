@@ -12,9 +12,9 @@ public record DrawnOnce(Mention mention, SqlType resultType) implements ScalarFu
     /**
      * Stands for the drawn value.
      *
-     * @param offset in the statement, which tells nested values apart
+     * @param place among the operands of one operator, which tells their values apart
      */
-    public record Mention(int offset, SqlType resultType) implements ScalarFunction {
+    public record Mention(int place, SqlType resultType) implements ScalarFunction {
         @Override
         public String symbol() {
             return "drawn";
@@ -45,6 +45,9 @@ public record DrawnOnce(Mention mention, SqlType resultType) implements ScalarFu
 
     private Scalar filled(Scalar scalar, Scalar value) {
         if (!(scalar instanceof Scalar.Call call)) {
+            return scalar;
+        } else if (call.function() instanceof DrawnOnce inner && inner.mention().equals(mention)) {
+            // Its mentions stand for its own value.
             return scalar;
         }
         return call.function().equals(mention)

@@ -144,7 +144,7 @@ final class BlockExpressions {
                     ? RexSubQuery.exists(joined(exists.query()))
                     : executed(field, exists.query(), Form.EXISTS);
         } else if (field instanceof BoundField.In in) {
-            return isJoined(place, in.operands().size())
+            return isJoined(place, in.operands())
                     ? RexSubQuery.in(joined(in.query()), ImmutableList.copyOf(toRex(in.operands())))
                     : matched(in, in.query(), in.operands(), ComparisonOperator.EQUAL);
         } else if (field instanceof BoundField.Quantified quantified) {
@@ -182,6 +182,11 @@ final class BlockExpressions {
         };
     }
 
+    /** A join would draw a compared value again for each row of the subquery. */
+    private boolean isJoined(SubqueryPlace place, List<Scalar> compared) {
+        return isJoined(place, compared.size()) && compared.stream().noneMatch(Scalar::isVolatile);
+    }
+
     private RelNode joined(BoundRelation query) {
         return block.tree().planner().bounds().joined(() -> block.tree().build(query, new OuterQuery(block, null)));
     }
@@ -202,7 +207,7 @@ final class BlockExpressions {
     private RexNode quantified(BoundField.Quantified quantified, SubqueryPlace place) {
         boolean all = quantified.quantifier() != Quantifier.ANY;
         ComparisonOperator operator = all ? opposite(quantified.operator()) : quantified.operator();
-        RexNode any = operator != ComparisonOperator.NOT_EQUAL && isJoined(place, 1)
+        RexNode any = operator != ComparisonOperator.NOT_EQUAL && isJoined(place, List.of(quantified.operand()))
                 ? any(operator, joined(quantified.query()), ImmutableList.of(toRex(quantified.operand())))
                 : matched(quantified, quantified.query(), List.of(quantified.operand()), operator);
         return all ? block.rex().makeCall(SqlStdOperatorTable.NOT, any) : any;
