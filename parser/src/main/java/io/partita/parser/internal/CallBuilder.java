@@ -56,9 +56,13 @@ final class CallBuilder {
     /** {@code FLOOR(t TO MONTH)} is another spelling of {@code DATE_TRUNC('MONTH', t)}. */
     private List<Expression> unitAndTime(Token name, PartitaParser.ArgumentsContext context) {
         List<Expression> times = arguments(context);
-        if (times.size() != 1 || !source.text(name).equalsIgnoreCase("FLOOR")) {
+        String function = Words.upperCase(source.text(name));
+        if (function.equals("CEIL") || function.equals("CEILING")) {
             throw source.failure(
-                    name, "only FLOOR(time TO unit) takes a unit after TO; add an interval to it to round up");
+                    name,
+                    function + "(time TO unit) is not supported; add an interval to FLOOR(time TO unit) to round up");
+        } else if (times.size() != 1 || !function.equals("FLOOR")) {
+            throw source.failure(name, "only FLOOR(time TO unit) takes a unit after TO");
         }
         Identifier unit = builders.names().name(context.argumentList().unit);
         return List.of(new Expression.StringLiteral(unit.text(), unit.position()), times.get(0));

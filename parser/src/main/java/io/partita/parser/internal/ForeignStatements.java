@@ -70,6 +70,11 @@ final class ForeignStatements {
 
     private ForeignStatements() {}
 
+    private static boolean isOnlyComment(Source source, TokenList tokens) {
+        int semicolons = tokens.type(0) == PartitaLexer.SEMICOLON ? 1 : 0;
+        return tokens.type(semicolons) == Token.EOF && source.text().strip().length() > semicolons;
+    }
+
     /**
      * The statement if it has no effect or sets the time zone, or null if it is left to the grammar.
      *
@@ -77,7 +82,7 @@ final class ForeignStatements {
      */
     static @Nullable Statement recognize(Source source, TokenList tokens) {
         int first = tokens.type(0);
-        if (first == Token.EOF && !source.text().isBlank()) {
+        if (isOnlyComment(source, tokens)) {
             return new Statement.Empty(new Position(1, 1, 0, source.text().length()));
         }
         if (QUICK.contains(first) || (first == PartitaLexer.SELECT && tokens.type(3) != PartitaLexer.STRING)) {

@@ -121,7 +121,7 @@ public final class ViewDefinitionBinder {
         return new QueryException(QueryErrorCode.INVALID_DEFINITION, message, position);
     }
 
-    /** The plan of ALTER VIEW … RENAME TO. It creates the new view first, so that a failure cannot lose the definition. */
+    /** The plan of ALTER VIEW … RENAME TO. */
     Plan rename(Statement.RenameView rename) {
         Map<String, View> views = binding.catalog().views();
         Named named = names().target(rename.view(), rename.ifExists());
@@ -159,7 +159,7 @@ public final class ViewDefinitionBinder {
         }
         CreateView copy =
                 new CreateView(false, false, rename.name(), ViewBinder.names(view), ViewBinder.parse(view), position);
-        return new Plan.InOrder(List.of(create(copy, view.query()), new Plan.DroppingView(view.name(), true)));
+        return new Plan.RenamingView(view, create(copy, view.query()));
     }
 
     /** A view reads another if binding it within the other makes a cycle. */

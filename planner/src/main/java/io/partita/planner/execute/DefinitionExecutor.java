@@ -93,6 +93,8 @@ final class DefinitionExecutor {
             change(changing);
         } else if (plan instanceof Plan.CreatingView creating) {
             create(creating);
+        } else if (plan instanceof Plan.RenamingView renaming) {
+            rename(renaming);
         } else if (plan instanceof Plan.DroppingView dropping) {
             drop(dropping);
         }
@@ -207,6 +209,17 @@ final class DefinitionExecutor {
             throw QueryException.of(failure);
         } finally {
             catalog.invalidate(name);
+        }
+    }
+
+    private void rename(Plan.RenamingView plan) {
+        try {
+            views.rename(plan, clock.instant(), execution::warn);
+        } catch (StoreException failure) {
+            throw QueryException.of(failure);
+        } finally {
+            catalog.invalidate(plan.view().name());
+            catalog.invalidate(plan.copy().view().name());
         }
     }
 

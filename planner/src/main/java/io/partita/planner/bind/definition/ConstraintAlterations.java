@@ -49,14 +49,25 @@ final class ConstraintAlterations {
     /** The name that a constraint or a unique index has, or null. */
     @Nullable
     String find(Identifier name) {
-        String found = NameMatch.of(
+        return NameMatch.of(
                         name,
                         Stream.concat(
                                         draft.constraints.stream().map(TableConstraint::name),
                                         hasDeclaredKey() ? Stream.of(draft.keyName()) : Stream.empty())
                                 .toList())
                 .found();
-        return found == null && hasDeclaredKey() && name.text().equals(TableKeys.UNNAMED_KEY) ? draft.keyName() : found;
+    }
+
+    /** Whether a name is the one that metadata gives a declared or implied key without a name. */
+    private boolean isUnnamedKey(Identifier name) {
+        return name.text().equals(TableKeys.UNNAMED_KEY)
+                && !draft.key.isEmpty()
+                && !draft.options.containsKey(TableTraits.KEY_NAME_TAG)
+                && find(name) == null;
+    }
+
+    private @Nullable String findAsListed(Identifier name) {
+        return isUnnamedKey(name) && hasDeclaredKey() ? draft.keyName() : find(name);
     }
 
     private boolean hasDeclaredKey() {
@@ -278,8 +289,9 @@ final class ConstraintAlterations {
 
     void drop(Alteration.DropConstraint drop) {
         String name = drop.name().map(this::find).orElse(null);
-        boolean isKey =
-                drop.name().isEmpty() ? !draft.key.isEmpty() : draft.keyName().equals(name) && hasDeclaredKey();
+        boolean isKey = drop.name().map(this::isUnnamedKey).orElse(true)
+                ? !draft.key.isEmpty()
+                : draft.keyName().equals(name) && hasDeclaredKey();
         if (isKey && !draft.isSqlTable()) {
             throw fixedKey(draft, drop.position());
         } else if (isKey) {
@@ -372,14 +384,14 @@ final class ConstraintAlterations {
     }
 
     void validate(Identifier constraint) {
-        String name = Optional.ofNullable(find(constraint))
+        String name = Optional.ofNullable(findAsListed(constraint))
                 .orElseThrow(() -> unknown(constraint.text(), constraint.position()));
         draft.checked.add(name);
     }
 
     /** Renames a constraint, an index, or both. */
     void rename(Identifier part, Identifier name) {
-        String constraint = find(part);
+        String constraint = findAsListed(part);
         String index = indexes.find(part).map(IndexDefinition::name).orElse(null);
         if (find(name) != null || indexes.find(name).isPresent()) {
             throw Refusal.twice("constraint or index", name);

@@ -50,6 +50,11 @@ public abstract class ForwardingScope implements Scope {
     }
 
     @Override
+    public @Nullable NestedPath nestedPath(Scalar scalar) {
+        return scope.nestedPath(scalar);
+    }
+
+    @Override
     public @Nullable String table(Scalar scalar) {
         return scope.table(scalar);
     }

@@ -55,6 +55,19 @@ public interface Scope {
     @Nullable
     String table(Scalar scalar);
 
+    /** A path into the documents of a table. */
+    record NestedPath(String table, Path path) {}
+
+    /** The path into a stored document that a scalar is, or null. */
+    default @Nullable NestedPath nestedPath(Scalar scalar) {
+        String table = table(scalar);
+        return table != null
+                        && scalar instanceof Scalar.Attribute nested
+                        && !nested.path().isTopLevel()
+                ? new NestedPath(table, nested.path())
+                : null;
+    }
+
     /** Whether an attribute holds only instants, where the catalog does not have its table. */
     default boolean holdsInstants(Scalar scalar) {
         return false;

@@ -1,5 +1,6 @@
 package io.partita.planner.bind.expression;
 
+import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.planner.bind.context.Binding;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * execution does not see the values that they miss.
  */
 final class TextSearchWarnings {
+    private static final String NOT_TEXT = "has values that are not text, which LIKE never matches";
+
     private final Binding binding;
     private final @Nullable Scope scope;
 
@@ -27,9 +30,14 @@ final class TextSearchWarnings {
 
     /** Checks the operand of LIKE. */
     void like(Scalar searched) {
+        Scope.NestedPath nested = scope == null ? null : scope.nestedPath(searched);
+        if (nested != null
+                && binding.catalog().samples().showsNonText(binding.catalog().table(nested.table()), nested.path())) {
+            warn(nested.path(), NOT_TEXT);
+        }
         check(
                 searched,
-                "has values that are not text, which LIKE never matches",
+                NOT_TEXT,
                 (table, attribute) -> table.column(attribute)
                         .map(column ->
                                 column.type().stored() != null && column.type().stored() != AttributeType.S)
@@ -64,11 +72,18 @@ final class TextSearchWarnings {
         if (table != null
                 && attribute != null
                 && hasFault.test(binding.catalog().table(table), attribute)) {
-            binding.warnings()
-                    .add(new Warning(
-                            Warning.OTHER_TYPE,
-                            attribute + " " + fault + "; CAST(" + DefinitionText.name(attribute)
-                                    + " AS VARCHAR) gives their text"));
+            warn(Path.of(attribute), fault);
         }
+    }
+
+    private void warn(Path path, String fault) {
+        StringBuilder written = new StringBuilder(DefinitionText.name(path.attribute()));
+        path.steps()
+                .forEach(step -> written.append(
+                        step instanceof Path.Name member ? "." + DefinitionText.name(member.name()) : step));
+        binding.warnings()
+                .add(new Warning(
+                        Warning.OTHER_TYPE,
+                        path + " " + fault + "; CAST(" + written + " AS VARCHAR) gives their text"));
     }
 }

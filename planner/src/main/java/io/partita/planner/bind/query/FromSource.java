@@ -159,6 +159,11 @@ abstract sealed class FromSource {
             return binding.names().expand(table).columns().stream().map(Column::name);
         }
 
+        /** The scalar over an item that a column is. */
+        Scalar output(int column) {
+            return outputs.get(column);
+        }
+
         /** The column that a scalar over an item is. */
         int column(Scalar output) {
             int column = outputs.indexOf(output);

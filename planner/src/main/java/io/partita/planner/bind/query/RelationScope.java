@@ -533,6 +533,15 @@ final class RelationScope implements Scope {
     }
 
     @Override
+    public @Nullable NestedPath nestedPath(Scalar scalar) {
+        return scalar instanceof Scalar.Column field
+                        && fields.get(field.index()).identity() instanceof SourceColumn of
+                        && of.source() instanceof FromSource.OfTable table
+                ? table.scope().nestedPath(table.output(of.column()))
+                : null;
+    }
+
+    @Override
     public @Nullable String table(Scalar scalar) {
         return origin(scalar).map(ColumnDescription::table).orElse(null);
     }

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -103,10 +104,22 @@ public final class ViewSuccession {
      * @return false if there is a view of its name, which stays
      */
     public boolean create(Plan.CreatingView plan, Instant now, Consumer<Execution.Warning> warnings) {
+        return keep(plan, now, warnings, view -> ViewTable.put(store, view, plan.replaces()));
+    }
+
+    /** Renames a view. If another client has changed it or taken the name, this fails, and the statement is planned again. */
+    public void rename(Plan.RenamingView plan, Instant now, Consumer<Execution.Warning> warnings) {
+        if (!keep(plan.copy(), now, warnings, copy -> ViewTable.rename(store, plan.view(), copy))) {
+            throw StoreException.schemaChanged(plan.view().name());
+        }
+    }
+
+    private boolean keep(
+            Plan.CreatingView plan, Instant now, Consumer<Execution.Warning> warnings, Predicate<View> write) {
         View view = plan.view().created(now, BoundNames.of(plan.tables()));
         if (!view.unconfirmed().areKept(this::idle)) {
             throw StoreException.schemaChanged(view.name());
-        } else if (!ViewTable.put(store, view, plan.replaces())) {
+        } else if (!write.test(view)) {
             return false;
         }
         try {

@@ -11,6 +11,7 @@ import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.system.SystemTable;
@@ -64,6 +65,29 @@ final class NamedItems {
             return true;
         } catch (StoreException failure) {
             if (isAbsent(failure)) {
+                return false;
+            }
+            throw failure;
+        }
+    }
+
+    /** Replaces an item by one of another name in one transaction; false if it fails the condition, or the new name is taken. */
+    static boolean rename(ItemStore store, SystemTable table, String name, Condition unchanged, Item renamed) {
+        try {
+            store.transactWrite(new TransactWriteRequest(
+                    List.of(
+                            new WriteRequest.Delete(
+                                    table.tableName(),
+                                    PrimaryKey.of(AttributeValue.of(name)),
+                                    WriteOptions.onlyIf(unchanged)),
+                            new WriteRequest.Put(
+                                    table.tableName(),
+                                    renamed,
+                                    WriteOptions.onlyIf(new Condition.NotExists(key(table))))),
+                    null));
+            return true;
+        } catch (StoreException failure) {
+            if (failure.reasons().stream().anyMatch(reason -> reason.failure() != null && isAbsent(reason.failure()))) {
                 return false;
             }
             throw failure;

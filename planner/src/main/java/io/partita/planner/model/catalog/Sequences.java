@@ -15,7 +15,6 @@ import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.ReturnValues;
-import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
@@ -155,23 +154,11 @@ public final class Sequences {
                 throw new QueryException(
                         QueryErrorCode.DUPLICATE_TABLE, "there is a sequence \"" + newName + "\" already");
             }
-            try {
-                store.transactWrite(new TransactWriteRequest(
-                        List.of(
-                                new WriteRequest.Delete(TABLE, key(name), WriteOptions.onlyIf(unchanged(now))),
-                                new WriteRequest.Put(
-                                        TABLE,
-                                        item(now.named(newName)),
-                                        WriteOptions.onlyIf(new Condition.NotExists(Path.of(NAME))))),
-                        null));
+            if (ask(() -> NamedItems.rename(
+                    store, SystemTable.SEQUENCES, now.name(), unchanged(now), item(now.named(newName))))) {
                 return;
-            } catch (StoreException failure) {
-                if (failure.reasons().stream()
-                        .noneMatch(reason -> reason.failure() != null && NamedItems.isAbsent(reason.failure()))) {
-                    throw QueryException.of(failure);
-                }
-                CallLimit.current().check();
             }
+            CallLimit.current().check();
         }
     }
 

@@ -4,6 +4,7 @@ import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.Page;
@@ -93,6 +94,9 @@ public final class TableSamples {
         volatile boolean wantsShapes;
         volatile boolean hasShapes;
 
+        /** Null until a statement has asked for them. */
+        volatile @Nullable NonTextPaths nonText;
+
         /** Whether the sample was taken for the columns of a statement, and not for metadata. */
         volatile boolean isOfStatement;
 
@@ -175,6 +179,18 @@ public final class TableSamples {
             slot.hasShapes = true;
         }
         return slot.shapes.getOrDefault(attribute, ValueShape.UNSEEN);
+    }
+
+    /** Whether a sample as new as that of {@link #recent} has a value at a path that is neither text nor NULL. */
+    public boolean showsNonText(SqlTable table, Path path) {
+        Slot slot = slot(table);
+        if (slot.nonText == null) {
+            slot.nonText = NonTextPaths.of(List.of());
+            read(table, slot, STATEMENT_ITEMS);
+        } else {
+            recentTypes(table, false);
+        }
+        return slot.nonText.contains(path);
     }
 
     /** Whether the present sample has all items of the table. */
@@ -352,6 +368,9 @@ public final class TableSamples {
         // The small sample of a statement would lose the paths that a larger one has shown.
         if (slot.wantsShapes && (extent == Extent.WHOLE || limit == LISTING_ITEMS || slot.shapes.isEmpty())) {
             slot.shapes = ValueShape.byAttribute(items);
+        }
+        if (slot.nonText != null) {
+            slot.nonText = NonTextPaths.of(items);
         }
         long now = clock.millis();
         return new Sample(SeenTypes.of(items, table, now), extent, limit, now);

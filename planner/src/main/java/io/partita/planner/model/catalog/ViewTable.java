@@ -94,6 +94,26 @@ public final class ViewTable {
         }
     }
 
+    /**
+     * Replaces a view by one of another name, in one transaction.
+     *
+     * @param view the definition in force, which may be stored as a successor
+     * @return false if another client has replaced or dropped it, or has taken the name
+     */
+    public static boolean rename(ItemStore store, View view, View renamed) {
+        AttributeValue query = AttributeValue.of(view.query());
+        Condition unchanged = new Condition.Or(List.of(
+                Condition.equal(Path.of(QUERY), query),
+                Condition.equal(new Path(SUCCESSOR, List.of(new Path.Name(QUERY))), query)));
+        if (!view.madeAt().equals(Instant.EPOCH)) {
+            unchanged = new Condition.And(List.of(
+                    unchanged,
+                    Condition.equal(
+                            Path.of(MADE_AT), AttributeValue.of(view.madeAt().toString()))));
+        }
+        return NamedItems.rename(store, SystemTable.VIEWS, view.name(), unchanged, item(renamed));
+    }
+
     /** Forgets a view; false if there is none of this name. */
     public static boolean delete(ItemStore store, String name) {
         return NamedItems.delete(store, SystemTable.VIEWS, name);

@@ -168,6 +168,13 @@ public sealed interface Plan {
     record CreatingView(View view, List<SqlTable> tables, boolean replaces, boolean ifNotExists) implements Defining {}
 
     /**
+     * ALTER VIEW … RENAME TO.
+     *
+     * @param copy makes the view under its new name
+     */
+    record RenamingView(View view, CreatingView copy) implements Defining {}
+
+    /**
      * DROP VIEW.
      *
      * @param ifExists whether a missing view is no error

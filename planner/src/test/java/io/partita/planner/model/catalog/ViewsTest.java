@@ -65,6 +65,27 @@ class ViewsTest {
     }
 
     @Test
+    void aRenameThatAnotherClientHasOvertakenChangesNothing() {
+        run(one, "CREATE VIEW v AS SELECT x FROM items");
+        View planned = ViewTable.read(bench.store()).get("v");
+        View renamed =
+                new View("w", planned.nameCase(), List.of(), planned.query(), planned.tables(), planned.madeAt());
+
+        run(other, "CREATE VIEW w AS SELECT s FROM items");
+        assertThat(ViewTable.rename(bench.store(), planned, renamed)).isFalse();
+        assertThat(ViewTable.read(bench.store())).containsOnlyKeys("v", "w");
+
+        run(other, "DROP VIEW w");
+        run(other, "CREATE OR REPLACE VIEW v AS SELECT p FROM items");
+        assertThat(ViewTable.rename(bench.store(), planned, renamed)).isFalse();
+        assertThat(ViewTable.read(bench.store())).containsOnlyKeys("v");
+
+        run(one, "ALTER VIEW v RENAME TO w");
+        assertThat(ViewTable.read(bench.store())).containsOnlyKeys("w");
+        assertThat(run(one, "SELECT * FROM w WHERE p = 'a'")).containsExactly("a", "a");
+    }
+
+    @Test
     void aViewIsThereForEverybodyAtOnce() {
         assertThat(refusal(other, "SELECT x FROM v")).isEqualTo(QueryErrorCode.UNKNOWN_TABLE);
         run(one, "CREATE VIEW v AS SELECT p, x FROM items WHERE s = 1");
