@@ -157,6 +157,8 @@ class ScanLimitTest {
         SessionOptions options = limit(10).withScanPreviewItems(7);
         assertThat(execute("SELECT p FROM items LIMIT 7", options)).isEqualTo(7);
         assertThat(refusal("SELECT p FROM items LIMIT 8", options))
+                .contains("a preview of 7 items (scanPreviewItems) cannot answer it");
+        assertThat(refusal("SELECT p FROM items WHERE s < 0 LIMIT 7", options))
                 .startsWith("the first 7 items of table \"items\" did not hold enough rows");
         assertThat(execute("SELECT p FROM items WHERE s > 10 LIMIT 8", limit(20).withScanPreviewItems(7)))
                 .as("a scan below the limit may read everything")

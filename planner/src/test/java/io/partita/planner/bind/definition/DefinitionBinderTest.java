@@ -52,17 +52,17 @@ class DefinitionBinderTest {
     }
 
     @Test
-    void bothSpellingsOfAKeyMeanTheSame() {
+    void bothSpellingsGiveTheSameKeyAndThatOfASqlTableIsOrdered() {
         KeySchema expected = new KeySchema(CUSTOMER, DAY);
         assertThat(table("CREATE TABLE orders (customer STRING PARTITION KEY, day STRING SORT KEY)")
                         .key())
                 .isEqualTo(expected);
         assertThat(table("CREATE TABLE orders (customer VARCHAR(20), day CHAR(10), PRIMARY KEY (customer, day))")
                         .key())
-                .isEqualTo(expected);
+                .isEqualTo(expected.inOrder());
         assertThat(table("CREATE TABLE orders (customer VARCHAR(20) PRIMARY KEY, total DECIMAL(10, 2) NOT NULL)")
                         .key())
-                .isEqualTo(new KeySchema(CUSTOMER, null));
+                .isEqualTo(new KeySchema(CUSTOMER, null).inOrder());
     }
 
     @Test
