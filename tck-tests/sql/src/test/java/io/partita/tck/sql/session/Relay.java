@@ -44,8 +44,8 @@ final class Relay implements AutoCloseable {
 
     private void connect(Socket client, Socket server) {
         Future<?> unused = threads.submit(() -> {
-            try (client;
-                    server) {
+            // The other thread closes the server, so that a request in its hands is not lost.
+            try (client) {
                 return server.getInputStream().transferTo(client.getOutputStream());
             }
         });
