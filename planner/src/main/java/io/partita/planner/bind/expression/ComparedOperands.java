@@ -32,14 +32,6 @@ public final class ComparedOperands {
             return written instanceof Expression.Parameter;
         }
 
-        /** Whether it is a path as PartiQL writes it, such as {@code address.city}. */
-        boolean endsInPlainName() {
-            return written instanceof Expression.PathExpression path
-                    && !path.steps().isEmpty()
-                    && path.steps().get(path.steps().size() - 1) instanceof Expression.NameStep last
-                    && !last.name().quoted();
-        }
-
         /** The type of a quoted literal or a parameter depends on the other side. */
         boolean isOpen() {
             return isParameter() || written instanceof StringLiteral;
@@ -165,7 +157,7 @@ public final class ComparedOperands {
         if (!side.isParameter()
                 && types.origin(other.scalar()) == ValueOrigin.JSON_MEMBER
                 && other.type() != SqlType.JSON
-                && !other.endsInPlainName()) {
+                && !expressions.isDottedMember(other.written())) {
             return new Scalar.Call(UntypedText.BESIDE_JSON, List.of(scalar));
         }
         return switch (other.type()) {

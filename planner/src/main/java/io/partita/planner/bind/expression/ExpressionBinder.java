@@ -437,6 +437,15 @@ public final class ExpressionBinder {
         return declared == null ? null : TypedText.of(DeclaredType.of(declared));
     }
 
+    /** Whether it is a path into a map as PartiQL writes it, such as {@code address.city}, and no column after its table. */
+    boolean isDottedMember(Expression written) {
+        return written instanceof PathExpression path
+                && !path.steps().isEmpty()
+                && path.steps().get(path.steps().size() - 1) instanceof Expression.NameStep last
+                && !last.name().quoted()
+                && !(path.steps().size() == 1 && scope != null && scope.hasColumn(path.root(), last.name()));
+    }
+
     /** How text spells bytes beside a binary: with escapes if that is a BYTEA column, or a cast to BYTEA. */
     TypedText bytesBeside(Scalar binary) {
         boolean isCast = binary instanceof Scalar.Call call

@@ -30,6 +30,11 @@ public abstract class ForwardingScope implements Scope {
     }
 
     @Override
+    public boolean hasColumn(Identifier qualifier, Identifier column) {
+        return scope.hasColumn(qualifier, column);
+    }
+
+    @Override
     public Scalar stepInto(Scalar base, List<PathStep> steps) {
         return scope.stepInto(base, steps);
     }

@@ -26,6 +26,11 @@ public interface Scope {
     /** Whether a name is that of a table, a column or a sampled attribute. */
     boolean knows(Identifier name);
 
+    /** Whether a name is that of a table, a view or a derived table with such a column. */
+    default boolean hasColumn(Identifier qualifier, Identifier column) {
+        return false;
+    }
+
     /** What the steps after any expression mean. */
     default Scalar stepInto(Scalar base, List<PathStep> steps) {
         return PathSteps.stepInto(base, steps);

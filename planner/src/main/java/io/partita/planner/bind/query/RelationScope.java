@@ -324,6 +324,14 @@ final class RelationScope implements Scope {
                         value, path.steps().subList(from, path.steps().size()));
     }
 
+    @Override
+    public boolean hasColumn(Identifier qualifier, Identifier column) {
+        return sources.stream()
+                        .anyMatch(source -> source.isNamed(qualifier)
+                                && source.known(column).isPresent())
+                || (outer != null && outer.hasColumn(qualifier, column));
+    }
+
     /** Whether a name is that of a source, of a column or of a sampled attribute, here or around. */
     @Override
     public boolean knows(Identifier name) {

@@ -167,6 +167,11 @@ public final class TableScope implements Scope {
         return isTable(name) || hasColumn(name);
     }
 
+    @Override
+    public boolean hasColumn(Identifier qualifier, Identifier column) {
+        return isTable(qualifier) && hasColumn(column);
+    }
+
     private boolean hasColumn(Identifier name) {
         return view == null
                 ? names.find(table, name).isPresent()
