@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.partita.parser.syntax.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -50,7 +51,8 @@ class MistakesTest {
 
     @Test
     void anEmptyStatementIsOneToo() {
-        assertThatThrownBy(() -> StatementParser.parse(" \n -- nothing\n ; "))
+        assertThat(StatementParser.parse(" \n -- nothing\n ; ")).isInstanceOf(Statement.Empty.class);
+        assertThatThrownBy(() -> StatementParser.parse(" \n \n ; "))
                 .isInstanceOf(SyntaxException.class)
                 .hasMessageStartingWith("line 3, column 2: there is no statement; expected SELECT, INSERT");
     }
