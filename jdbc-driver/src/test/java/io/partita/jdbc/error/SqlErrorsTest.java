@@ -106,6 +106,7 @@ class SqlErrorsTest {
                     SPILL_FAILED,
                     RECURSION_TOO_DEEP,
                     LIMIT_EXCEEDED,
+                    TOO_COMPLEX,
                     TRANSACTION_TOO_LARGE,
                     TRANSACTION_REFUSED,
                     LOCK_NOT_AVAILABLE,
