@@ -17,6 +17,9 @@ public final class RowFile implements AutoCloseable {
     private static final int CHUNK_BYTES = 32 << 10;
     private static final int CHUNK_ROWS = 1_024;
 
+    /** Only a long row makes a chunk longer than this. */
+    private static final int LONG_CHUNK_BYTES = 2 * CHUNK_BYTES;
+
     /** A window reads at its row, and at both ends of each frame. */
     private static final int CACHED_CHUNKS = 8;
 
@@ -26,11 +29,12 @@ public final class RowFile implements AutoCloseable {
     private PackedValues unwritten = new PackedValues(new byte[0]);
     private long size;
     private long written;
+    private long excessBytes;
     private boolean isClosed;
 
     private record Chunk(long firstRow, int rows, long start, int length) {}
 
-    private record DecodedChunk(long firstRow, List<Row> rows) {}
+    private record DecodedChunk(long firstRow, List<Row> rows, int excessBytes) {}
 
     public RowFile(SpillFile file) {
         this.file = file;
@@ -48,6 +52,9 @@ public final class RowFile implements AutoCloseable {
         byte[] bytes = unwritten.finish();
         chunks.add(new Chunk(written, (int) (size - written), file.append(bytes), bytes.length));
         written = size;
+        if (bytes.length > LONG_CHUNK_BYTES) {
+            unwritten = new PackedValues(new byte[0]);
+        }
     }
 
     /** Writes the last rows, and frees their buffer. */
@@ -60,6 +67,11 @@ public final class RowFile implements AutoCloseable {
 
     public long size() {
         return size;
+    }
+
+    /** The bytes that the cache holds beyond its usual size, because of long rows. */
+    long excessBytes() {
+        return excessBytes;
     }
 
     /** A row by its number. Rows near those that were read lately need no read of the file. */
@@ -77,9 +89,12 @@ public final class RowFile implements AutoCloseable {
         Chunk chunk = chunks.get(found < 0 ? -found - 2 : found);
         PackedValues bytes = read(chunk);
         cached.addFirst(new DecodedChunk(
-                chunk.firstRow, Stream.generate(bytes::take).limit(chunk.rows).toList()));
+                chunk.firstRow,
+                Stream.generate(bytes::take).limit(chunk.rows).toList(),
+                Math.max(0, chunk.length - LONG_CHUNK_BYTES)));
+        excessBytes += cached.getFirst().excessBytes;
         if (cached.size() > CACHED_CHUNKS) {
-            cached.removeLast();
+            excessBytes -= cached.removeLast().excessBytes;
         }
         return get(row);
     }

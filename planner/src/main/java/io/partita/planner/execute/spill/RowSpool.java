@@ -35,9 +35,14 @@ public final class RowSpool implements AutoCloseable {
     }
 
     public Row get(long row) {
-        return row < held.size()
-                ? held.get((int) row)
-                : Objects.requireNonNull(rest).get(row - held.size());
+        if (row < held.size()) {
+            return held.get((int) row);
+        }
+        RowFile file = Objects.requireNonNull(rest);
+        long before = file.excessBytes();
+        Row found = file.get(row - held.size());
+        memory.grow(file.excessBytes() - before);
+        return found;
     }
 
     /** Forgets all rows. It can be filled again. */

@@ -7,10 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelOptRule;
+import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.plan.RelRule;
 import org.apache.calcite.plan.hep.HepPlanner;
 import org.apache.calcite.plan.hep.HepProgram;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.rules.CoreRules;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.sql2rel.RelFieldTrimmer;
@@ -43,8 +45,19 @@ public final class Rewrites {
             CoreRules.PROJECT_MERGE,
             CoreRules.PROJECT_REMOVE);
 
+    /** Calcite's rule takes quadratic time and cannot be stopped, so a join with more conditions tests them on each pair of rows. */
+    private static final int MOST_COMPUTED_KEYS = 1_000;
+
+    private static final RelOptRule COMPUTED_JOIN_KEYS = CoreRules.JOIN_PUSH_EXPRESSIONS
+            .config
+            .withOperandSupplier(operand -> operand.operand(Join.class)
+                    .predicate(
+                            join -> RelOptUtil.conjunctions(join.getCondition()).size() <= MOST_COMPUTED_KEYS)
+                    .anyInputs())
+            .toRule();
+
     private static final HepProgram LEAVES =
-            program(CoreRules.JOIN_PUSH_EXPRESSIONS, CoreRules.PROJECT_MERGE, PushFilterRule.INSTANCE);
+            program(COMPUTED_JOIN_KEYS, CoreRules.PROJECT_MERGE, PushFilterRule.INSTANCE);
 
     private Rewrites() {}
 

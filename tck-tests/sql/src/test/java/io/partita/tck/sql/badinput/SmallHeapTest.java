@@ -226,6 +226,11 @@ class SmallHeapTest {
             }
             assertThat(rows(views(ExtremeStatements.TRIPLING), 0)).isEqualTo(3);
             assertThat(rows(
+                            List.of("SELECT x.a FROM tab x, tab y WHERE " + list("x.a + # = y.a + #", " AND ", 6_000)),
+                            0))
+                    .isEqualTo(3);
+
+            assertThat(rows(
                             List.of("SELECT a FROM tab WHERE "
                                     + nested("(@ NOT BETWEEN FALSE AND (a > 5))", "(a > 1)", 48)),
                             0))
