@@ -58,6 +58,20 @@ final class IndexCatchUp {
         });
     }
 
+    /**
+     * Waits for the change records that a dropped index has left. A table without indexes records no later changes, so in a new index those
+     * records would bring back entries that nothing removes.
+     */
+    void beforeFirstIndex(String name) {
+        tables.following(() -> {
+            Table table = tables.table(name);
+            if (table.globalIndexes().isEmpty()) {
+                catchUp(table);
+            }
+            return table;
+        });
+    }
+
     private static Map<Integer, List<HashRange>> hostedRanges(Table table) {
         Map<Integer, List<HashRange>> ranges = new TreeMap<>();
         for (Partition partition : table.partitions().partitions()) {

@@ -361,6 +361,7 @@ public final class TableControl {
 
     void beginIndex(TableUpdate.AddIndex add) {
         check(add);
+        new IndexCatchUp(new Tables(catalog), sets).beforeFirstIndex(add.table());
         changes.make(new CatalogCommand.CreateIndex(add.table(), add.index(), changes.placement()));
         CatalogChanges.afterChange(() -> reconfigure(
                 add.table(),

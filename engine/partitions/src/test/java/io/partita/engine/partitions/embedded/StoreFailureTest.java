@@ -22,6 +22,7 @@ import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.IndexProjection;
+import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription.Status;
 import io.partita.engine.partitions.FaultyStore;
@@ -41,6 +42,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -276,6 +278,25 @@ final class StoreFailureTest {
         }
         try (ItemStore store = openIdle(EmbeddedOptions.DEFAULT)) {
             assertThat(indexed(store)).as("taken in after the restart").containsExactly(item(1));
+        }
+    }
+
+    @Test
+    void aNewIndexGetsNoChangesThatADroppedOneHasLeft() {
+        try (ItemStore store = openIdle(EmbeddedOptions.DEFAULT)) {
+            createTable(store, GLOBAL);
+            put(store, 1);
+            store.updateTable(new TableUpdate.DropIndex("table", "global"));
+            KeySchema key = store.describeTable("table").definition().key();
+            store.write(new WriteRequest.Put(
+                    "table",
+                    Item.of(key.attributes().stream()
+                            .collect(Collectors.toMap(KeySchema.KeyAttribute::name, part -> item(1).get(part.name())))),
+                    WriteOptions.DEFAULT));
+
+            store.updateTable(new TableUpdate.AddIndex("table", GLOBAL));
+
+            assertThat(indexed(store)).isEmpty();
         }
     }
 
