@@ -115,6 +115,14 @@ public record AccessTarget(SqlTable table, @Nullable IndexDefinition index, bool
                 .toList();
     }
 
+    /** Whether it is a sparse or partial index. */
+    public boolean leavesRowsOut() {
+        return !sparseBeyond(List.of()).isEmpty()
+                || key().attributes().stream()
+                        .map(attribute -> table.rules().packed().get(attribute.name()))
+                        .anyMatch(packed -> packed != null && packed.condition() != null);
+    }
+
     /** Only the planner knows whether it may read a partial index. */
     private boolean isInEveryItem(String attribute) {
         return tableKey().contains(attribute)

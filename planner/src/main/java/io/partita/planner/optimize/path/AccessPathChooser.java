@@ -179,7 +179,8 @@ public final class AccessPathChooser {
     }
 
     private boolean isMuchSmaller(AccessTarget scanned, AccessTarget other) {
-        return scanned.index() != null
+        // An index of all rows only seems smaller while it lags.
+        return scanned.leavesRowsOut()
                 && scanned.covers(AttributePaths.of(request.conjuncts()).plus(request.output()))
                 && scanned.size().items() < SMALL_INDEX * other.size().items();
     }
