@@ -71,7 +71,10 @@ class WrappedQueriesTest {
     private static List<Object> essence(Answer answer) {
         return List.of(
                 answer.error().map(SQLException::getMessage),
-                answer.types(),
+                // Metadata has the name TIMESTAMPTZ only for the column of a table.
+                answer.types().stream()
+                        .map(type -> type.replace("TIMESTAMPTZ", "TIMESTAMP"))
+                        .toList(),
                 answer.rows().map(rows -> rows.stream().sorted().toList()),
                 answer.plan().map(plan -> plan.contains("consistent: ")),
                 answer.warnings().stream()
