@@ -162,12 +162,12 @@ class SparkTest {
 
     @Test
     void numericIsReadAsDecimalIs() throws SQLException {
-        execute("CREATE TABLE prices (id NUMBER PRIMARY KEY, price DECIMAL(8, 2))");
-        execute("INSERT INTO prices VALUES (1790123456789012345, 2.5)");
-        Dataset<Row> numeric = SPARK.read().option("numberType", "numeric").jdbc(URL, "prices", NONE);
+        execute("CREATE TABLE quotes (id NUMBER PRIMARY KEY, price DECIMAL(8, 2))");
+        execute("INSERT INTO quotes VALUES (1790123456789012345, 2.5)");
+        Dataset<Row> numeric = SPARK.read().option("numberType", "numeric").jdbc(URL, "quotes", NONE);
 
         assertThat(numeric.schema().catalogString())
-                .isEqualTo(read("prices").schema().catalogString());
+                .isEqualTo(read("quotes").schema().catalogString());
         assertThat(rows(numeric)).containsExactly("1790123456789012345.000000000000000000|2.50");
     }
 }
