@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Calls, their windows, and what has a grammar of its own behind a parenthesis. */
 final class CallFormatter {
@@ -87,6 +88,12 @@ final class CallFormatter {
                 sql.parenthesize(start);
             }
         }
+    }
+
+    /** Whether the grammar has a rule of its own for the function, so that it cannot stand where only a name can. */
+    static boolean hasOwnSyntax(FunctionCall call) {
+        return Stream.of("JSON_OBJECT", "OVERLAY", "POSITION", "SUBSTRING", "UNNEST")
+                .anyMatch(name -> isConstruct(call, name));
     }
 
     private static boolean isConstruct(FunctionCall call, String name) {

@@ -255,7 +255,7 @@ final class ExpressionFormatter {
         Expression first = in.collection() instanceof StepInto step ? step.base() : in.collection();
         if (in.collection() instanceof Parameter
                 || in.collection() instanceof PathExpression
-                || first instanceof FunctionCall) {
+                || (first instanceof FunctionCall call && !CallFormatter.hasOwnSyntax(call))) {
             in(in.operand(), in.negated());
             expression(in.collection());
         } else {

@@ -432,7 +432,7 @@ SELECT SUBSTRING(a FOR 2), SUBSTRING(a FOR 2 FROM 3) FROM t;
 SELECT a -> 'b' -> 0, a ->> 'b', f(a) ->> 1, -a->'b'::INTEGER FROM t;
 SELECT a FROM t WHERE a ~ 'x' AND a !~ 'x' OR a ~* 'x' || 'y' OR NOT a !~* 'x';
 SELECT a FROM t WHERE a = ANY (?) AND a <> ALL ([1, 2]) AND a = SOME ([]);
-SELECT a FROM t WHERE a = ANY (b || 'x') AND a <> ALL (CAST(b AS LIST)) AND a = ANY (b.c);
+SELECT a FROM t WHERE a = ANY (b || 'x') AND a <> ALL (CAST(b AS LIST)) AND a = ANY (b.c) AND a = ANY (SUBSTRING(b, 1)) AND a = ANY (POSITION('x' IN b)) AND a = ANY (JSON_OBJECT('k', b));
 INSERT INTO t (a, b) VALUES (1, 2) ON CONFLICT (a, "b") DO UPDATE SET b = 3;
 INSERT INTO t VALUE ? ON CONFLICT (a) DO NOTHING;
 UPDATE t SET (a, b.c) = (1, 'x'), d = 2 WHERE e = 1;
