@@ -141,6 +141,11 @@ public record Capabilities(
                 areOffered);
     }
 
+    /** Whether the store keeps the rules of tables for all clients. The gate needs the same feature level as ordered keys. */
+    public boolean hasGate() {
+        return orderedKeys;
+    }
+
     /** Whether all items are in this process, so that no answer gets lost. */
     public boolean isEmbedded() {
         return asynchronous && snapshots == Snapshot.Support.LOCAL;

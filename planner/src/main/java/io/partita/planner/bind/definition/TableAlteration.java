@@ -177,7 +177,8 @@ final class TableAlteration {
 
     private void changeTable(Alteration alteration) {
         if (alteration instanceof Alteration.SetOptions set) {
-            draft.options.putAll(TableOptions.tags(set.options()));
+            draft.options.putAll(
+                    TableOptions.tags(set.options(), draft.binding.catalog().capabilities()));
             OrderedOption.among(set.options()).ifPresent(new TableOrdering(draft, indexes)::set);
             TableSchema sofar = new TableSchema(
                     draft.columns.stream().map(slot -> slot.definition).toList(), draft.options, null);

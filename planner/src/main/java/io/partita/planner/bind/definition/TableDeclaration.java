@@ -95,7 +95,8 @@ final class TableDeclaration {
     }
 
     private void options() {
-        draft.options.putAll(TableOptions.tags(statement.options()));
+        draft.options.putAll(
+                TableOptions.tags(statement.options(), draft.binding.catalog().capabilities()));
         draft.options.putIfAbsent(NameCase.TAG, NameCase.of(statement.table()).text());
         if (only(KeyRole.PARTITION_KEY) == null) {
             draft.options.put(TableTraits.KIND_TAG, TableTraits.SQL);

@@ -1,5 +1,7 @@
 package io.partita.planner.bind.definition;
 
+import io.partita.engine.api.Capabilities;
+import io.partita.engine.api.gate.GatedTables;
 import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.parser.syntax.Statement.Option;
 import io.partita.planner.model.catalog.NameCase;
@@ -16,12 +18,13 @@ final class TableOptions {
     private static final List<Choice> CHOICES = List.of(
             new Choice("scan", "partita:scan", List.of("reject", "warn", "allow")),
             new Choice("columns", TableTraits.COLUMNS_TAG, List.of(TableTraits.OPEN, TableTraits.CLOSED)),
+            new Choice("constraints", GatedTables.OPTION, List.of("sql", GatedTables.ALWAYS)),
             new Choice(NameCase.OPTION, NameCase.TAG, List.of(NameCase.SENSITIVE.text(), NameCase.INSENSITIVE.text())));
 
     private TableOptions() {}
 
     /** The options that the schema record keeps: all but {@link OrderedOption}, {@link SwitchOptions} and {@link BillingOptions}. */
-    static Map<String, String> tags(List<Option> options) {
+    static Map<String, String> tags(List<Option> options, Capabilities store) {
         Map<String, String> tags = new HashMap<>();
         for (Option option : options) {
             String name = option.name().text().toLowerCase(Locale.ROOT);
@@ -41,6 +44,10 @@ final class TableOptions {
                             option.position()));
             if (tags.put(choice.tag(), choice.valueOf(option)) != null) {
                 throw Refusal.twice("option", option.name());
+            } else if (GatedTables.ALWAYS.equals(tags.get(GatedTables.OPTION)) && !store.hasGate()) {
+                throw Refusal.invalid(
+                        "constraints = 'always' needs Partita's engine of release 0.4.0 on every node, because only that checks the writes of other clients; leave the option out, and find violations with CHECK TABLE",
+                        option.position());
             }
         }
         return tags;

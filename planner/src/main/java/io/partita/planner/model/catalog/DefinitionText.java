@@ -1,6 +1,7 @@
 package io.partita.planner.model.catalog;
 
 import io.partita.engine.api.capacity.Dimension;
+import io.partita.engine.api.gate.GatedTables;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.IndexDefinition;
@@ -173,6 +174,9 @@ public final class DefinitionText {
         });
         if (TableTraits.isClosed(table)) {
             options.put("columns", TableTraits.CLOSED);
+        }
+        if (GatedTables.isStrict(table)) {
+            options.put("constraints", GatedTables.ALWAYS);
         }
         if (table.tags().containsKey(Ordering.DECLINED_TAG)) {
             options.put(Ordering.OPTION, "false");
