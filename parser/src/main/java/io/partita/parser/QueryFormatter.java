@@ -29,6 +29,7 @@ final class QueryFormatter {
             .on(Select.class, QueryFormatter::select)
             .on(SetOperation.class, QueryFormatter::setOperation)
             .on(Nested.class, QueryFormatter::nested)
+            .on(Query.Effect.class, (f, effect) -> f.formatters.statements().statement(effect.statement()))
             .on(Values.class, (f, values) -> f.rows(values.rows()))
             .complete();
 

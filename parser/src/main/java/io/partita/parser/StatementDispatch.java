@@ -63,6 +63,8 @@ final class StatementDispatch {
                                 .list(truncate.tables(), f.sql::name)
                                 .addIf(truncate.restartsIdentity(), " RESTART IDENTITY")
                                 .addIf(truncate.cascades(), " CASCADE"))
+                .on(Statement.CopyFrom.class, (f, copy) -> f.formatters.writes().copyFrom(copy))
+                .on(Statement.CopyTo.class, (f, copy) -> f.formatters.writes().copyTo(copy))
                 .on(Statement.Merge.class, (f, merge) -> f.formatters.writes().merge(merge))
                 .on(Statement.WriteWith.class, (f, with) -> {
                     f.sql.add("WITH ")

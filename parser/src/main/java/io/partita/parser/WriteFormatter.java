@@ -1,7 +1,6 @@
 package io.partita.parser;
 
 import io.partita.parser.syntax.Expression;
-import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Relation;
 import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.Statement.ConflictOf;
@@ -56,17 +55,19 @@ final class WriteFormatter {
 
     void insert(Insert insert) {
         OnConflict conflict = insert.onConflict().orElse(null);
-        List<Identifier> key = conflict instanceof ConflictOf of ? of.columns() : List.of();
+        List<Expression> key = conflict instanceof ConflictOf of ? of.parts() : List.of();
         boolean isMerge = (conflict instanceof ConflictOf of ? of.action() : conflict) instanceof Statement.DoOverwrite;
         sql.add(isMerge ? "MERGE " : insert.kind().name() + " ");
         formatters.queries().hints(insert.hints());
         sql.add("INTO ").name(insert.table());
+        insert.alias().ifPresent(alias -> sql.add(" AS ").name(alias));
         sql.columns(
                 insert.source() instanceof InsertRows rows
                         ? rows.columns()
                         : insert.source() instanceof InsertQuery query ? query.columns() : List.of());
         if (isMerge && !key.isEmpty()) {
-            sql.add(" KEY").columns(key);
+            sql.add(" KEY");
+            parts(key);
         }
         sql.addIf(insert.overridesIdentity(), " OVERRIDING SYSTEM VALUE");
         SOURCES.run(this, insert.source());
@@ -128,8 +129,12 @@ final class WriteFormatter {
     }
 
     private void conflictOf(ConflictOf conflict) {
-        sql.columns(conflict.columns());
+        parts(conflict.parts());
         CONFLICTS.run(this, conflict.action());
+    }
+
+    private void parts(List<Expression> parts) {
+        sql.add(" (").list(parts, formatters.expressions()::expression).add(")");
     }
 
     private void doUpdate(DoUpdate update) {
@@ -176,6 +181,29 @@ final class WriteFormatter {
         others(" USING ", delete.using());
         delete.where().ifPresent(where -> clause(" WHERE ", where));
         delete.returning().ifPresent(this::returning);
+    }
+
+    void copyFrom(Statement.CopyFrom copy) {
+        sql.add("COPY ").name(copy.table()).columns(copy.columns()).add(" FROM STDIN");
+        options(copy.options());
+    }
+
+    void copyTo(Statement.CopyTo copy) {
+        sql.add("COPY (");
+        formatters.queries().query(copy.query());
+        sql.add(") TO STDOUT");
+        options(copy.options());
+    }
+
+    private void options(List<Statement.CopyOption> options) {
+        if (!options.isEmpty()) {
+            sql.add(" (").list(options, this::option).add(")");
+        }
+    }
+
+    private void option(Statement.CopyOption option) {
+        sql.add(option.name()).columns(option.columns());
+        option.value().ifPresent(value -> sql.add(" ").string(value));
     }
 
     private void returning(Returning returning) {

@@ -104,7 +104,8 @@ final class RandomStatements {
     private Statement data() {
         return switch (dice.number(10)) {
             case 8 -> dice.chance(80) ? merge() : overwrite();
-            case 9 -> new Statement.WriteWith(dice.list(1, 2, () -> queries.commonTable(2)), update(), NONE);
+            case 9 ->
+                dice.chance(30) ? copy() : new Statement.WriteWith(dice.list(1, 2, this::commonTable), update(), NONE);
             case 0, 1 -> insert();
             case 2, 3 -> update();
             case 4 ->
@@ -171,11 +172,30 @@ final class RandomStatements {
                 NONE);
     }
 
+    private Query.CommonTable commonTable() {
+        return dice.chance(50)
+                ? queries.commonTable(2)
+                : new Query.CommonTable(dice.name(), List.of(), Query.of(new Query.Effect(update(), NONE)), NONE);
+    }
+
+    private Statement copy() {
+        List<Statement.CopyOption> options = dice.list(
+                0,
+                2,
+                () -> dice.chance(50)
+                        ? new Statement.CopyOption("NULL", Optional.of("it's"), List.of(), NONE)
+                        : new Statement.CopyOption("FORCE_NULL", Optional.empty(), dice.list(0, 2, dice::name), NONE));
+        return dice.chance(50)
+                ? new Statement.CopyFrom(dice.name(), dice.list(0, 3, dice::name), options, NONE)
+                : new Statement.CopyTo(queries.query(2), options, NONE);
+    }
+
     private Insert insert() {
         return new Insert(
                 dice.pick(InsertKind.values()),
                 queries.hints(),
                 dice.name(),
+                dice.maybe(20, dice::name),
                 source(),
                 false,
                 dice.maybe(40, this::onConflict),
@@ -216,9 +236,13 @@ final class RandomStatements {
                 InsertKind.INSERT,
                 List.of(),
                 dice.name(),
+                Optional.empty(),
                 new InsertRows(dice.list(0, 3, dice::name), queries.rows(2), NONE),
                 false,
-                Optional.of(new ConflictOf(dice.list(1, 2, dice::name), new Statement.DoOverwrite(NONE), NONE)),
+                Optional.of(new ConflictOf(
+                        dice.list(1, 2, () -> new Expression.PathExpression(dice.name(), List.of(), NONE)),
+                        new Statement.DoOverwrite(NONE),
+                        NONE)),
                 Optional.empty(),
                 NONE);
     }
@@ -245,7 +269,7 @@ final class RandomStatements {
         if (dice.chance(10)) {
             return new Statement.ConflictOn(dice.name(), conflictAction(), NONE);
         }
-        return dice.chance(30) ? new ConflictOf(dice.list(1, 2, dice::name), conflictAction(), NONE) : conflictAction();
+        return dice.chance(30) ? new ConflictOf(expressions.some(1, 2, 0), conflictAction(), NONE) : conflictAction();
     }
 
     private OnConflict conflictAction() {

@@ -19,6 +19,7 @@ text
 statement
     : dataStatement
     | explain
+    | copy
     | create
     | drop
     | alter
@@ -63,7 +64,7 @@ with
     ;
 
 commonTable
-    : identifier columnNames? AS (MATERIALIZED | NOT_MATERIALIZED)? QUERY_OPEN query RPAREN
+    : identifier columnNames? AS (MATERIALIZED | NOT_MATERIALIZED)? QUERY_OPEN (query | insert | update | delete) RPAREN
     ;
 
 queryBody
@@ -135,13 +136,10 @@ rollup
     : (ROLLUP | CUBE) (LPAREN expression (COMMA expression)* RPAREN | QUERY_OPEN query RPAREN)
     ;
 
-// Anything but a name, a call or a number stands in parentheses.
 groupingSet
-    : LPAREN expressions? RPAREN
-    | QUERY_OPEN query RPAREN
+    : expression
+    | LPAREN RPAREN
     | rollup
-    | collection
-    | INTEGER
     ;
 
 having
@@ -172,11 +170,11 @@ limits
     ;
 
 limit
-    : LIMIT (count | ALL)
+    : LIMIT (count | ALL | NULL)
     ;
 
 offset
-    : OFFSET count (ROW | ROWS)?
+    : OFFSET (count | NULL) (ROW | ROWS)?
     ;
 
 fetch
@@ -216,10 +214,9 @@ pivotItem
     : expression (AS (anyName | STRING) | IDENTIFIER | QUOTED_NAME)?
     ;
 
+// Further conditions belong to the joins before it: a LEFT JOIN b JOIN c ON .. ON ..
 join
-    : CROSS JOIN relationPrimary
-    | NATURAL joinKind? JOIN relationPrimary
-    | joinKind? JOIN relationPrimary joinCondition?
+    : (CROSS | NATURAL? joinKind?) JOIN relationPrimary joinCondition*
     ;
 
 joinKind
@@ -235,7 +232,7 @@ joinCondition
 relationPrimary
     : LATERAL? QUERY_OPEN query RPAREN (alias=tableAlias columnNames?)?
     | TABLE_FUNCTION arguments ORDINALITY? (alias=tableAlias columnNames?)? (AT ordinal=identifier)?
-    | LPAREN inner=relation RPAREN
+    | LPAREN inner=relation RPAREN (alias=tableAlias columnNames?)?
     | LBRACE IDENTIFIER inner=relation RBRACE
     | CHANGES LPAREN changed=identifier RPAREN (SINCE arithmetic)? FOLLOW? alias=tableAlias?
     | UNNEST LPAREN source=path RPAREN alias=tableAlias? (AT ordinal=identifier)?
@@ -500,7 +497,7 @@ write
     ;
 
 insert
-    : (INSERT | UPSERT | REPLACE) hints? IGNORE? INTO writtenTable insertSource onConflict? returning?
+    : (INSERT | UPSERT | REPLACE) hints? IGNORE? INTO writtenTable (AS identifier)? insertSource onConflict? returning?
     ;
 
 // An index here is an error with a text of its own.
@@ -516,7 +513,7 @@ insertSource
 
 onConflict
     : ON (
-        CONFLICT (columnNames where? | ON CONSTRAINT identifier)? DO (NOTHING | REPLACE EXCLUDED? | UPDATE SET assignments changed=where?)
+        CONFLICT (parenthesized where? | ON CONSTRAINT identifier)? DO (NOTHING | REPLACE EXCLUDED? | UPDATE SET assignments changed=where?)
         | DUPLICATE KEY UPDATE assignments
     )
     ;
@@ -537,7 +534,7 @@ assignments
 
 assignment
     : path EQUAL expression
-    | LPAREN path (COMMA path)* RPAREN EQUAL parenthesized
+    | LPAREN path (COMMA path)* RPAREN EQUAL (ROW? parenthesized | QUERY_OPEN query RPAREN)
     ;
 
 delete
@@ -548,16 +545,16 @@ using
     : USING relation (COMMA relation)*
     ;
 
-// The second form is H2's, an upsert by the key.
+// The second form is H2's, an upsert by the key. After a join, the last condition is that of the MERGE.
 merge
     : MERGE hints? INTO writtenTable (
-        tableAlias? USING relationPrimary ON expression mergeClause+
+        tableAlias? USING relationPrimary (ON expression | join+) mergeClause+
         | listed=columnNames? (MERGE_KEY key=columnNames)? query
     )
     ;
 
 mergeClause
-    : WHEN NOT? MATCHED (AND expression)? THEN (UPDATE SET assignments | DELETE | INSERT columnNames? VALUES row | DO NOTHING)
+    : WHEN NOT? MATCHED (AND expression)? THEN (UPDATE SET assignments | DELETE | INSERT (columnNames? VALUES row | DEFAULT VALUES) | DO NOTHING)
     ;
 
 returning
@@ -566,6 +563,19 @@ returning
 
 truncate
     : TRUNCATE TABLE? identifier (COMMA identifier)* (RESTART IDENTITY)? dependents?
+    ;
+
+copy
+    : COPY (table=identifier columnNames? | QUERY_OPEN query RPAREN) (FROM | TO) channel=(IDENTIFIER | STRING) WITH?
+      (LPAREN copyOption (COMMA copyOption)* RPAREN | bareCopyOption*)
+    ;
+
+copyOption
+    : anyName (STRING | INTEGER | STAR | anyName | columnNames)?
+    ;
+
+bareCopyOption
+    : (identifier | NULL) (AS? STRING)?
     ;
 
 // ---- types ----

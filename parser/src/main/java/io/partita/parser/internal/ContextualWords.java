@@ -15,7 +15,8 @@ final class ContextualWords {
     static void resolve(TokenList tokens, int at) {
         int type = tokens.type(at);
         if (type == PartitaLexer.LPAREN) {
-            if (beginsQuery(tokens.type(at + 1))) {
+            if (beginsQuery(tokens.type(at + 1))
+                    || (beginsInnerWrite(tokens, at + 1) && opensCommonTable(tokens, at))) {
                 tokens.setType(at, PartitaLexer.QUERY_OPEN);
             }
         } else if (type == PartitaLexer.LBRACE && tokens.type(at + 1) == PartitaLexer.LIMIT) {
@@ -268,6 +269,28 @@ final class ContextualWords {
                     PartitaLexer.DOUBLE_COLON -> true;
             default -> false;
         };
+    }
+
+    /** Whether INSERT, UPDATE or DELETE stands at an index, and is no name in an expression. */
+    static boolean beginsInnerWrite(TokenList tokens, int at) {
+        int next = tokens.type(at + 1);
+        return switch (tokens.type(at)) {
+            case PartitaLexer.INSERT -> next == PartitaLexer.INTO || next == PartitaLexer.HINT_OPEN;
+            case PartitaLexer.DELETE -> next == PartitaLexer.FROM || next == PartitaLexer.HINT_OPEN;
+            case PartitaLexer.UPDATE ->
+                next == PartitaLexer.HINT_OPEN
+                        || IntStream.rangeClosed(at + 2, at + 4)
+                                .map(tokens::type)
+                                .anyMatch(type -> type == PartitaLexer.SET || type == PartitaLexer.REMOVE);
+            default -> false;
+        };
+    }
+
+    private static boolean opensCommonTable(TokenList tokens, int at) {
+        int before = tokens.type(at - 1);
+        return before == PartitaLexer.AS
+                || before == PartitaLexer.MATERIALIZED
+                || before == PartitaLexer.NOT_MATERIALIZED;
     }
 
     static boolean beginsQuery(int type) {

@@ -1,13 +1,14 @@
 package io.partita.parser.internal;
 
 import io.partita.parser.syntax.Expression;
-import io.partita.parser.syntax.Expression.NumberLiteral;
 import io.partita.parser.syntax.Expression.RowValue;
+import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Query.GroupItem;
 import io.partita.parser.syntax.Query.GroupKeys;
 import io.partita.parser.syntax.Query.GroupingSets;
 import io.partita.parser.syntax.Query.Rollup;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** What stands in GROUP BY. */
 final class GroupBuilder {
@@ -26,11 +27,15 @@ final class GroupBuilder {
             return new GroupingSets(
                     context.groupingSet().stream().map(this::set).toList(), source.position(context));
         }
-        if (context.expression() == null) {
-            return new GroupKeys(List.of(), source.position(context));
+        return keys(context.expression(), source.position(context));
+    }
+
+    private GroupKeys keys(PartitaParser.@Nullable ExpressionContext context, Position position) {
+        if (context == null) {
+            return new GroupKeys(List.of(), position);
         }
-        Expression key = builders.expressions().expression(context.expression());
-        return new GroupKeys(key instanceof RowValue row ? row.elements() : List.of(key), source.position(context));
+        Expression key = builders.expressions().expression(context);
+        return new GroupKeys(key instanceof RowValue row ? row.elements() : List.of(key), position);
     }
 
     private Rollup rollup(PartitaParser.RollupContext context) {
@@ -41,18 +46,8 @@ final class GroupBuilder {
     }
 
     private GroupItem set(PartitaParser.GroupingSetContext context) {
-        if (context.query() != null) {
-            Expression key = builders.calls().onlyQuery(context.query());
-            return new GroupKeys(List.of(key), source.position(context));
-        } else if (context.rollup() != null) {
-            return rollup(context.rollup());
-        } else if (context.collection() != null) {
-            Expression key = builders.expressions().collection(context.collection());
-            return new GroupKeys(List.of(key), source.position(context));
-        } else if (context.INTEGER() != null) {
-            NumberLiteral number = builders.literals().number(context.start);
-            return new GroupKeys(List.of(number), source.position(context));
-        }
-        return new GroupKeys(builders.expressions().optional(context.expressions()), source.position(context));
+        return context.rollup() == null
+                ? keys(context.expression(), source.position(context))
+                : rollup(context.rollup());
     }
 }

@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
  * operations, which do again. Never reports less than the height of the tree.
  */
 final class NestingLevel {
+    /** A chain of more UNION ALL than this, without another set operation, becomes a balanced tree. */
+    static final int LONG_UNION = 200;
+
     private final @Nullable NestingLevel outer;
     private final @Nullable CommonToken opener;
     private final int depth;
@@ -19,6 +22,7 @@ final class NestingLevel {
     private int joins;
     private int tallestBody;
     private int setOperations;
+    private boolean hasOnlyUnionAll = true;
     private boolean inFrom;
 
     /**
@@ -48,7 +52,8 @@ final class NestingLevel {
 
     int height() {
         int segment = Math.max(tallestSegment, operators + held);
-        return Math.max(tallestBody, segment + joins) + setOperations;
+        return Math.max(tallestBody, segment + joins)
+                + (hasOnlyUnionAll ? Math.min(setOperations, LONG_UNION) : setOperations);
     }
 
     /** Takes a closed level into account; returns the height so far. */
@@ -74,7 +79,7 @@ final class NestingLevel {
                     PartitaLexer.ORDER,
                     PartitaLexer.LIMIT -> clause();
             case PartitaLexer.JOIN, PartitaLexer.PIVOT, PartitaLexer.UNPIVOT -> join();
-            case PartitaLexer.UNION, PartitaLexer.INTERSECT, PartitaLexer.EXCEPT -> setOperation();
+            case PartitaLexer.UNION, PartitaLexer.INTERSECT, PartitaLexer.EXCEPT -> setOperation(tokens, at);
             case PartitaLexer.BETWEEN -> {
                 betweens++;
                 operators++;
@@ -136,7 +141,8 @@ final class NestingLevel {
         joins++;
     }
 
-    private void setOperation() {
+    private void setOperation(TokenList tokens, int at) {
+        hasOnlyUnionAll &= tokens.type(at) == PartitaLexer.UNION && tokens.type(at + 1) == PartitaLexer.ALL;
         clause();
         tallestBody = Math.max(tallestBody, tallestSegment + joins);
         tallestSegment = 0;

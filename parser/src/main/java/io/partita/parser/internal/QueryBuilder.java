@@ -126,7 +126,7 @@ final class QueryBuilder {
         return new CommonTable(
                 builders.names().name(table.identifier()),
                 builders.names().optionalColumns(table.columnNames()),
-                query(table.query()),
+                table.query() == null ? builders.writes().inner(table) : query(table.query()),
                 table.MATERIALIZED() == null && table.NOT_MATERIALIZED() == null
                         ? Optional.empty()
                         : Optional.of(table.MATERIALIZED() != null),
@@ -148,9 +148,9 @@ final class QueryBuilder {
     }
 
     private Optional<Expression> offset(PartitaParser.LimitsContext context) {
-        return context.offset() == null
-                ? Optional.empty()
-                : Optional.of(count(context.offset().count()));
+        return Optional.ofNullable(context.offset())
+                .map(PartitaParser.OffsetContext::count)
+                .map(this::count);
     }
 
     private Expression count(PartitaParser.CountContext context) {
@@ -160,6 +160,9 @@ final class QueryBuilder {
     }
 
     private QueryBody body(PartitaParser.QueryBodyContext context) {
+        if (context.getChildCount() > NestingLevel.LONG_UNION && isLongUnion(context)) {
+            return balanced(context.queryTerm());
+        }
         QueryBody body = term((PartitaParser.QueryTermContext) context.getChild(0));
         for (int i = 2; i < context.getChildCount(); i++) {
             if (context.getChild(i) instanceof PartitaParser.QueryTermContext right) {
@@ -167,6 +170,26 @@ final class QueryBuilder {
             }
         }
         return body;
+    }
+
+    private static boolean isLongUnion(PartitaParser.QueryBodyContext context) {
+        int operators = context.queryTerm().size() - 1;
+        return operators > NestingLevel.LONG_UNION
+                && context.UNION().size() == operators
+                && context.ALL().size() == operators;
+    }
+
+    /** UNION ALL is associative, so a long chain can be a low tree. */
+    private QueryBody balanced(List<PartitaParser.QueryTermContext> terms) {
+        int size = terms.size();
+        return size == 1
+                ? term(terms.get(0))
+                : new SetOperation(
+                        SetOperator.UNION,
+                        true,
+                        balanced(terms.subList(0, size / 2)),
+                        balanced(terms.subList(size / 2, size)),
+                        source.position(terms.get(0).start, terms.get(size - 1).stop));
     }
 
     private QueryBody term(PartitaParser.QueryTermContext context) {

@@ -9,13 +9,9 @@ import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Relation;
 import io.partita.parser.syntax.Relation.Derived;
 import io.partita.parser.syntax.Relation.Join;
-import io.partita.parser.syntax.Relation.JoinCondition;
 import io.partita.parser.syntax.Relation.JoinKind;
-import io.partita.parser.syntax.Relation.Natural;
-import io.partita.parser.syntax.Relation.On;
 import io.partita.parser.syntax.Relation.TableReference;
 import io.partita.parser.syntax.Relation.Unnested;
-import io.partita.parser.syntax.Relation.Using;
 import java.util.List;
 import java.util.Optional;
 import org.antlr.v4.runtime.ParserRuleContext;
@@ -47,17 +43,25 @@ final class RelationBuilder {
     }
 
     private Relation relation(PartitaParser.RelationContext context) {
-        Relation relation = primary((PartitaParser.RelationPrimaryContext) context.getChild(0));
+        JoinChain joins = chain(primary((PartitaParser.RelationPrimaryContext) context.getChild(0)), context.start);
         for (int i = 1; i < context.getChildCount(); i++) {
             ParserRuleContext next = (ParserRuleContext) context.getChild(i);
-            Position position = source.position(context.start, next.stop);
-            relation = next instanceof PartitaParser.JoinContext join
-                    ? join(relation, join, position)
-                    : next instanceof PartitaParser.PivotContext pivot
-                            ? pivot(relation, pivot, position)
-                            : unpivot(relation, (PartitaParser.UnpivotContext) next, position);
+            if (next instanceof PartitaParser.JoinContext join) {
+                joins.add(join, join.joinCondition());
+            } else {
+                Position position = source.position(context.start, next.stop);
+                joins = chain(
+                        next instanceof PartitaParser.PivotContext pivot
+                                ? pivot(joins.relation(), pivot, position)
+                                : unpivot(joins.relation(), (PartitaParser.UnpivotContext) next, position),
+                        context.start);
+            }
         }
-        return relation;
+        return joins.relation();
+    }
+
+    JoinChain chain(Relation first, Token start) {
+        return new JoinChain(source, tokens, builders, first, start);
     }
 
     private Relation pivot(Relation input, PartitaParser.PivotContext context, Position position) {
@@ -126,32 +130,6 @@ final class RelationBuilder {
                 visible(context.alias),
                 builders.names().optionalColumns(context.columnNames()),
                 source.position(context));
-    }
-
-    private Join join(Relation left, PartitaParser.JoinContext context, Position position) {
-        Relation right = primary(context.relationPrimary());
-        if (context.CROSS() != null) {
-            return new Join(JoinKind.CROSS, left, right, Optional.empty(), position);
-        }
-        Optional<JoinCondition> condition = context.NATURAL() != null
-                ? Optional.of(new Natural())
-                : Optional.ofNullable(context.joinCondition()).map(this::condition);
-        // The elements of a list belong to the row that holds them; anything else needs a condition.
-        if (condition.isEmpty() && !(right instanceof Unnested)) {
-            Token next = tokens.get(context.stop.getTokenIndex() + 1);
-            throw source.failure(next, "this join has no condition; expected ON or USING");
-        }
-        return new Join(kind(context.joinKind()), left, right, condition, position);
-    }
-
-    private static JoinKind kind(PartitaParser.@Nullable JoinKindContext context) {
-        return context == null ? JoinKind.INNER : JoinKind.valueOf(ExpectationNames.word(context.start.getType()));
-    }
-
-    private JoinCondition condition(PartitaParser.JoinConditionContext context) {
-        return context.expression() != null
-                ? new On(builders.expressions().expression(context.expression()))
-                : new Using(builders.names().columns(context.columnNames()));
     }
 
     Relation primary(PartitaParser.RelationPrimaryContext context) {
@@ -237,7 +215,14 @@ final class RelationBuilder {
                 && !source.text(context.IDENTIFIER().getSymbol()).equalsIgnoreCase("oj")) {
             throw source.failure(context.IDENTIFIER().getSymbol(), "unknown escape; expected {oj ..}");
         }
-        return relation(context.inner);
+        Relation inner = relation(context.inner);
+        return context.alias == null
+                ? inner
+                : new Derived(
+                        ImpliedQueries.columns(List.of(), inner),
+                        visible(context.alias),
+                        builders.names().optionalColumns(context.columnNames()),
+                        source.position(context));
     }
 
     Optional<Identifier> alias(PartitaParser.@Nullable TableAliasContext context) {

@@ -73,7 +73,10 @@ final class ReportWords {
             case PartitaLexer.GROUP -> clause = tokens.type(at + 1) == PartitaLexer.BY ? Clause.AFTER_FROM : clause;
             case PartitaLexer.SELECT, PartitaLexer.VALUES, PartitaLexer.ORDER -> clause = Clause.OTHER;
             case PartitaLexer.SET -> clause = isOfType(at) ? clause : Clause.OTHER;
-            case PartitaLexer.AT -> join(at, PartitaLexer.AT_ZONE, PartitaLexer.TIME, PartitaLexer.ZONE);
+            case PartitaLexer.AT -> {
+                join(at, PartitaLexer.AT_ZONE, PartitaLexer.TIME, PartitaLexer.ZONE);
+                setIf(at, PartitaLexer.IDENTIFIER, followsAlias(at + 1));
+            }
             case PartitaLexer.DISTINCT -> join(at, PartitaLexer.DISTINCT_ON, PartitaLexer.ON);
             case PartitaLexer.WITH -> with(at);
             case PartitaLexer.TIMESTAMP -> timestamp(at);
@@ -147,7 +150,9 @@ final class ReportWords {
 
     private void name(int at) {
         int next = tokens.type(at + 1);
-        if (next == PartitaLexer.LPAREN && TABLE_FUNCTIONS.contains(word(at))) {
+        if (at == 0 && word(at).equals("COPY")) {
+            tokens.setType(at, PartitaLexer.COPY);
+        } else if (next == PartitaLexer.LPAREN && TABLE_FUNCTIONS.contains(word(at))) {
             tokens.setType(at, beginsRelation(at) ? PartitaLexer.TABLE_FUNCTION : PartitaLexer.IDENTIFIER);
         } else if (next == PartitaLexer.NULLS && word(at).equals("RESPECT")) {
             nullTreatment(at);
@@ -195,6 +200,16 @@ final class ReportWords {
             case "QUALIFY" -> setIf(at, PartitaLexer.QUALIFY, beginsCondition(at + 1));
             default -> {}
         }
+    }
+
+    /** Whether a token can follow an alias, and is not the name that the clause AT needs. */
+    private boolean followsAlias(int at) {
+        return switch (tokens.type(at)) {
+            case PartitaLexer.EOF, PartitaLexer.SEMICOLON, PartitaLexer.COMMA, PartitaLexer.RPAREN ->
+                tokens.type(0) != PartitaLexer.RESTORE;
+            case PartitaLexer.LEFT, PartitaLexer.RIGHT, PartitaLexer.FULL -> beginsRelation(at - 2);
+            default -> Words.isReserved(tokens.type(at)) && !ExpectationNames.beginsExpression(tokens.type(at));
+        };
     }
 
     /** A clause follows a table or a value. After anything else, its word is the name of one. */
@@ -257,7 +272,9 @@ final class ReportWords {
     }
 
     private boolean beginsQuery(int at) {
-        return tokens.type(at) == PartitaLexer.LPAREN || ContextualWords.beginsQuery(tokens.type(at));
+        return tokens.type(at) == PartitaLexer.LPAREN
+                || ContextualWords.beginsQuery(tokens.type(at))
+                || ContextualWords.beginsInnerWrite(tokens, at);
     }
 
     private boolean beginsRelation(int at) {

@@ -45,6 +45,8 @@ final class StatementBuilder {
         return switch (statement.getRuleIndex()) {
             case PartitaParser.RULE_dataStatement -> data((PartitaParser.DataStatementContext) statement);
             case PartitaParser.RULE_explain -> explain((PartitaParser.ExplainContext) statement);
+            case PartitaParser.RULE_copy ->
+                new CopyBuilder(source, builders).copy((PartitaParser.CopyContext) statement);
             case PartitaParser.RULE_create -> builders.definitions().create((PartitaParser.CreateContext) statement);
             case PartitaParser.RULE_drop -> {
                 PartitaParser.DropContext drop = (PartitaParser.DropContext) statement;

@@ -48,7 +48,9 @@ final class WriteBuilder {
     Statement write(PartitaParser.WriteContext context) {
         List<Query.CommonTable> with = context.commonTable().stream()
                 .map(builders.queries()::commonTable)
-                .map(table -> context.RECURSIVE() == null ? table : recursive(table))
+                .map(table -> context.RECURSIVE() == null || table.query().body() instanceof Query.Effect
+                        ? table
+                        : recursive(table))
                 .toList();
         Statement write = context.insert() != null
                 ? insert(context.insert())
@@ -58,13 +60,19 @@ final class WriteBuilder {
         return with.isEmpty() ? write : new Statement.WriteWith(with, write, source.position(context));
     }
 
+    /** The write that a common table is. */
+    Query inner(PartitaParser.CommonTableContext table) {
+        Statement write = table.insert() != null
+                ? insert(table.insert())
+                : table.update() != null ? update(table.update()) : delete(table.delete());
+        return Query.of(new Query.Effect(write, write.position()));
+    }
+
     /** The common tables of a write are plain ones, so each gets a WITH RECURSIVE of its own. */
     private static Query.CommonTable recursive(Query.CommonTable table) {
         Position at = table.position();
-        Query.Select all = Query.Select.of(
-                List.of(new Query.AllColumns(Optional.empty(), at)),
-                new Relation.TableReference(table.name(), Optional.empty(), Optional.empty(), at),
-                Optional.empty());
+        Query.QueryBody all = ImpliedQueries.columns(List.of(), ImpliedQueries.table(table.name()))
+                .body();
         return new Query.CommonTable(
                 table.name(),
                 List.of(),
@@ -75,12 +83,14 @@ final class WriteBuilder {
 
     private Insert insert(PartitaParser.InsertContext context) {
         Identifier table = table(context.writtenTable());
+        Optional<Identifier> alias = Optional.ofNullable(context.identifier()).map(builders.names()::name);
         return within(
-                table,
+                alias.orElse(table),
                 () -> new Insert(
                         InsertKind.valueOf(ExpectationNames.word(context.start.getType())),
                         builders.queries().hints(context.hints()),
                         table,
+                        alias,
                         source(context.insertSource()),
                         context.insertSource().OVERRIDING() != null,
                         Optional.ofNullable(context.onConflict())
@@ -96,9 +106,7 @@ final class WriteBuilder {
             return new InsertValue(builders.expressions().expression(context.expression()), source.position(context));
         }
         Position position = source.position(context);
-        return context.query() == null
-                ? new InsertRows(List.of(), List.of(new Expression.RowValue(List.of(), position)), position)
-                : source(context.columnNames(), context.query(), position);
+        return context.query() == null ? defaults(position) : source(context.columnNames(), context.query(), position);
     }
 
     private InsertSource source(
@@ -114,6 +122,10 @@ final class WriteBuilder {
                 : new InsertQuery(columns, query, position);
     }
 
+    private static InsertRows defaults(Position position) {
+        return new InsertRows(List.of(), List.of(new Expression.RowValue(List.of(), position)), position);
+    }
+
     /** The condition after the columns only points to a partial index, which its columns find as well. */
     private OnConflict onConflict(PartitaParser.OnConflictContext context) {
         OnConflict action = conflictAction(context);
@@ -121,10 +133,10 @@ final class WriteBuilder {
             return new Statement.ConflictOn(
                     builders.names().name(context.identifier()), action, source.position(context));
         }
-        return context.columnNames() == null
+        return context.parenthesized() == null
                 ? action
                 : new ConflictOf(
-                        builders.names().optionalColumns(context.columnNames()), action, source.position(context));
+                        builders.expressions().separated(context.parenthesized(), 1), action, source.position(context));
     }
 
     private OnConflict conflictAction(PartitaParser.OnConflictContext context) {
@@ -156,26 +168,58 @@ final class WriteBuilder {
                     InsertKind.INSERT,
                     hints,
                     table,
+                    Optional.empty(),
                     source(context.listed, context.query(), position),
                     false,
                     Optional.of(
                             context.key == null
                                     ? action
-                                    : new ConflictOf(builders.names().columns(context.key), action, position)),
+                                    : new ConflictOf(
+                                            builders.names().columns(context.key).stream()
+                                                    .map(ImpliedQueries::column)
+                                                    .toList(),
+                                            action,
+                                            position)),
                     Optional.empty(),
                     position);
         }
         Optional<Identifier> alias = builders.relations().alias(context.tableAlias());
+        PartitaParser.ExpressionContext on = mergeCondition(context);
         return within(
                 alias.orElse(table),
                 () -> new Statement.Merge(
                         hints,
                         table,
                         alias,
-                        builders.relations().primary(context.relationPrimary()),
-                        builders.expressions().expression(context.expression()),
+                        mergeSource(context, on),
+                        builders.expressions().expression(on),
                         context.mergeClause().stream().map(this::mergeClause).toList(),
                         position));
+    }
+
+    private PartitaParser.ExpressionContext mergeCondition(PartitaParser.MergeContext context) {
+        if (context.expression() != null) {
+            return context.expression();
+        }
+        PartitaParser.JoinContext join = context.join(context.join().size() - 1);
+        if (join.getChild(join.getChildCount() - 1) instanceof PartitaParser.JoinConditionContext last
+                && last.expression() != null) {
+            return last.expression();
+        }
+        throw source.failure(context.mergeClause(0).start, "this MERGE has no condition; expected ON");
+    }
+
+    private Relation mergeSource(PartitaParser.MergeContext context, PartitaParser.ExpressionContext on) {
+        JoinChain joins = builders.relations()
+                .chain(builders.relations().primary(context.relationPrimary()), context.relationPrimary().start);
+        for (PartitaParser.JoinContext join : context.join()) {
+            joins.add(
+                    join,
+                    join.joinCondition().stream()
+                            .filter(condition -> !on.equals(condition.expression()))
+                            .toList());
+        }
+        return joins.relation();
     }
 
     private Statement.MergeClause mergeClause(PartitaParser.MergeClauseContext context) {
@@ -200,7 +244,8 @@ final class WriteBuilder {
                         .map(row -> new InsertRows(
                                 builders.names().optionalColumns(context.columnNames()),
                                 List.of(builders.queries().row(row)),
-                                position)),
+                                position))
+                        .or(() -> Optional.ofNullable(context.DEFAULT()).map(word -> defaults(position))),
                 position);
     }
 
@@ -233,19 +278,33 @@ final class WriteBuilder {
 
     /** {@code a = 1}, or {@code (a, b) = (1, 2)}, which is one for each path. */
     private Stream<SetClause> assignments(PartitaParser.AssignmentContext context) {
-        if (context.parenthesized() == null) {
+        if (context.expression() != null) {
             Expression value = builders.expressions().expression(context.expression());
             return Stream.of(new SetClause(builders.names().path(context.path(0)), value, source.position(context)));
         }
-        List<Expression> values = builders.expressions().separated(context.parenthesized(), 1);
+        List<Expression> values = context.query() == null
+                ? builders.expressions().separated(context.parenthesized(), 1)
+                : values(
+                        builders.queries().query(context.query()),
+                        context.path().size());
         if (values.size() != context.path().size()) {
             throw source.failure(
-                    context.parenthesized().start,
+                    context.query() == null ? context.parenthesized().start : context.query().start,
                     context.path().size() + " attributes are set, but there are " + values.size() + " values");
         }
         return IntStream.range(0, values.size())
                 .mapToObj(i ->
                         new SetClause(builders.names().path(context.path(i)), values.get(i), source.position(context)));
+    }
+
+    /** The values of {@code SET (a, b) = (SELECT …)}. */
+    private static List<Expression> values(Query row, int assigned) {
+        return ImpliedQueries.values(
+                row,
+                row.body() instanceof Query.Select select
+                                && select.items().stream().allMatch(Query.Output.class::isInstance)
+                        ? select.items().size()
+                        : assigned);
     }
 
     private Delete delete(PartitaParser.DeleteContext context) {

@@ -184,6 +184,9 @@ public record Query(
     /** A query in parentheses, with its own WITH, ORDER BY or LIMIT. */
     public record Nested(Query query, Position position) implements QueryBody {}
 
+    /** A statement in the place of a query, such as a write within WITH. It runs once, and its rows are those that it returns. */
+    public record Effect(Statement statement, Position position) implements QueryBody {}
+
     /** {@code VALUES (1, 2), (3, 4)}. */
     public record Values(List<Expression.RowValue> rows, Position position) implements QueryBody {
         public Values {

@@ -43,6 +43,7 @@ public sealed interface Statement extends Node {
             InsertKind kind,
             List<Hint> hints,
             Identifier table,
+            Optional<Identifier> alias,
             InsertSource source,
             boolean overridesIdentity,
             Optional<OnConflict> onConflict,
@@ -51,6 +52,11 @@ public sealed interface Statement extends Node {
             implements Statement {
         public Insert {
             hints = List.copyOf(hints);
+        }
+
+        /** The same statement with other rows. */
+        public Insert with(InsertSource rows) {
+            return new Insert(kind, hints, table, alias, rows, overridesIdentity, onConflict, returning, position);
         }
     }
 
@@ -83,10 +89,10 @@ public sealed interface Statement extends Node {
 
     sealed interface OnConflict extends Node {}
 
-    /** {@code ON CONFLICT (columns) DO …}: only for a conflict in these columns. */
-    record ConflictOf(List<Identifier> columns, OnConflict action, Position position) implements OnConflict {
+    /** {@code ON CONFLICT (columns) DO …}: only for a conflict in these columns or expressions. */
+    record ConflictOf(List<Expression> parts, OnConflict action, Position position) implements OnConflict {
         public ConflictOf {
-            columns = List.copyOf(columns);
+            parts = List.copyOf(parts);
         }
     }
 
@@ -216,6 +222,34 @@ public sealed interface Statement extends Node {
             implements Statement {
         public Truncate {
             tables = List.copyOf(tables);
+        }
+    }
+
+    /** {@code COPY table (columns) FROM STDIN (options)}. */
+    record CopyFrom(Identifier table, List<Identifier> columns, List<CopyOption> options, Position position)
+            implements Statement {
+        public CopyFrom {
+            columns = List.copyOf(columns);
+            options = List.copyOf(options);
+        }
+    }
+
+    /** {@code COPY (query) TO STDOUT (options)}. The form with a table stands for the query of its columns. */
+    record CopyTo(Query query, List<CopyOption> options, Position position) implements Statement {
+        public CopyTo {
+            options = List.copyOf(options);
+        }
+    }
+
+    /**
+     * An option of COPY, which has a value, columns or neither.
+     *
+     * @param name in upper case
+     */
+    record CopyOption(String name, Optional<String> value, List<Identifier> columns, Position position)
+            implements Node {
+        public CopyOption {
+            columns = List.copyOf(columns);
         }
     }
 

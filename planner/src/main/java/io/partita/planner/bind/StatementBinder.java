@@ -13,19 +13,26 @@ import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.query.LockingQueryBinder;
 import io.partita.planner.bind.query.QueryBinder;
 import io.partita.planner.bind.table.SegmentHint;
+import io.partita.planner.bind.write.CopyBinder;
+import io.partita.planner.bind.write.StageBinder;
 import io.partita.planner.bind.write.WriteBinding;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.type.SqlType;
+import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Binds statements: queries as far as the choice of their path, everything else to its plan. */
 public final class StatementBinder {
     private final Binding binding;
+    private final StageBinder stages;
 
-    public StatementBinder(Binding binding) {
+    /** @param planner plans the stages of a statement, whose columns the rest of it needs */
+    public StatementBinder(Binding binding, Function<BoundStatement, Plan> planner) {
         this.binding = binding;
+        this.stages = new StageBinder(binding, planner);
     }
 
     /**
@@ -40,6 +47,16 @@ public final class StatementBinder {
     }
 
     private BoundStatement explainable(Statement statement) {
+        if (statement instanceof Statement.Explain explain) {
+            return explained(explain);
+        }
+        stages.bind(statement);
+        BoundStatement main = main(statement);
+        List<Plan.Stage> first = binding.stages().all();
+        return first.isEmpty() ? main : new BoundStatement.Inserting(main, plan -> new Plan.Staged(first, plan));
+    }
+
+    private BoundStatement main(Statement statement) {
         SegmentHint.refuseInWrite(statement);
         BoundStatement write = WriteBinding.bind(binding, statement);
         if (write != null) {
@@ -53,8 +70,10 @@ public final class StatementBinder {
             return new LockingQueryBinder(binding, locking).bind();
         } else if (statement instanceof Statement.ExistsCheck check) {
             throw BindingRefusals.notYet("EXISTS as a statement is", check.position());
-        } else if (statement instanceof Statement.Explain explain) {
-            return explained(explain);
+        } else if (statement instanceof Statement.CopyFrom copy) {
+            return planned(new CopyBinder(binding).bind(copy));
+        } else if (statement instanceof Statement.CopyTo copy) {
+            return planned(new CopyBinder(binding).bind(copy));
         }
         return planned(other(statement));
     }

@@ -11,6 +11,7 @@ import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.context.Literals;
 import io.partita.planner.bind.context.OpenViews;
 import io.partita.planner.bind.context.ParameterSlots;
+import io.partita.planner.bind.context.Stages;
 import io.partita.planner.bind.definition.DefinedNames;
 import io.partita.planner.bind.query.ViewQueryBinder;
 import io.partita.planner.bind.view.BoundView;
@@ -97,7 +98,8 @@ public final class ViewDefinitionBinder {
                 binding.warnings(),
                 binding.names(),
                 new AtomicBoolean(),
-                binding.work());
+                binding.work(),
+                new Stages());
         try {
             return ViewQueryBinder.bind(create.view().text(), create.query(), create.columns(), inner);
         } catch (QueryException refused) {

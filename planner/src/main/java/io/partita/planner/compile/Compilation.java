@@ -4,6 +4,7 @@ import io.partita.parser.StatementParser;
 import io.partita.parser.SyntaxException;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Position;
+import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Statement;
 import io.partita.planner.bind.StatementBinder;
 import io.partita.planner.bind.bound.BoundStatement;
@@ -51,7 +52,9 @@ final class Compilation {
 
     /** Whether statements of one shape can share a plan: an EXPLAIN shows its literals. */
     boolean sharesPlans() {
-        return statement instanceof Statement.QueryStatement
+        return (statement instanceof Statement.QueryStatement query
+                        && query.query().with().stream()
+                                .noneMatch(table -> table.query().body() instanceof Query.Effect))
                 || statement instanceof Statement.LockingQuery
                 || (statement instanceof Statement.Insert insert && !(insert.source() instanceof Statement.InsertQuery))
                 || statement instanceof Statement.Update
@@ -70,7 +73,7 @@ final class Compilation {
     CompiledStatement compile(Literals literals, ParameterSlots parameters) {
         Binding binding = new Binding(text, catalog, options, parameters, literals);
         BoundStatement bound = switch (options.dialect()) {
-            case SQL -> new StatementBinder(binding).bind(statement);
+            case SQL -> new StatementBinder(binding, stage -> plan(stage, literals)).bind(statement);
             case PARTIQL -> new PartiqlPlanner(binding).bind(statement);
         };
         binding.warnings().addAll(binding.names().additions());

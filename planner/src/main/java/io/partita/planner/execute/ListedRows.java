@@ -55,7 +55,8 @@ final class ListedRows implements RowCursor {
 
     /** Reads a cursor to its end, and closes it. */
     static ListedRows of(RowCursor cursor, Execution execution) {
-        MemoryBound memory = new MemoryBound(execution, "of a query that moves sequences", "select fewer rows");
+        MemoryBound memory =
+                new MemoryBound(execution, "of a query that writes or moves sequences", "select fewer rows");
         try (cursor) {
             List<List<@Nullable AttributeValue>> rows = new ArrayList<>();
             while (cursor.next()) {

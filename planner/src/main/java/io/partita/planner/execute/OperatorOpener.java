@@ -24,6 +24,7 @@ import io.partita.planner.execute.read.MemoryBound;
 import io.partita.planner.execute.read.QualifiedCursor;
 import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.execute.read.TableReader;
+import io.partita.planner.execute.read.UnpackedRows;
 import io.partita.planner.execute.reduction.EarlyGroups;
 import io.partita.planner.execute.reduction.PagePlan;
 import io.partita.planner.execute.reduction.ReducedRead;
@@ -148,6 +149,9 @@ final class OperatorOpener {
             return ChangeTuples.open(changes.source(), context, demand);
         } else if (node instanceof RowNode.Catalog view) {
             return CatalogTuples.open(view, catalog, context.arguments());
+        } else if (node instanceof RowNode.StageRows stage) {
+            return new UnpackedRows(
+                    context.arguments().stages().get(stage.number()).iterator());
         } else if (node instanceof RowNode.CommonUse common) {
             return Objects.requireNonNull(subqueries).commonRows().open(common.number(), demand);
         } else if (node instanceof RowNode.Recursion recursion) {

@@ -21,6 +21,7 @@ import io.partita.planner.execute.read.StatementScans;
 import io.partita.planner.execute.read.Workers;
 import io.partita.planner.execute.restore.TableAdoption;
 import io.partita.planner.execute.transaction.AtomicStatement;
+import io.partita.planner.execute.transaction.StatementRules;
 import io.partita.planner.execute.transaction.Transaction;
 import io.partita.planner.execute.transaction.Transactions;
 import io.partita.planner.execute.write.OutdatedPlans;
@@ -31,6 +32,7 @@ import io.partita.planner.execute.write.WriteResult;
 import io.partita.planner.execute.write.Written;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.TableUpkeep;
+import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Scalar;
@@ -51,6 +53,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -127,7 +130,13 @@ public final class PlanExecutor {
         if (plan instanceof Plan.Reading reading) {
             return new Outcome.Rows(query(reading, arguments, execution, in -> RowOpener.open(reading, catalog, in)));
         } else if (plan instanceof Plan.Writing writing) {
-            return write(writing, arguments, execution);
+            return write(writing, arguments, execution, StatementRules.Step::finish);
+        } else if (plan instanceof Plan.Staged staged) {
+            return transaction == null
+                    ? atomic(execution)
+                            .executeInTransaction(
+                                    (own, ownStore) -> in(own, ownStore).execute(staged, arguments, execution))
+                    : new StagedRun(this, execution).execute(staged, arguments);
         } else if (plan instanceof Plan.Locking locking) {
             return new Outcome.Rows(lock(locking, arguments, execution));
         }
@@ -161,6 +170,10 @@ public final class PlanExecutor {
             return new Outcome.Rows(ShownRows.of(showing, catalog, store));
         } else if (plan instanceof Plan.Describing describing) {
             return new Outcome.Rows(ShownRows.of(describing, catalog, store));
+        } else if (plan instanceof Plan.CopyingIn || plan instanceof Plan.CopyingOut) {
+            throw new QueryException(
+                    QueryErrorCode.INVALID_STATEMENT,
+                    "COPY needs a stream of rows; call copyIn or copyOut of PartitaStatement, or use the shell: a script, or \\copy");
         } else if (plan instanceof Plan.Explaining explaining) {
             return new Outcome.Rows(explain(explaining, arguments, execution));
         }
@@ -373,7 +386,8 @@ public final class PlanExecutor {
                 && execution.options().transactions().areStatementsAtomic(store.capabilities());
     }
 
-    private Outcome write(Plan.Writing plan, Arguments arguments, Execution execution) {
+    /** @param ending finishes the check of the constraints in a transaction, at once or later */
+    Outcome write(Plan.Writing plan, Arguments arguments, Execution execution, Consumer<StatementRules.Step> ending) {
         checkColumns(plan.write(), execution);
         Function<ItemStore, Outcome> statement = own -> on(own).writeItems(plan, arguments, execution);
         Outcome outcome;
@@ -381,7 +395,7 @@ public final class PlanExecutor {
             ConstrainedWrites constrained = constrained(plan.write(), arguments, execution);
             outcome = transaction == null
                     ? constrained.alone(transactions.store(), statement)
-                    : constrained.inTransaction(transaction, store, statement);
+                    : constrained.inTransaction(transaction, store, statement, ending);
         } else if (needsTransaction(plan.write(), execution)) {
             outcome = atomic(execution).execute(plan.write(), null, statement);
         } else {

@@ -28,6 +28,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * @param names resolves and collects the attributes that the statement names
  * @param movesSequences records whether it calls NEXTVAL or SETVAL
  * @param work counts the expressions, columns and queries that are bound
+ * @param stages collects the writes within WITH
  */
 public record Binding(
         String text,
@@ -40,7 +41,8 @@ public record Binding(
         Set<Warning> warnings,
         StatementNames names,
         AtomicBoolean movesSequences,
-        PlanningWork work) {
+        PlanningWork work,
+        Stages stages) {
     private static final int PART_BYTES = 256;
 
     private static final Set<String> OF_ONE_TABLE = Set.of("INDEX", "NO_INDEX");
@@ -59,7 +61,8 @@ public record Binding(
                 new LinkedHashSet<>(),
                 new StatementNames(catalog.samples()),
                 new AtomicBoolean(),
-                new PlanningWork(PART_BYTES));
+                new PlanningWork(PART_BYTES),
+                new Stages());
     }
 
     /**
@@ -79,7 +82,8 @@ public record Binding(
                 warnings,
                 names,
                 movesSequences,
-                work);
+                work,
+                stages);
     }
 
     /** The table or view of this name, as {@link SqlCatalog#named} finds it. Warns if its schema record cannot be read. */
@@ -125,7 +129,8 @@ public record Binding(
                 warnings,
                 names,
                 movesSequences,
-                work);
+                work,
+                stages);
     }
 
     /** The same for the query of an INSERT, whose hints hold for every table that it reads. */
@@ -141,7 +146,8 @@ public record Binding(
                 warnings,
                 names,
                 movesSequences,
-                work);
+                work,
+                stages);
     }
 
     /** The columns of {@code *} in a view that renames them. Warns if the sample has reached its limit. */

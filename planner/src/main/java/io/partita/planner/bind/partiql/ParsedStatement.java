@@ -71,7 +71,9 @@ public record ParsedStatement(
 
     private static void checkClauses(Statement.Insert insert, PartiqlBinding binding) {
         RefusalVariants refusals = binding.variants();
-        if (insert.returning().isPresent()) {
+        if (insert.alias().isPresent()) {
+            throw refusals.insert(insert, PartiqlRefusals.unexpectedToken());
+        } else if (insert.returning().isPresent()) {
             Position clause = insert.returning().get().position();
             throw refusals.insert(insert, PartiqlRefusals.clause("RETURNING", clause));
         } else if (insert.onConflict().isPresent()) {

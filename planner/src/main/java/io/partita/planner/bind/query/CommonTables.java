@@ -53,6 +53,10 @@ final class CommonTables {
             }
         }
         for (CommonTable table : query.with()) {
+            if (table.query().body() instanceof Query.Effect effect) {
+                // A misplaced write must be refused even if nothing reads it.
+                relations.requireStage(effect);
+            }
             VisibleTable before = all;
             CommonIdentity identity =
                     new CommonIdentity(table.name().text(), table.materialized().orElse(null));

@@ -192,7 +192,7 @@ final class FromBinder {
         Supplier<BoundRelation> right = source(join.right());
         JoinKind kind = kind(join);
         markOptional(kind, earlier, leftSources);
-        Scalar condition = condition(join, kind, leftSources);
+        Scalar condition = condition(join, kind, earlier, leftSources);
         return () -> new BoundRelation.Joined(kind, left.get(), right.get(), condition);
     }
 
@@ -212,7 +212,7 @@ final class FromBinder {
         };
     }
 
-    private @Nullable Scalar condition(Join join, JoinKind kind, int leftSources) {
+    private @Nullable Scalar condition(Join join, JoinKind kind, int earlier, int leftSources) {
         if (join.condition().isEmpty()) {
             return null;
         }
@@ -220,7 +220,7 @@ final class FromBinder {
         if (condition instanceof Relation.On on) {
             return expressions.condition(on.condition());
         }
-        List<FromSource> left = scope.sources().subList(0, leftSources);
+        List<FromSource> left = scope.sources().subList(earlier, leftSources);
         List<FromSource> right =
                 scope.sources().subList(leftSources, scope.sources().size());
         List<Identifier> names =

@@ -1,7 +1,11 @@
 package io.partita.planner.bind.query;
 
+import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Hint;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Operands;
+import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Query.QueryBody;
 import io.partita.parser.syntax.Query.Select;
@@ -9,7 +13,10 @@ import io.partita.planner.bind.bound.BoundRelation;
 import io.partita.planner.bind.bound.BoundStatement;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.model.plan.RowNode;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +29,9 @@ public final class RelationBinder {
 
     /** A bound query takes about as much heap as so many expressions. */
     private static final int QUERY_PARTS = 32;
+
+    /** A guess of how many rows a stage returns. It is low, so that joins look up their partners. */
+    private static final double STAGE_ROWS = 10;
 
     private final Binding binding;
     private final CommonTables commonTables = new CommonTables(this);
@@ -82,6 +92,10 @@ public final class RelationBinder {
         return new BoundStatement.Related(bound, correlation, false);
     }
 
+    void requireStage(Query.Effect effect) {
+        RowNode.StageRows unused = binding.stages().rows(effect);
+    }
+
     CommonTables commonTables() {
         return commonTables;
     }
@@ -105,14 +119,64 @@ public final class RelationBinder {
             return bind(Query.of(select), outer, isOpen);
         } else if (body instanceof Query.Nested nested) {
             return bind(nested.query(), outer, isOpen);
+        } else if (body instanceof Query.Effect effect) {
+            return returned(effect);
         } else if (body instanceof Query.SetOperation operation) {
             return SetOperationBinder.bind(
                     operation, body(operation.left(), outer, isOpen), body(operation.right(), outer, isOpen));
         }
-        return values((Query.Values) body);
+        return values((Query.Values) body, outer);
     }
 
-    private BoundRelation.Query values(Query.Values values) {
-        return new ConstantQueryBinder(binding).relation(values);
+    private BoundRelation.Query returned(Query.Effect effect) {
+        RowNode.StageRows rows = binding.stages().rows(effect);
+        if (rows.columns().isEmpty()) {
+            throw BindingRefusals.invalid(
+                    "the statement reads " + rows.name() + ", which returns no rows; add RETURNING", effect.position());
+        }
+        return new BoundRelation.Query(
+                new BoundRelation.Planned(rows, rows.columns().size(), STAGE_ROWS), rows.columns());
+    }
+
+    /** Rows that read the query around them are no constants, so each becomes a SELECT. */
+    private BoundRelation.Query values(Query.Values values, @Nullable RelationScope outer) {
+        boolean readsOuter = outer != null
+                && values.rows().stream()
+                        .anyMatch(row -> Operands.anyMatch(
+                                row,
+                                each -> each instanceof PathExpression path
+                                        && !path.root().text().equalsIgnoreCase("ARRAY")));
+        return readsOuter
+                ? body(union(values.rows()), outer, false)
+                : new ConstantQueryBinder(binding).relation(values);
+    }
+
+    private static QueryBody union(List<Expression.RowValue> rows) {
+        Position at = rows.get(0).position();
+        if (rows.size() > 1) {
+            int half = rows.size() / 2;
+            return new Query.SetOperation(
+                    Query.SetOperator.UNION,
+                    true,
+                    union(rows.subList(0, half)),
+                    union(rows.subList(half, rows.size())),
+                    at);
+        }
+        List<Query.SelectItem> items = new ArrayList<>();
+        for (Expression value : rows.get(0).elements()) {
+            items.add(new Query.Output(
+                    value, Optional.of(new Identifier("_" + (items.size() + 1), true, at)), value.position()));
+        }
+        return new Select(
+                List.of(),
+                false,
+                items,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                at);
     }
 }

@@ -1,21 +1,30 @@
 package io.partita.planner.bind.write;
 
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.parser.StatementFormatter;
+import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.Statement.OnConflict;
 import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.definition.RulesBinder;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.NameMatch;
+import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.names.StatementNames;
 import io.partita.planner.model.plan.WritePlan.ConflictTarget;
+import io.partita.planner.model.type.SqlType;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,12 +40,21 @@ final class ConflictTargets {
     }
 
     /** @throws QueryException INVALID_STATEMENT if nothing keeps the columns unique */
-    static ConflictTarget of(OnConflict clause, SqlTable table) {
+    static ConflictTarget of(OnConflict clause, SqlTable table, SqlCatalog catalog) {
         List<TableConstraint.Unique> uniques = table.rules().all(TableConstraint.Unique.class).stream()
                 .filter(TableConstraint::isEnforced)
                 .toList();
         if (clause instanceof Statement.ConflictOf conflict) {
-            Set<String> columns = conflict.columns().stream()
+            List<Identifier> names = conflict.parts().stream()
+                    .flatMap(part -> part instanceof Expression.PathExpression path
+                                    && path.steps().isEmpty()
+                            ? Stream.of(path.root())
+                            : Stream.empty())
+                    .toList();
+            if (names.size() < conflict.parts().size()) {
+                return ofExpressions(conflict, uniques, table, catalog);
+            }
+            Set<String> columns = names.stream()
                     .map(name -> StatementNames.declared(table, name)
                             .map(Column::name)
                             .orElse(name.text()))
@@ -50,7 +68,7 @@ final class ConflictTargets {
                                     .columns())))
                             .toList());
             if (!target.isKey() && target.uniques().isEmpty()) {
-                throw notUnique(conflict, columns, table);
+                throw notUnique(names, columns, table);
             }
             return target;
         } else if (clause instanceof Statement.ConflictOn conflict) {
@@ -77,6 +95,35 @@ final class ConflictTargets {
         return isByKey ? ConflictTarget.KEY : target(true, uniques);
     }
 
+    private static ConflictTarget ofExpressions(
+            Statement.ConflictOf conflict, List<TableConstraint.Unique> uniques, SqlTable table, SqlCatalog catalog) {
+        Function<Stream<String>, Set<Scalar>> bound =
+                texts -> texts.map(text -> withoutTextCasts(RulesBinder.expression(text, table, catalog)))
+                        .collect(Collectors.toSet());
+        Set<Scalar> parts = bound.apply(conflict.parts().stream().map(StatementFormatter::format));
+        List<TableConstraint.Unique> matching = uniques.stream()
+                .filter(unique -> parts.equals(bound.apply(unique.parts().stream())))
+                .toList();
+        if (matching.isEmpty()) {
+            throw BindingRefusals.invalid(
+                    "no unique index has exactly these expressions; create one, or write ON CONFLICT alone",
+                    conflict.parts().get(0).position());
+        }
+        return target(false, matching);
+    }
+
+    /** A dump writes an index on {@code lower(name)} as {@code lower(name::text)}. */
+    private static Scalar withoutTextCasts(Scalar scalar) {
+        if (!(scalar instanceof Scalar.Call call)) {
+            return scalar;
+        }
+        List<Scalar> operands =
+                call.operands().stream().map(ConflictTargets::withoutTextCasts).toList();
+        boolean isTextCast = call.function() == ScalarFunctions.CAST
+                && operands.get(1).equals(new Scalar.Constant(AttributeValue.of(SqlType.STRING.name())));
+        return isTextCast ? operands.get(0) : new Scalar.Call(call.function(), operands);
+    }
+
     /** The primary key enforces a constraint that has no guards. */
     private static ConflictTarget target(boolean isKey, List<TableConstraint.Unique> uniques) {
         return new ConflictTarget(
@@ -87,9 +134,9 @@ final class ConflictTargets {
                         .collect(Collectors.toSet()));
     }
 
-    private static QueryException notUnique(Statement.ConflictOf conflict, Set<String> columns, SqlTable table) {
+    private static QueryException notUnique(List<Identifier> names, Set<String> columns, SqlTable table) {
         List<String> key = table.primaryKey();
-        Identifier other = conflict.columns().stream()
+        Identifier other = names.stream()
                 .filter(name -> key.stream().noneMatch(name.text()::equalsIgnoreCase))
                 .findFirst()
                 .orElse(null);
@@ -104,6 +151,6 @@ final class ConflictTargets {
                         + (key.isEmpty()
                                 ? "; add a UNIQUE constraint"
                                 : "; write ON CONFLICT (" + String.join(", ", key) + "), or ON CONFLICT alone"),
-                (other == null ? conflict.columns().get(0) : other).position());
+                (other == null ? names.get(0) : other).position());
     }
 }

@@ -61,7 +61,7 @@ public final class InsertBinder {
         this.binding = binding;
         this.insert = insert;
         this.table = binding.table(insert.table());
-        this.scope = new TableScope(binding, table, null);
+        this.scope = new TableScope(binding, table, insert.alias().orElse(null));
         this.values = new ExpressionBinder(binding, null);
         this.rules = ColumnRules.of(table.description().definition());
         RowDefaults declared = DefaultBinder.of(table, binding.catalog(), binding.options());
@@ -90,7 +90,7 @@ public final class InsertBinder {
                 defaults,
                 conflict,
                 insert.onConflict()
-                        .map(clause -> ConflictTargets.of(clause, table))
+                        .map(clause -> ConflictTargets.of(clause, table, binding.catalog()))
                         .orElse(WritePlan.ConflictTarget.KEY),
                 conflict == Conflict.UPDATE ? conflictUpdate() : null,
                 returning.bind(insert.returning(), ReturningBinder.WriteKind.INSERT));

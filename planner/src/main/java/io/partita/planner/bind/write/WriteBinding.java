@@ -77,18 +77,7 @@ public final class WriteBinding {
     }
 
     private BoundStatement insert(Insert insert, Statement.InsertSource source) {
-        return new InsertBinder(
-                        binding,
-                        new Insert(
-                                insert.kind(),
-                                insert.hints(),
-                                insert.table(),
-                                source,
-                                insert.overridesIdentity(),
-                                insert.onConflict(),
-                                insert.returning(),
-                                insert.position()))
-                .bind();
+        return new InsertBinder(binding, insert.with(source)).bind();
     }
 
     private static boolean hasSubquery(Expression expression) {
@@ -108,6 +97,9 @@ public final class WriteBinding {
             Optional<Relation> from,
             Optional<Expression> where) {
         Position position = row.position();
+        if (row.elements().stream().allMatch(DefaultBinder::isKeyword)) {
+            return ofDefaults(from, where, position);
+        }
         List<Identifier> columns = !listed.isEmpty()
                 ? listed
                 : binding.table(table).definition().columns().stream()
@@ -127,6 +119,23 @@ public final class WriteBinding {
                 .toList();
         return new InsertQuery(
                 given.stream().map(columns::get).toList(), select(with, items, from, where, position), position);
+    }
+
+    /** An empty item for each row, which the defaults fill. */
+    private InsertQuery ofDefaults(Optional<Relation> from, Optional<Expression> where, Position position) {
+        Query.Select items = new Query.Select(
+                List.of(),
+                false,
+                List.of(),
+                Optional.of(new Expression.MapLiteral(List.of(), position)),
+                from,
+                where,
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                position);
+        return new InsertQuery(
+                List.of(), select(with, List.of(), from, where, position).with(items), position);
     }
 
     private static Query select(
@@ -232,6 +241,7 @@ public final class WriteBinding {
                                 Statement.InsertKind.INSERT,
                                 merge.hints(),
                                 merge.table(),
+                                Optional.empty(),
                                 selected(
                                         merge.table(), row.columns(), row.rows().get(0), source, where),
                                 false,

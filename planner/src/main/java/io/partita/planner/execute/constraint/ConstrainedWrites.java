@@ -26,6 +26,7 @@ import io.partita.planner.model.session.TransactionOptions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -69,9 +70,15 @@ public final class ConstrainedWrites implements StatementRules {
 
     @Override
     public <T> T inTransaction(Transaction transaction, ItemStore store, Function<ItemStore, T> statement) {
+        return inTransaction(transaction, store, statement, Step::finish);
+    }
+
+    /** The same for a part of a statement, whose caller decides when the constraints are checked. */
+    public <T> T inTransaction(
+            Transaction transaction, ItemStore store, Function<ItemStore, T> statement, Consumer<Step> ending) {
         Step step = begin(transaction);
         T result = statement.apply(new Routing(store, true, step::writeEach));
-        step.finish();
+        ending.accept(step);
         return result;
     }
 

@@ -22,7 +22,7 @@ public final class PlanExplanation {
      */
     public static PlanExplanation of(Plan plan, Arguments arguments, Forecast forecast, @Nullable Actual actual) {
         Outline outline = new PlanOutline(arguments, forecast, actual == null ? null : actual.steps()).of(plan);
-        if (!forecast.costs().isEmpty() || plan instanceof Plan.Writing) {
+        if (!forecast.costs().isEmpty() || plan instanceof Plan.Writing || plan instanceof Plan.Staged) {
             outline = outline.with(total(forecast));
         }
         return new PlanExplanation(actual == null ? outline : outline.with(actual.detail()));

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The outline of a plan. */
@@ -70,6 +71,15 @@ final class PlanOutline {
             return Outline.of("RenameSequence " + renaming.sequence());
         } else if (plan instanceof Plan.DroppingSequence dropping) {
             return Outline.of("DropSequence " + dropping.sequence());
+        } else if (plan instanceof Plan.Staged staged) {
+            Stream<Outline> stages =
+                    staged.stages().stream().map(stage -> Outline.of("Stage " + stage.name(), of(stage.plan())));
+            return new Outline(
+                    "InOneTransaction",
+                    List.of(),
+                    Stream.concat(stages, Stream.of(of(staged.main()))).toList());
+        } else if (plan instanceof Plan.CopyingIn || plan instanceof Plan.CopyingOut) {
+            return Outline.of("Copy");
         } else if (plan instanceof Plan.TakingNumber taking) {
             return Outline.of("MoveSequences", of(taking.query()));
         } else if (plan instanceof Plan.BackingUp backup) {

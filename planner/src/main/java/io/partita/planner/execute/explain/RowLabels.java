@@ -123,6 +123,10 @@ final class RowLabels {
             return catalog.view().columns().stream()
                     .map(ColumnDescription::label)
                     .toList();
+        } else if (node instanceof RowNode.StageRows stage) {
+            return stage.columns().stream()
+                    .map(column -> stage.name() + "." + column.label())
+                    .toList();
         } else if (node instanceof RowNode.CommonUse common) {
             return common.columns().stream()
                     .map(column -> common.name() + "." + column)

@@ -68,6 +68,8 @@ final class RowOutline {
                     + (changes.source().follows() ? ", following" : ""));
         } else if (node instanceof RowNode.Catalog catalog) {
             return Outline.of("Catalog " + catalog.view().text() + clause(" of ", catalog.table()));
+        } else if (node instanceof RowNode.StageRows stage) {
+            return Outline.of("Rows of " + stage.name());
         } else if (node instanceof RowNode.CommonUse common) {
             return Outline.of("Rows of " + common.name() + " (table " + common.number() + ")");
         } else if (node instanceof RowNode.Constants constants) {

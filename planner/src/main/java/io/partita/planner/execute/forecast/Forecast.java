@@ -89,6 +89,8 @@ public final class Forecast {
     private void add(Plan plan, Amount wanted) {
         if (plan instanceof Plan.Reading reading) {
             add(reading.root(), wanted);
+        } else if (plan instanceof Plan.Staged staged) {
+            staged.parts().forEach(part -> add(part, Amount.ALL));
         } else if (plan instanceof Plan.TakingNumber taking) {
             add(taking.query().root(), Amount.ALL);
         } else if (plan instanceof Plan.Writing writing) {

@@ -70,7 +70,9 @@ final class RowForecast {
             return of(onlyIf.input(), wanted.times(values.truth(onlyIf.conditions())));
         } else if (node instanceof RowNode.Constants constants) {
             return Flow.of(Amount.of(constants.rows().size()));
-        } else if (node instanceof RowNode.Changes || node instanceof RowNode.Catalog) {
+        } else if (node instanceof RowNode.Changes
+                || node instanceof RowNode.Catalog
+                || node instanceof RowNode.StageRows) {
             return Flow.of(SOME);
         }
         return combined(node, wanted);

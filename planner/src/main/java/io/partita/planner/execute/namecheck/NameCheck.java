@@ -48,6 +48,13 @@ public final class NameCheck {
         } else if (plan instanceof Plan.Writing ? isStrict || readsAny() : isQuery && isStrict) {
             dryRun(plan, arguments);
             return executor;
+        } else if (plan instanceof Plan.Staged) {
+            // A dry run of a write returns no rows for the next part.
+            for (UnsampledName name : names) {
+                if (isRefused(name, true)) {
+                    throw name.refusal();
+                }
+            }
         }
         warn(names);
         return isQuery

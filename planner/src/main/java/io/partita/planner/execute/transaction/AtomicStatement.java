@@ -13,16 +13,19 @@ import io.partita.planner.execute.read.CapacityWait;
 import io.partita.planner.execute.read.Contention;
 import io.partita.planner.execute.read.Workers;
 import io.partita.planner.execute.transaction.AtomicAttempt.Extent;
+import io.partita.planner.execute.write.OutdatedPlans;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.TransactionOptions.AtomicStatements;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +60,42 @@ public final class AtomicStatement {
     /** Executes the writes of one row, or of one part of a statement, which are never divided here. */
     public <T> T executeWhole(WritePlan plan, StatementRules rules, Function<ItemStore, T> work) {
         return attempts(plan, rules, Extent.PART, work);
+    }
+
+    /** Executes a statement that writes several tables. It is never divided. */
+    public <T> T executeInTransaction(BiFunction<Transaction, ItemStore, T> statement) {
+        Contention contention = new Contention(pause, execution);
+        while (true) {
+            Instant begin = clock.instant();
+            Transaction own = transactions.begin(Isolation.READ_COMMITTED);
+            try {
+                T result = own.execute(
+                        "", false, execution.options().transactions(), store -> statement.apply(own, store));
+                execution.checkRunning();
+                contention.spend(Duration.between(begin, clock.instant()));
+                if (commit(own, contention)) {
+                    return result;
+                }
+            } finally {
+                own.discard();
+            }
+        }
+    }
+
+    /** Returns false if the commit has lost a race, and there is time for another attempt. */
+    private boolean commit(Transaction own, Contention contention) {
+        try {
+            Commit commit = own.end(transactions.tokens().get());
+            if (commit != null) {
+                execution.addCapacity(execution.apply(() -> commit.send(transactions.store(), contention::pause)));
+            }
+            return true;
+        } catch (QueryException failure) {
+            if (OutdatedPlans.isRefusal(failure) || !isRace(failure) || !contention.pause()) {
+                throw failure;
+            }
+            return false;
+        }
     }
 
     private <T> T attempts(

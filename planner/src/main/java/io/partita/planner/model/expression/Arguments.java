@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param zone in which the session reads clocks; null while a plan is made, which serves sessions of all zones
  * @param subqueries executes those that are no joins
  * @param stopCheck throws a {@link QueryException} if a long computation has to stop
+ * @param stages the rows of the stages that have run
  * @param candidates of the long IN lists, for these values
  * @param execution receives warnings about values of the wrong type; null if there are to be none
  */
@@ -38,6 +39,7 @@ public record Arguments(
         @Nullable ZoneId zone,
         Subqueries subqueries,
         Runnable stopCheck,
+        List<List<Row>> stages,
         CandidateSets candidates,
         @Nullable Execution execution) {
     /** From so many steps on, a look at the clock costs nothing beside them. */
@@ -56,7 +58,17 @@ public record Arguments(
 
     /** Arguments of something that does not ask for the time. */
     public Arguments(List<@Nullable AttributeValue> values) {
-        this(values, List.of(), List.of(), Instant.EPOCH, null, Subqueries.NONE, () -> {}, new CandidateSets(), null);
+        this(
+                values,
+                List.of(),
+                List.of(),
+                Instant.EPOCH,
+                null,
+                Subqueries.NONE,
+                () -> {},
+                List.of(),
+                new CandidateSets(),
+                null);
     }
 
     /** Arguments of an execution that cannot be stopped. */
@@ -66,7 +78,7 @@ public record Arguments(
 
     /** Arguments of one execution. */
     public Arguments(List<@Nullable AttributeValue> values, Instant now, ZoneId zone, Runnable stopCheck) {
-        this(values, List.of(), List.of(), now, zone, Subqueries.NONE, stopCheck, new CandidateSets(), null);
+        this(values, List.of(), List.of(), now, zone, Subqueries.NONE, stopCheck, List.of(), new CandidateSets(), null);
     }
 
     /** Arguments with the time zone and the limits of an execution. */
@@ -79,6 +91,7 @@ public record Arguments(
                 execution.timeZone(),
                 Subqueries.NONE,
                 execution::checkRunning,
+                List.of(),
                 new CandidateSets(),
                 execution.warnsOfTypes() ? execution : null);
     }
@@ -97,6 +110,7 @@ public record Arguments(
                 null,
                 Subqueries.NONE,
                 Arguments::refuseLongWork,
+                List.of(),
                 candidates,
                 null);
     }
@@ -111,6 +125,7 @@ public record Arguments(
                 execution.timeZone(),
                 Subqueries.NONE,
                 Arguments::refuseLongWork,
+                List.of(),
                 new CandidateSets(),
                 execution.warnsOfTypes() ? execution : null);
     }
@@ -198,12 +213,19 @@ public record Arguments(
     public Arguments with(AttributeValue value) {
         List<AttributeValue> longer = new ArrayList<>(batch);
         longer.add(value);
-        return new Arguments(values, longer, keys, now, zone, subqueries, stopCheck, candidates, execution);
+        return new Arguments(values, longer, keys, now, zone, subqueries, stopCheck, stages, candidates, execution);
+    }
+
+    /** The same after one more stage. */
+    public Arguments after(List<Row> stage) {
+        List<List<Row>> more = new ArrayList<>(stages);
+        more.add(stage);
+        return new Arguments(values, batch, keys, now, zone, subqueries, stopCheck, more, candidates, execution);
     }
 
     /** The same with others that execute subqueries. */
     public Arguments with(Subqueries others) {
-        return new Arguments(values, batch, keys, now, zone, others, stopCheck, candidates, execution);
+        return new Arguments(values, batch, keys, now, zone, others, stopCheck, stages, candidates, execution);
     }
 
     /**
@@ -217,7 +239,7 @@ public record Arguments(
             AttributeValue value = outer.value(i);
             lists.add(AttributeValue.of(value == null ? List.<AttributeValue>of() : List.of(value)));
         }
-        return new Arguments(values, lists, List.of(), now, zone, subqueries, stopCheck, candidates, execution);
+        return new Arguments(values, lists, List.of(), now, zone, subqueries, stopCheck, stages, candidates, execution);
     }
 
     /**
@@ -236,7 +258,7 @@ public record Arguments(
         }
         List<Keys> more = new ArrayList<>(keys);
         more.add(new Keys(batch.size(), rows));
-        return new Arguments(values, longer, more, now, zone, subqueries, stopCheck, candidates, execution);
+        return new Arguments(values, longer, more, now, zone, subqueries, stopCheck, stages, candidates, execution);
     }
 
     /** The value of a slot: NULL if it was bound to SQL NULL. */

@@ -155,6 +155,36 @@ public sealed interface Plan {
     /** A query that moves sequences. All its rows are computed before the first one is returned. */
     record TakingNumber(Reading query) implements Plan {}
 
+    /** A statement whose stages run first, in its transaction. No part of it sees what another part writes. */
+    record Staged(List<Stage> stages, Plan main) implements Plan {
+        public Staged {
+            stages = List.copyOf(stages);
+        }
+
+        /** The plans in the order in which they run. */
+        public List<Plan> parts() {
+            return Stream.concat(stages.stream().map(Stage::plan), Stream.of(main))
+                    .toList();
+        }
+    }
+
+    /**
+     * A part of a statement that runs once. Later parts read its rows as {@link RowNode.StageRows}.
+     *
+     * @param columns empty if it returns no rows
+     */
+    record Stage(String name, Plan plan, List<ColumnDescription> columns) {}
+
+    /**
+     * COPY FROM STDIN, which the client executes because it has the data.
+     *
+     * @param columns one for each field of a line
+     */
+    record CopyingIn(SqlTable table, List<String> columns, CopyFormat format) implements Plan {}
+
+    /** COPY TO STDOUT, which the client executes by the text of a query. */
+    record CopyingOut(String query, CopyFormat format) implements Plan {}
+
     /** CHECK TABLE: rebuilds guards and hidden attributes, and returns the violations. */
     record CheckingTable(String table) implements Plan {}
 

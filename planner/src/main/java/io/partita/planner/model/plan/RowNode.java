@@ -3,6 +3,7 @@ package io.partita.planner.model.plan;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.SubqueryFunction;
+import io.partita.planner.model.type.ColumnDescription;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -77,6 +78,9 @@ public sealed interface RowNode {
      * @param table a constant scalar that names the only table of interest, or null
      */
     record Catalog(CatalogView view, @Nullable Scalar table) implements RowNode {}
+
+    /** The rows that a {@link Plan.Stage} has returned. */
+    record StageRows(int number, String name, List<ColumnDescription> columns) implements RowNode {}
 
     /**
      * The tuples of a common table, which is computed once as far as they are asked for. Within the step of a

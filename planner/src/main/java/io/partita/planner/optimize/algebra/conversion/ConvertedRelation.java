@@ -114,6 +114,8 @@ sealed interface ConvertedRelation {
                 return ChangeSource.COLUMNS.size();
             } else if (node instanceof RowNode.Catalog catalog) {
                 return catalog.view().columns().size();
+            } else if (node instanceof RowNode.StageRows stage) {
+                return stage.columns().size();
             } else if (node instanceof RowNode.CommonUse common) {
                 return common.columns().size();
             } else if (node instanceof RowNode.Qualify qualify) {

@@ -1,0 +1,48 @@
+package io.partita.planner.bind.write;
+
+import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.parser.StatementFormatter;
+import io.partita.parser.syntax.Statement;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.query.RelationBinder;
+import io.partita.planner.bind.table.TableScope;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.names.UnsampledName.Use;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.type.ColumnDescription;
+import java.util.List;
+
+/** COPY: its columns and its format. */
+public record CopyBinder(Binding binding) {
+    public Plan bind(Statement.CopyFrom copy) {
+        SqlTable table = binding.table(copy.table());
+        TableScope scope = new TableScope(binding, table, null);
+        List<String> columns = copy.columns().isEmpty()
+                ? table.definition().columns().stream()
+                        .map(ColumnDefinition::name)
+                        .toList()
+                : copy.columns().stream()
+                        .map(name -> scope.attribute(name, Use.ASSIGNED))
+                        .toList();
+        if (columns.isEmpty()) {
+            throw BindingRefusals.invalid(
+                    "table " + table.name() + " declares no columns; list the attributes after its name",
+                    copy.table().position());
+        }
+        return new Plan.CopyingIn(table, columns, new CopyOptions(copy.options(), true, columns, binding).format());
+    }
+
+    public Plan bind(Statement.CopyTo copy) {
+        List<ColumnDescription> columns =
+                new RelationBinder(binding).statement(copy.query()).query().columns();
+        return new Plan.CopyingOut(
+                StatementFormatter.format(copy.query()),
+                new CopyOptions(
+                                copy.options(),
+                                false,
+                                columns.stream().map(ColumnDescription::label).toList(),
+                                binding)
+                        .format());
+    }
+}
