@@ -131,7 +131,7 @@ public enum ConnectionProperty {
             "Whether Partita's engine computes conditions, partial aggregates, first rows and distinct rows where the items are."),
     EXECUTION(
             "execution",
-            "driver",
+            "auto",
             "driver|auto|server",
             "Where the statements of jdbc:partita:// run: in the driver, in a session of the server if it gives one, or the same with an error at connect if it does not."),
     FETCH_SIZE(

@@ -47,10 +47,10 @@ final class OpenStore {
         });
     }
 
-    /** Where connections get sessions in a server, or null if the store is in this process. */
+    /** Where connections get sessions in a server, or null if the store has none. */
     @Nullable
     SessionSource sessions(String prefix, Duration silence) {
-        return items instanceof SessionDialler dialler
+        return items instanceof SessionDialler dialler && dialler.mayHaveSessions()
                 ? new SessionSource(dialler, prefix, silence, System::nanoTime, lastDefinition)
                 : null;
     }

@@ -93,17 +93,19 @@ public final class RemoteSession implements SqlSession {
         if (effect == StatementEffect.FOLLOWS) {
             return null;
         }
+        boolean isLocal = false;
         try {
             Answered answered = atAnyNode(
                     request(query, parameters, isBatch, execution, SessionRequest.Mode.AUTO_COMMIT),
                     execution,
                     effect == StatementEffect.READS);
-            return answered == null ? null : new RemoteExecution(answered.channel(), execution, answered.reply());
+            isLocal = answered == null;
+            return isLocal ? null : new RemoteExecution(answered.channel(), execution, answered.reply());
         } finally {
             // The catalog of this process still describes statements and tables.
-            if (effect == StatementEffect.DEFINES) {
+            if (!isLocal && effect == StatementEffect.DEFINES) {
                 local.engine().catalog().invalidateAll();
-            } else if (query.lastPlan() instanceof Plan.Writing writing) {
+            } else if (!isLocal && query.lastPlan() instanceof Plan.Writing writing) {
                 wrote(writing.write().table().name(), parameters.size());
             }
         }

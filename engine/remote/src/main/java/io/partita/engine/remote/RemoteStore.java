@@ -247,6 +247,11 @@ final class RemoteStore implements ItemStore, SessionDialler {
     }
 
     @Override
+    public boolean mayHaveSessions() {
+        return nodes.areDirect();
+    }
+
+    @Override
     public @Nullable SessionLink dial(String protocol, String tablePrefix) {
         return nodes.dial(protocol, tablePrefix);
     }

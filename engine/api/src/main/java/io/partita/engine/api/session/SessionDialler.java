@@ -4,6 +4,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A store whose endpoint may have sessions. */
 public interface SessionDialler {
+    /** False if {@link #dial} cannot succeed, as at Amazon or behind a proxy. It sends nothing. */
+    boolean mayHaveSessions();
+
     /**
      * Opens a session at the first node that answers.
      *

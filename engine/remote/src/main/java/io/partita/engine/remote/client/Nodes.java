@@ -117,6 +117,11 @@ public final class Nodes implements AutoCloseable {
         });
     }
 
+    /** Whether the nodes are those of Partita, with no proxy before them. */
+    public boolean areDirect() {
+        return neighbourhood.all().stream().anyMatch(node -> node.direct() != null);
+    }
+
     /** Opens a session, as {@link io.partita.engine.api.session.SessionDialler} says. There is none behind a proxy. */
     public @Nullable SessionLink dial(String protocol, String tablePrefix) {
         return new RetriedCall(new RetryBudgets.Scope("", CallEffect.READ), Duration.ZERO)

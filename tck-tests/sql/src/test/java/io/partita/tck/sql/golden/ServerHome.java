@@ -13,14 +13,14 @@ import java.net.InetSocketAddress;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A Partita server in this process. */
+/** A Partita server in this process. With its properties the driver executes statements; its bare URL gets sessions. */
 public final class ServerHome implements Home {
 
     private final StoreLocation location;
     private @Nullable ItemStore store;
     private @Nullable PartitaServer server;
 
-    private Map<String, String> properties = Map.of();
+    private Map<String, String> properties = Map.of("execution", "driver");
 
     /** Over a store in memory. */
     public ServerHome() {
