@@ -30,7 +30,8 @@ class DirectRequestsTest {
         try (EndpointServer server = new EndpointServer(directory, null)) {
             KeyRecord key = isSession ? server.session() : server.key();
             Properties properties = new Properties();
-            properties.putAll(Map.of("user", key.id(), "password", key.secret(), "retries", "0"));
+            properties.putAll(
+                    Map.of("user", key.id(), "password", key.secret(), "retries", "0", "execution", "driver"));
             if (isSession) {
                 properties.setProperty("sessionToken", key.session().token());
             }

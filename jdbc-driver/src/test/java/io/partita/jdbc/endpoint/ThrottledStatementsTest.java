@@ -36,7 +36,8 @@ class ThrottledStatementsTest {
     @Test
     void throughAServer() throws IOException, SQLException {
         try (EndpointServer server = new EndpointServer(directory, null, new StoreLocation.Memory(true))) {
-            finish("jdbc:partita://" + server.place() + "?scanPolicy=allow&retries=0&consistentReads=true&user="
+            finish("jdbc:partita://" + server.place()
+                    + "?execution=driver&scanPolicy=allow&retries=0&consistentReads=true&user="
                     + server.key().id() + "&password="
                     + URLEncoder.encode(server.key().secret(), StandardCharsets.UTF_8));
         }

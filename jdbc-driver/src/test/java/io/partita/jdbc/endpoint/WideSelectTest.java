@@ -20,7 +20,7 @@ class WideSelectTest {
         String columns = IntStream.rangeClosed(1, 900).mapToObj(i -> "c" + i).collect(Collectors.joining(", "));
         try (EndpointServer server = new EndpointServer(directory, null);
                 Connection connection = DriverManager.getConnection(
-                        "jdbc:partita://" + server.place(),
+                        "jdbc:partita://" + server.place() + "?execution=driver",
                         server.key().id(),
                         server.key().secret());
                 Statement statement = connection.createStatement()) {

@@ -41,7 +41,7 @@ final class CachedReads {
                                 List.of("server", "--memory", "--no-auth"))
                         .start()
                         .awaitReady();
-                Connection plain = DriverManager.getConnection(server.url());
+                Connection plain = DriverManager.getConnection(server.url() + "?execution=driver");
                 Connection hitting = DriverManager.getConnection(server.url() + "?cache=true&cacheBytes=200000000");
                 Connection missing = DriverManager.getConnection(server.url() + "?cache=true&cacheBytes=1")) {
             load(plain);

@@ -66,8 +66,8 @@ final class ServerComparison {
                     report,
                     List.of(
                             new Server("PostgreSQL", () -> peer.connect("")),
-                            new Server("Partita", () -> DriverManager.getConnection(open.url())),
-                            signed("Partita, signed", signed.url(), directory))));
+                            new Server("Partita", () -> DriverManager.getConnection(open.url() + "?execution=driver")),
+                            signed("Partita, signed", signed.url() + "?execution=driver", directory))));
         }
     }
 

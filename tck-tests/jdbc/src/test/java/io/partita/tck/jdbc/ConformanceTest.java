@@ -74,7 +74,7 @@ class ConformanceTest {
 
     @TestFactory
     Stream<DynamicTest> throughAServer() throws Exception {
-        return all(serve());
+        return all(serve() + "?execution=driver");
     }
 
     @TestFactory

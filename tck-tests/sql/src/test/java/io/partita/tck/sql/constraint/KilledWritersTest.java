@@ -34,7 +34,7 @@ class KilledWritersTest {
     void asClientsOfAServer() throws Exception {
         ServerHome server = new ServerHome();
         try {
-            killRepeatedly(server.open());
+            killRepeatedly(server.open() + "?execution=driver");
         } finally {
             server.close();
         }

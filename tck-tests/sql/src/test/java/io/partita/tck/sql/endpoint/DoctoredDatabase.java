@@ -26,7 +26,8 @@ abstract class DoctoredDatabase {
 
     /** A URL of its own, so that it shares no catalog with another. */
     String url(String kind) {
-        return "jdbc:partita:" + kind + endpoint.listen() + "?user=id&password=secret&region=us-east-1";
+        return "jdbc:partita:" + kind + endpoint.listen()
+                + "?user=id&password=secret&region=us-east-1&execution=driver";
     }
 
     Connection connect(String kind) throws SQLException {

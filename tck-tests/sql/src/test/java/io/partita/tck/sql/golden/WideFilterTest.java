@@ -28,7 +28,7 @@ class WideFilterTest {
     }
 
     private static void answers(Home home) throws SQLException {
-        try (Connection connection = DriverManager.getConnection(home.open());
+        try (Connection connection = DriverManager.getConnection(home.open() + "?execution=driver");
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE TABLE wide (id NUMBER PARTITION KEY)");
             try (PreparedStatement insert =

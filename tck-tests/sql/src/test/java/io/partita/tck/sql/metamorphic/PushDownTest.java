@@ -46,7 +46,8 @@ class PushDownTest {
     private Path directory;
 
     private static Connection connect(String url, String properties) throws SQLException {
-        return DriverManager.getConnection(url + (url.contains("?") ? "&" : "?") + "scanPolicy=allow&" + properties);
+        return DriverManager.getConnection(
+                url + (url.contains("?") ? "&" : "?") + "scanPolicy=allow&execution=driver&" + properties);
     }
 
     private static List<String> rows(Connection connection, String text) throws SQLException {

@@ -30,7 +30,7 @@ class UnfinishedRestoresTest {
     private final Client client;
 
     UnfinishedRestoresTest() throws SQLException {
-        client = Client.of("jdbc:partita://" + server.listen(), "");
+        client = Client.of("jdbc:partita://" + server.listen() + "?execution=driver", "");
         client.run(Client.PETS);
     }
 
@@ -90,7 +90,7 @@ class UnfinishedRestoresTest {
             }
             return server.forward(request);
         });
-        try (Client admin = Client.of("jdbc:partita://" + server.listen(), "")) {
+        try (Client admin = Client.of("jdbc:partita://" + server.listen() + "?execution=driver", "")) {
             admin.run("CHECK TABLE saved");
         }
         client.run("INSERT INTO saved (n) VALUES (4)");
@@ -162,7 +162,7 @@ class UnfinishedRestoresTest {
         client.run("BACKUP DATABASE");
         String first = tables.startsWith("owners") ? "one" : "two";
         AtomicInteger restores = new AtomicInteger();
-        try (Client other = Client.of("jdbc:partita://" + server.listen(), "")) {
+        try (Client other = Client.of("jdbc:partita://" + server.listen() + "?execution=driver", "")) {
             server.doctor(request -> {
                 if (request.is("RestoreTableFromBackup") && restores.incrementAndGet() == 2) {
                     assertThatCode(() -> other.run("DELETE FROM " + first + " WHERE id = 9"))

@@ -75,7 +75,7 @@ class TrafficTest {
     private List<Cost> measured(List<String> statements) throws IOException, SQLException {
         List<Cost> costs = new ArrayList<>();
         try (CountingProxy proxy = new CountingProxy(URI.create(home.open().replace("jdbc:partita:", "http:")))) {
-            String url = "jdbc:partita://127.0.0.1:" + proxy.port() + "?scanPolicy=allow";
+            String url = "jdbc:partita://127.0.0.1:" + proxy.port() + "?scanPolicy=allow&execution=driver";
             try (Connection connection = DriverManager.getConnection(url);
                     Statement statement = connection.createStatement()) {
                 for (String definition : SCHEMA) {
