@@ -4,6 +4,7 @@ import io.partita.engine.server.call.Permission;
 import io.partita.engine.server.policy.Access;
 import io.partita.engine.server.policy.Action;
 import io.partita.engine.server.policy.ConditionKey;
+import io.partita.engine.server.policy.Decision;
 import io.partita.engine.server.policy.Permissions;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -15,6 +16,12 @@ record PolicyPermission(Permissions permissions, InetSocketAddress peer) impleme
     @Override
     public void check(Access access) {
         permissions.check(new AccessFromAddress(access, peer));
+    }
+
+    @Override
+    public boolean isSilentOn(Access access) {
+        Decision decision = permissions.decide(new AccessFromAddress(access, peer));
+        return decision != Decision.ALLOWED && decision != Decision.DENIED;
     }
 
     @Override

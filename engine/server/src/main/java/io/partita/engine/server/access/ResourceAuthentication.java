@@ -132,6 +132,11 @@ public final class ResourceAuthentication implements Authentication {
         }
 
         @Override
+        public boolean isSilentOn(Access access) {
+            return under(policyOf(access.resource())).isSilentOn(access);
+        }
+
+        @Override
         public void checkWholeTable(String resource) {
             under(policyOf(resource)).checkWholeTable(resource);
         }

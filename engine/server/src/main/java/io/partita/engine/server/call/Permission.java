@@ -75,6 +75,11 @@ public interface Permission {
         }
     }
 
+    /** Whether no policy allows an access and none denies it. */
+    default boolean isSilentOn(Access access) {
+        return false;
+    }
+
     /** Refuses an operation on a resource, of which there is nothing else to say, if the caller may not do it. */
     default void require(String operation, String resource) {
         check(Access.of(Action.of(operation), resource));

@@ -11,7 +11,6 @@ import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.policy.Action;
 import io.partita.engine.server.table.TableStates;
 import io.partita.engine.server.wire.Parameters;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The tables that items are in, for callers who may use them so. */
@@ -38,20 +37,23 @@ final class AuthorizedTables {
         return open(call, Action.of(operation.name()), table, index, false, telling);
     }
 
-    /** The same for an operation whose action depends on the definition, which is null if there is no such table. */
-    TableDefinition openAs(
-            Call call,
-            Function<@Nullable TableDefinition, Action> action,
-            String table,
-            @Nullable String index,
-            Facts.Telling telling) {
+    /**
+     * The same for a scan or a range. A range of an index stands in for a scan of its table, and shows no more. So the right to that scan
+     * suffices, unless a policy denies the index.
+     */
+    TableDefinition open(Call call, ScanAccess scan, String table, Facts.Telling telling) {
         TableDefinition definition = definition(call, table);
-        return checked(
-                call,
-                new TableUse(action.apply(definition), resources.of(table, index), definition, telling),
-                definition,
-                index,
-                false);
+        TableUse use = new TableUse(scan.action(definition), resources.of(table, scan.index()), definition, telling);
+        if (scan.range() != null
+                && scan.index() != null
+                && use.action() == Action.SCAN
+                && call.permission().isSilentOn(use)) {
+            use = new TableUse(Action.SCAN, resources.table(table), definition, (known, facts) -> {
+                telling.tell(known, facts);
+                facts.selectOfTable();
+            });
+        }
+        return checked(call, use, definition, scan.index(), false);
     }
 
     /** The definition of the table of a write. */

@@ -80,6 +80,11 @@ final class Facts {
         return this;
     }
 
+    /** Counts the projected attributes of an index as all attributes, which they may be. */
+    void selectOfTable() {
+        values.replace(ConditionKey.SELECT, List.of("ALL_PROJECTED_ATTRIBUTES"), List.of("ALL_ATTRIBUTES"));
+    }
+
     /** What is read is a count. */
     Facts selectCount() {
         values.put(ConditionKey.SELECT, List.of("COUNT"));

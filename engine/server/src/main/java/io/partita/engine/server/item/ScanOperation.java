@@ -121,11 +121,10 @@ final class ScanOperation implements Operation {
         Selection selection = Selection.of(request, projection, text -> text);
         String index = request.get(INDEX_NAME);
         ScanAccess access = new ScanAccess(index, range);
-        TableDefinition table = tables.openAs(
+        TableDefinition table = tables.open(
                 call,
-                access::action,
+                access,
                 request.require(TABLE_NAME),
-                index,
                 (definition, facts) -> access.leadingKey(definition, facts)
                         .attributes(expressions.attributes(access.attributes(definition)))
                         .select(request)
