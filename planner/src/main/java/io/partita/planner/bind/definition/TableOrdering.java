@@ -6,6 +6,7 @@ import io.partita.engine.api.table.KeySchema;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.bind.definition.TableDraft.KeyOrder;
 import io.partita.planner.model.catalog.Ordering;
+import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.catalog.TableTies;
 import io.partita.planner.model.constraint.RuleText;
@@ -36,9 +37,7 @@ record TableOrdering(TableDraft draft, IndexAlterations indexes) {
     private KeyOrder possibleOrder(Position position) {
         if (draft.storeOrdersKeys()) {
             Optional<String> tie =
-                    draft.before == null || draft.before.definition().key().ordered()
-                            ? Optional.empty()
-                            : TableTies.first(draft.binding.catalog(), draft.before);
+                    draft.before == null || draft.before.definition().key().ordered() ? Optional.empty() : tie();
             tie.ifPresent(this::warnOfIndex);
             return tie.isPresent() ? KeyOrder.INDEX : KeyOrder.STORE;
         } else if (!draft.isSqlTable()) {
@@ -50,6 +49,14 @@ record TableOrdering(TableDraft draft, IndexAlterations indexes) {
                     position);
         }
         return KeyOrder.BUCKETS;
+    }
+
+    private Optional<String> tie() {
+        SqlCatalog catalog = draft.binding.catalog();
+        return TableTies.first(catalog, draft.before)
+                .or(() -> catalog.hasResourcePolicy(draft.before.name())
+                        ? Optional.of("a resource policy")
+                        : Optional.empty());
     }
 
     private void warnOfIndex(String tie) {

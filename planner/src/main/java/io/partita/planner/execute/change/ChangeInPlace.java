@@ -12,12 +12,14 @@ import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.execute.constraint.Guards;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.AddedIndex;
 import io.partita.planner.model.constraint.PendingChange;
 import io.partita.planner.model.constraint.PendingChange.Steps;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Truth;
+import io.partita.planner.model.plan.CapacityPlan;
 import io.partita.planner.model.plan.RowRewrite;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -97,12 +99,16 @@ final class ChangeInPlace {
     /**
      * Makes the change.
      *
+     * @param capacity what the statement asks for its new indexes, by name
      * @param violations receives each broken constraint; it throws to take the change back
      * @return the indexes that are yet to be added
      */
     List<IndexDefinition> run(
-            List<PendingChange.Follower> followers, Runnable whenHeld, BiConsumer<String, QueryException> violations) {
-        Steps steps = committed(followers);
+            List<PendingChange.Follower> followers,
+            Map<String, CapacityPlan> capacity,
+            Runnable whenHeld,
+            BiConsumer<String, QueryException> violations) {
+        Steps steps = committed(followers, capacity);
         // A view that is created meanwhile would miss the new name unless the table is held.
         boolean isRenamed = !target.name().equals(before.name());
         boolean isRecordAlone = !readsRows()
@@ -146,7 +152,7 @@ final class ChangeInPlace {
     }
 
     /** An index that replaces another one is a step, so that an interruption does not lose it. */
-    private Steps committed(List<PendingChange.Follower> followers) {
+    private Steps committed(List<PendingChange.Follower> followers, Map<String, CapacityPlan> capacity) {
         List<String> dropped = IndexWork.missing(before.definition(), target.definition()).stream()
                 .map(IndexDefinition::name)
                 .toList();
@@ -160,12 +166,35 @@ final class ChangeInPlace {
                 staged,
                 conversion.constants(),
                 rewrite.removed().stream().sorted().toList(),
-                dropped.isEmpty() ? List.of() : IndexWork.missing(target.definition(), before.definition()),
+                dropped.isEmpty() ? List.of() : addedIndexes(capacity),
                 isRenamedChild,
                 followers,
                 keepsGuards && !dropsGuards && !withOtherIds(before, target).isEmpty(),
                 dropsGuards ? List.of(before.rules().guards().name()) : List.of(),
                 target.definition().schema());
+    }
+
+    private List<AddedIndex> addedIndexes(Map<String, CapacityPlan> asked) {
+        List<IndexDefinition> indexes = IndexWork.missing(target.definition(), before.definition());
+        if (indexes.isEmpty()) {
+            return List.of();
+        }
+        TableDefinition former = context.catalog()
+                .withCapacity(context.store().describeKeys(before.name()).definition());
+        return indexes.stream()
+                .map(index -> asked.getOrDefault(index.name(), inherited(index, former))
+                        .forIndex(index))
+                .toList();
+    }
+
+    /** An index that is built again keeps its capacity, also under another name. */
+    private CapacityPlan inherited(IndexDefinition index, TableDefinition former) {
+        return former.index(index.name())
+                .or(() -> IndexWork.missing(before.definition(), target.definition()).stream()
+                        .filter(dropped -> dropped.key().equals(index.key()))
+                        .findFirst())
+                .map(replaced -> CapacityPlan.ofIndex(former, replaced.name(), index.name()))
+                .orElse(CapacityPlan.NONE);
     }
 
     private Steps undoing(boolean hasRows) {

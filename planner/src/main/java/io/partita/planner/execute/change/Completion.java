@@ -9,6 +9,7 @@ import io.partita.engine.api.table.TableSchema;
 import io.partita.planner.execute.constraint.Guards;
 import io.partita.planner.execute.read.KeyValues;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.AddedIndex;
 import io.partita.planner.model.constraint.PendingChange.Steps;
 import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.error.QueryException;
@@ -33,10 +34,6 @@ record Completion(ChangeContext context, RelatedTables related) {
             new Truncation(context, lease).truncate(name);
             emptyGuards(lease, rules);
         }
-        // An index that is built again keeps its capacity.
-        TableDefinition former = steps.addedIndexes().isEmpty()
-                ? lease.table().definition()
-                : context.catalog().withCapacity(lease.table().definition());
         steps.droppedIndexes().forEach(index -> new IndexWork(context, lease).drop(name, index));
         if (steps.changeRows()) {
             context.forEachPage(
@@ -54,15 +51,22 @@ record Completion(ChangeContext context, RelatedTables related) {
                 : withGuards(lease, rules).in(steps.schema());
         if (!steps.addedIndexes().isEmpty()) {
             lease.hold(steps.onlyIndexes(schema), name, schema);
-            steps.addedIndexes()
-                    .forEach(index ->
-                            new IndexWork(context, lease).add(name, index, CapacityPlan.ofIndex(former, index.name())));
+            steps.addedIndexes().forEach(index -> add(lease, name, index));
         }
         steps.discarded().forEach(table -> context.dropIfExists(lease, table));
         if (isDropped) {
             lease.forget();
         } else {
             lease.end(schema, commits);
+        }
+    }
+
+    private void add(ChangeLease lease, String table, AddedIndex index) {
+        CapacityPlan capacity =
+                CapacityPlan.of(index, lease.table().definition().settings());
+        if (!new IndexWork(context, lease).add(table, index.definition(), capacity)) {
+            // The former owner has begun the index, and may have stopped before it set up auto scaling.
+            capacity.scalings(table).forEach(context.store()::updateTable);
         }
     }
 

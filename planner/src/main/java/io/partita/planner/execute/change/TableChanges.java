@@ -142,7 +142,7 @@ public final class TableChanges {
                         .withConstraints(renumbered, ids.get())
                         .in(before.definition().schema()));
         new ChangeInPlace(context, settling, before, after, rewrite, checks)
-                .run(List.of(), () -> {}, (rule, violation) -> {
+                .run(List.of(), Map.of(), () -> {}, (rule, violation) -> {
                     if (violations.size() < MOST_VIOLATIONS) {
                         violations.add(new Violation(rule, String.valueOf(violation.getMessage())));
                     }
@@ -175,7 +175,7 @@ public final class TableChanges {
             return;
         }
         List<IndexDefinition> missing = new ChangeInPlace(context, settling, before, after, rows, false)
-                .run(plan.followers(), whenHeld, (rule, violation) -> {
+                .run(plan.followers(), plan.indexCapacity(), whenHeld, (rule, violation) -> {
                     throw violation;
                 });
         boolean hasChanged = !after.schema().equals(before.definition().schema())

@@ -65,7 +65,9 @@ public final class TableAdoption {
                 adopt(
                         same,
                         same.definition(),
-                        targets(RestoreMark.in(same.definition().rules())));
+                        targets(RestoreMark.in(same.definition().rules())
+                                .group()
+                                .targets()));
             }
             return true;
         });
@@ -83,13 +85,15 @@ public final class TableAdoption {
                 .forEach(key -> adoptIfMarked(key.parent()));
     }
 
-    /** The tables that were restored with this one, by the names that their sources had at the restored time. */
-    private Map<String, String> targets(RestoreMark mark) {
+    /**
+     * Tables that were restored together, by the names that their sources had at the restored time.
+     *
+     * @param requested the same by the names that the statement has given
+     */
+    Map<String, String> targets(Map<String, String> requested) {
         Map<String, String> targets = new HashMap<>();
-        mark.group()
-                .targets()
-                .forEach((source, target) ->
-                        targets.put(sources.computeIfAbsent(target, unknown -> sourceOf(target, source)), target));
+        requested.forEach((source, target) ->
+                targets.put(sources.computeIfAbsent(target, unknown -> sourceOf(target, source)), target));
         return targets;
     }
 

@@ -24,7 +24,6 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Execution.Warning;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -71,11 +70,12 @@ public final class TableRestore {
     }
 
     private static RestoreGroup group(List<RestoreRequest> requests) {
-        return requests.size() == 1
-                ? RestoreGroup.NONE
-                : new RestoreGroup(requests.stream()
-                        .collect(Collectors.toMap(
-                                RestoreRequest::source, RestoreRequest::target, (first, last) -> last)));
+        return requests.size() == 1 ? RestoreGroup.NONE : new RestoreGroup(targets(requests));
+    }
+
+    private static Map<String, String> targets(List<RestoreRequest> requests) {
+        return requests.stream()
+                .collect(Collectors.toMap(RestoreRequest::source, RestoreRequest::target, (first, last) -> last));
     }
 
     private void begin(RestoreRequest request) {
@@ -116,14 +116,11 @@ public final class TableRestore {
 
     /** Adopts the tables, and returns their names, without those that belong to a prefix which the connection lacks. */
     private List<String> adopt(List<RestoreRequest> requests) {
-        Map<String, String> targets = new HashMap<>();
         List<RestoreRequest> own = new ArrayList<>();
         for (RestoreRequest request : requests) {
             TableDefinition table = store.describeTable(request.target()).definition();
-            RestoreMark mark = RestoreMark.in(table.rules());
             String prefix = table.tags().get(TablePrefix.OPTION);
             if (prefix == null) {
-                targets.put(mark == null ? request.source() : mark.source(), request.target());
                 own.add(request);
             } else {
                 warn("table \"" + table.name()
@@ -131,6 +128,7 @@ public final class TableRestore {
                         + " first writes it; a copy gets no foreign keys to live tables");
             }
         }
+        Map<String, String> targets = adoption.targets(targets(own));
         own.forEach(request -> SchemaAttempts.repeat(() -> adopt(request, targets)));
         return own.stream().map(RestoreRequest::target).toList();
     }

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A change reads the views again when it holds its table, and CREATE VIEW looks at the tables again when it has stored its view. So if
  * they run at the same time, at least one of them sees the other. Until that second look, the view carries its {@link BoundNames}, and
- * whoever reads or changes it compares them.
+ * a client that reads or changes it compares them.
  */
 public final class ViewSuccession {
     private final ItemStore store;

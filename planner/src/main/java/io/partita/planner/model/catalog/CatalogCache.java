@@ -252,7 +252,7 @@ final class CatalogCache {
         try {
             refresher.execute(task);
         } catch (RejectedExecutionException closed) {
-            // Whoever still executes statements will learn of changes from the store's answers.
+            // A connection that still executes statements learns of changes from the store's answers.
         }
     }
 

@@ -258,6 +258,20 @@ public final class SqlCatalog {
         }
     }
 
+    /** Whether a table on Partita's engine has a resource policy, as far as this user may know; not cached. */
+    public boolean hasResourcePolicy(String table) {
+        try {
+            // The description from a server lacks the policies, and they are its only attachments.
+            return !store.describeKeys(table).definition().settings().policies().isEmpty()
+                    || !store.attachments(table).isEmpty();
+        } catch (StoreException failure) {
+            if (failure.code() == ErrorCode.ACCESS_DENIED) {
+                return false;
+            }
+            throw QueryException.of(failure);
+        }
+    }
+
     /** What the store can do. */
     public Capabilities capabilities() {
         return store.capabilities();

@@ -1,7 +1,6 @@
 package io.partita.planner.model.constraint;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableSchema;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +36,7 @@ public record PendingChange(String owner, long renewed, Steps steps) {
             List<String> staged,
             Map<String, AttributeValue> fills,
             List<String> removed,
-            List<IndexDefinition> addedIndexes,
+            List<AddedIndex> addedIndexes,
             boolean announces,
             List<Follower> followers,
             boolean sweeps,

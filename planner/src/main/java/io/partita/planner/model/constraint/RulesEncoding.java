@@ -1,5 +1,8 @@
 package io.partita.planner.model.constraint;
 
+import io.partita.engine.api.billing.CapacityEncoding;
+import io.partita.engine.api.capacity.Dimension;
+import io.partita.engine.api.capacity.UnitRates;
 import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
@@ -15,6 +18,7 @@ import io.partita.planner.model.constraint.PendingChange.Steps;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -149,6 +153,24 @@ final class RulesEncoding {
                 .put("schema", SchemaEncoding.encode(steps.schema()));
     }
 
+    private static Members encode(AddedIndex index) {
+        return encode(index.definition())
+                .put("units", encode(index.units()))
+                .put("maximum", encode(index.maximum()))
+                .put("warm", encode(index.warm()))
+                .put(
+                        "targets",
+                        AttributeValue.of(index.targets().keySet().stream()
+                                .sorted(Comparator.comparing(Dimension::direction))
+                                .map(dimension -> CapacityEncoding.encode(
+                                        dimension, index.targets().get(dimension)))
+                                .toList()));
+    }
+
+    private static AttributeValue encode(UnitRates rates) {
+        return AttributeValue.of(new Members().put("read", rates.read()).put("write", rates.write()).entries);
+    }
+
     private static Members encode(IndexDefinition index) {
         Function<KeyAttribute, Members> attribute = each ->
                 new Members().put("name", each.name()).put("type", each.type().name());
@@ -237,7 +259,9 @@ final class RulesEncoding {
                 texts(map, "staged"),
                 map.document("fills").entries(),
                 texts(map, "removed"),
-                map.documents("addedIndexes").stream().map(RulesEncoding::index).toList(),
+                map.documents("addedIndexes").stream()
+                        .map(RulesEncoding::addedIndex)
+                        .toList(),
                 map.flag("announces"),
                 map.documents("followers").stream()
                         .map(each -> new Follower(
@@ -249,6 +273,24 @@ final class RulesEncoding {
                 map.flag("sweeps"),
                 texts(map, "discarded"),
                 SchemaEncoding.decode(map.value("schema")));
+    }
+
+    /** Release 0.3.0 records no capacity. */
+    private static AddedIndex addedIndex(StoredMap map) {
+        List<StoredMap> targets = map.has("targets") ? map.documents("targets") : List.of();
+        return new AddedIndex(
+                index(map),
+                rates(map, "units"),
+                rates(map, "maximum"),
+                rates(map, "warm"),
+                targets.stream().collect(Collectors.toMap(CapacityEncoding::dimension, CapacityEncoding::target)));
+    }
+
+    private static UnitRates rates(StoredMap map, String name) {
+        return map.has(name)
+                ? new UnitRates(
+                        map.document(name).number("read"), map.document(name).number("write"))
+                : UnitRates.NONE;
     }
 
     private static IndexDefinition index(StoredMap map) {

@@ -6,8 +6,10 @@ import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.capacity.ScalingTarget;
 import io.partita.engine.api.capacity.UnitRates;
 import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSettings;
+import io.partita.planner.model.constraint.AddedIndex;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,22 +29,48 @@ public record CapacityPlan(CapacityChange change, Map<Dimension, Optional<Scalin
         targets = Map.copyOf(targets);
     }
 
-    /** What gives a new index the capacity that the index of its name has in a table; nothing if there is none. */
-    public static CapacityPlan ofIndex(TableDefinition table, String index) {
-        if (table.index(index).isEmpty()) {
-            return NONE;
-        }
+    /** What gives a new index the capacity that an index of a table has. */
+    public static CapacityPlan ofIndex(TableDefinition table, String index, String successor) {
         TableSettings.Throughput units = table.settings().throughputOf(index);
         CapacitySettings capacity = table.settings().capacity();
         return new CapacityPlan(
                 CapacityChange.of(
-                        index,
+                        successor,
                         units == null ? UnitRates.NONE : units.rates(),
                         capacity.maximum(index),
                         capacity.warm().getOrDefault(index, UnitRates.NONE)),
                 capacity.targets().entrySet().stream()
                         .filter(target -> target.getKey().index().equals(index))
+                        .collect(Collectors.toMap(
+                                target ->
+                                        new Dimension(successor, target.getKey().direction()),
+                                target -> Optional.of(target.getValue()))));
+    }
+
+    /** What the step of a change asks for, as far as it applies to the present billing mode of the table. */
+    public static CapacityPlan of(AddedIndex index, TableSettings table) {
+        boolean isProvisioned = table.throughput() != null;
+        return new CapacityPlan(
+                CapacityChange.of(
+                        index.definition().name(),
+                        isProvisioned ? index.units() : UnitRates.NONE,
+                        isProvisioned ? UnitRates.NONE : index.maximum(),
+                        index.warm()),
+                index.targets().entrySet().stream()
+                        .filter(target -> isProvisioned)
                         .collect(Collectors.toMap(Map.Entry::getKey, target -> Optional.of(target.getValue()))));
+    }
+
+    /** The step of a change that builds an index with this capacity. */
+    public AddedIndex forIndex(IndexDefinition index) {
+        Map<Dimension, ScalingTarget> scaled = new HashMap<>();
+        targets.forEach((dimension, target) -> target.ifPresent(present -> scaled.put(dimension, present)));
+        return new AddedIndex(
+                index,
+                change.units().getOrDefault(index.name(), UnitRates.NONE),
+                change.maxima().getOrDefault(index.name(), UnitRates.NONE),
+                change.warm().getOrDefault(index.name(), UnitRates.NONE),
+                scaled);
     }
 
     /** This and a later one as one. */
