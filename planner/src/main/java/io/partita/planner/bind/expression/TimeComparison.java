@@ -193,7 +193,7 @@ public final class TimeComparison {
         return hasOwnOrder(type) && !value.isConstant() ? call(ScalarFunctions.TIME_FORM, value, type) : value;
     }
 
-    /** The same, and NULL for data that is no date or time. */
+    /** The value as MIN and MAX compare it, and NULL for data that is no date or time. */
     public Scalar known(Scalar value) {
         if (!isTime(value)) {
             return flag(value);
@@ -201,6 +201,10 @@ public final class TimeComparison {
         Scalar formed = formed(value);
         if (formed == value || !(formed instanceof Scalar.Call call)) {
             return value;
+        }
+        if (types.of(value).isTimestamp() && types.of(value) != SqlType.TIMESTAMPTZ) {
+            // A time in the second of two repeated hours has the form of an instant, whose text sorts elsewhere.
+            return ordered(value);
         }
         return new Scalar.Call(
                 call.function(),
@@ -210,10 +214,17 @@ public final class TimeComparison {
                         new Scalar.Constant(AttributeValue.of(true))));
     }
 
-    /** The result of an aggregate. MIN and MAX compare instants in a form with all digits, which results do not show. */
+    /** The value of which a scalar is the sort key, or else the scalar itself. */
+    public static Scalar unsorted(Scalar key) {
+        return key instanceof Scalar.Call call && call.function() == ScalarFunctions.TIME_ORDER
+                ? call.operands().get(0)
+                : key;
+    }
+
+    /** The result of an aggregate. MIN and MAX compare timestamps in a form that results do not show. */
     public Scalar aggregated(WindowFunction function, Scalar result) {
         boolean isExtreme = function == AggregateFunction.MIN || function == AggregateFunction.MAX;
-        return isExtreme && types.of(result) == SqlType.TIMESTAMPTZ ? formed(result) : result;
+        return isExtreme && types.of(result).isTimestamp() ? formed(result) : result;
     }
 
     public List<Scalar> formed(List<Scalar> values) {
@@ -230,11 +241,9 @@ public final class TimeComparison {
                 .toList();
     }
 
-    /** Returns the sort key of a value that has its one form. Intervals and instants do not sort by that form. */
+    /** Returns the sort key of a value that has its one form. Intervals and timestamps do not sort by that form. */
     public static Scalar sortKey(Scalar formed, SqlType type) {
-        return type == SqlType.INTERVAL || type == SqlType.TIMESTAMPTZ
-                ? call(ScalarFunctions.TIME_ORDER, formed, type)
-                : formed;
+        return type == SqlType.INTERVAL || type.isTimestamp() ? call(ScalarFunctions.TIME_ORDER, formed, type) : formed;
     }
 
     /** A call of TIME_ORDER or TIME_FORM. Among timestamps, only the form of an instant depends on the type. */

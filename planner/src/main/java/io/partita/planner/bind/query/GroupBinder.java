@@ -12,6 +12,7 @@ import io.partita.planner.bind.expression.AggregateNames;
 import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.expression.FunctionBinder;
 import io.partita.planner.bind.expression.ScalarTypes;
+import io.partita.planner.bind.expression.TimeComparison;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.AggregateFunction;
@@ -311,7 +312,8 @@ final class GroupBinder {
             case LISTAGG -> SqlType.STRING;
             case ARRAY_AGG -> SqlType.LIST;
             case EVERY, SOME -> SqlType.BOOLEAN;
-            case MIN, MAX, ANY_VALUE, SINGLE_VALUE, PERCENTILE_DISC, MODE -> types.of(operands.get(0));
+            case MIN, MAX -> types.of(TimeComparison.unsorted(operands.get(0)));
+            case ANY_VALUE, SINGLE_VALUE, PERCENTILE_DISC, MODE -> types.of(operands.get(0));
         };
     }
 

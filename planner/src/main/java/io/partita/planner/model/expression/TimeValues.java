@@ -280,7 +280,13 @@ public final class TimeValues {
         } else if (type == SqlType.DATE && text.endsWith(MIDNIGHT)) {
             return AttributeValue.of(text.substring(0, text.length() - MIDNIGHT.length()));
         }
-        return text.indexOf(AGAIN) < 0 ? time : AttributeValue.of(StoredTimeText.of(Moments.of(value)));
+        int again = text.indexOf(AGAIN);
+        return again < 0
+                ? time
+                : AttributeValue.of(StoredTimeText.of(LocalDateTime.parse(text.substring(again + 1))
+                        .atZone(arguments.timeZone())
+                        .withLaterOffsetAtOverlap()
+                        .toOffsetDateTime()));
     }
 
     private static @Nullable AttributeValue tryStored(AttributeValue value, SqlType type, Arguments arguments) {

@@ -71,7 +71,9 @@ public final class ScalarOperator extends SqlSpecialOperator {
     /** Lets Calcite turn an outer join into an inner one where a condition rejects NULL. */
     @Override
     public @Nullable Supplier<Strong.Policy> getStrongPolicyInference() {
-        return meaning == ScalarFunctions.EQUAL || (meaning instanceof Coercion && meaning != Coercion.AS_PARAMETER)
+        return meaning == ScalarFunctions.EQUAL
+                        || meaning == ScalarFunctions.TIME_FORM
+                        || (meaning instanceof Coercion && meaning != Coercion.AS_PARAMETER)
                 ? () -> Strong.Policy.ANY
                 : null;
     }
