@@ -44,6 +44,7 @@ public final class PreparedQuery {
     private final SessionOptions options;
     private final List<String> returned;
     private Map<Integer, SqlType> times = Map.of();
+    private long maxRows;
     private CompiledStatement compiled;
     private long catalogVersion;
 
@@ -66,7 +67,7 @@ public final class PreparedQuery {
     }
 
     private CompiledStatement compile() {
-        CompiledStatement statement = engine.compiler().compile(text, times, options);
+        CompiledStatement statement = engine.compiler().compile(text, times, maxRows, options);
         return !returned.isEmpty() && statement.plan() instanceof Plan.Writing writing
                 ? new CompiledStatement(
                         new Plan.Writing(ReturningWrites.of(writing.write(), returned)),
@@ -158,6 +159,10 @@ public final class PreparedQuery {
     }
 
     private Outcome execute(List<@Nullable AttributeValue> parameters, Execution execution, PlanExecutor executor) {
+        if (execution.maxRows() != maxRows) {
+            maxRows = execution.maxRows();
+            catalogVersion = OUTDATED;
+        }
         CompiledStatement statement = executable();
         requireAll(statement, parameters);
         statement.warnings().forEach(execution::warn);

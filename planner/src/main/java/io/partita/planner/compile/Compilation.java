@@ -16,12 +16,15 @@ import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.plan.RowTree;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.optimize.algebra.RelationPlanner;
+import io.partita.planner.optimize.path.RowBounds;
 import io.partita.planner.optimize.path.SearchPlanner;
 import io.partita.planner.optimize.path.SingleTablePlanner;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** One statement on its way from text to plan. */
 final class Compilation {
@@ -67,18 +70,19 @@ final class Compilation {
     }
 
     CompiledStatement compile(Literals literals) {
-        return compile(literals, new ParameterSlots());
+        return compile(literals, new ParameterSlots(), null);
     }
 
-    CompiledStatement compile(Literals literals, ParameterSlots parameters) {
+    /** @param taken how many rows of a query the caller takes at most, or null for all */
+    CompiledStatement compile(Literals literals, ParameterSlots parameters, @Nullable Long taken) {
         Binding binding = new Binding(text, catalog, options, parameters, literals);
         BoundStatement bound = switch (options.dialect()) {
-            case SQL -> new StatementBinder(binding, stage -> plan(stage, literals)).bind(statement);
+            case SQL -> new StatementBinder(binding, stage -> plan(stage, literals, null)).bind(statement);
             case PARTIQL -> new PartiqlPlanner(binding).bind(statement);
         };
         binding.warnings().addAll(binding.names().additions());
         return new CompiledStatement(
-                plan(bound, literals),
+                plan(bound, literals, taken),
                 parameters.descriptions(),
                 List.of(),
                 List.copyOf(binding.warnings()),
@@ -86,9 +90,9 @@ final class Compilation {
     }
 
     /** A refusal that the planner cannot say the place of is about the first name that reads the query around its own. */
-    private Plan plan(BoundStatement.Related related, Literals literals) {
+    private Plan plan(BoundStatement.Related related, Literals literals, @Nullable Long taken) {
         try {
-            return RelationPlanner.plan(related.query(), related.readsOnce(), literals, options);
+            return RelationPlanner.plan(related.query(), related.readsOnce(), taken, literals, options);
         } catch (QueryException refused) {
             PathExpression outer = related.correlation();
             boolean isPlaced = !refused.position().equals(Position.NONE);
@@ -99,22 +103,33 @@ final class Compilation {
         }
     }
 
+    /** A query that locks its rows applies its LIMIT itself, after the locks. Its plan still profits from knowing it. */
+    private Plan plan(BoundStatement.Inserting statement, Literals literals, @Nullable Long taken) {
+        Plan plan = statement.toPlan().apply(plan(statement.query(), literals, null));
+        Long locked = plan instanceof Plan.Locking locking
+                        && RowTree.sortsAll(locking.query().root())
+                ? new RowBounds(locking.offset(), locking.limit()).read(taken)
+                : null;
+        return locked == null ? plan : statement.toPlan().apply(plan(statement.query(), literals, locked));
+    }
+
     /** Only queries touch the relational algebra, whose first use is slow. */
-    private Plan plan(BoundStatement bound, Literals literals) {
+    private Plan plan(BoundStatement bound, Literals literals, @Nullable Long taken) {
         if (bound instanceof BoundStatement.Queried queried) {
-            return SingleTablePlanner.plan(queried.query(), literals);
+            return SingleTablePlanner.plan(queried.query(), taken, literals);
         } else if (bound instanceof BoundStatement.Searching searching) {
             return new Plan.Writing(new SearchPlanner(searching, literals).plan());
         } else if (bound instanceof BoundStatement.Inserting inserting) {
-            return inserting.toPlan().apply(plan(inserting.query(), literals));
+            return plan(inserting, literals, taken);
         } else if (bound instanceof BoundStatement.InSteps steps) {
             return new Plan.Writing(new WritePlan.Steps(steps.writes().stream()
-                    .map(step -> ((Plan.Writing) plan(step, literals)).write())
+                    .map(step -> ((Plan.Writing) plan(step, literals, null)).write())
                     .toList()));
         } else if (bound instanceof BoundStatement.Related related) {
-            return plan(related, literals);
+            return plan(related, literals, taken);
         } else if (bound instanceof BoundStatement.Explained explained) {
-            return new Plan.Explaining(plan(explained.statement(), literals), explained.analyze(), explained.format());
+            return new Plan.Explaining(
+                    plan(explained.statement(), literals, taken), explained.analyze(), explained.format());
         }
         return ((BoundStatement.Planned) bound).plan();
     }

@@ -4,6 +4,8 @@ import io.partita.parser.StatementParser;
 import io.partita.planner.bind.context.Literals;
 import io.partita.planner.bind.context.ParameterSlots;
 import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.plan.RowTree;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.SqlType;
 import java.util.Map;
@@ -43,17 +45,37 @@ public final class StatementCompiler {
         return compile(text, shape, options, version);
     }
 
-    /** Compiles a statement of which some parameters, by index from 0, are known to be dates or timestamps. */
-    public CompiledStatement compile(String text, Map<Integer, SqlType> times, SessionOptions options) {
-        if (times.isEmpty()) {
-            return compile(text, options);
+    /**
+     * Compiles a statement of which more is known than its text.
+     *
+     * @param times the parameters, by index from 0, that are dates or timestamps
+     * @param maxRows how many rows of a query the caller takes at most, or 0 for all
+     */
+    public CompiledStatement compile(String text, Map<Integer, SqlType> times, long maxRows, SessionOptions options) {
+        CompiledStatement forAll =
+                times.isEmpty() ? compile(text, options) : compileExactly(text, times, null, options);
+        return maxRows > 0 && sortsAll(forAll.plan()) ? compileExactly(text, times, maxRows, options) : forAll;
+    }
+
+    private static boolean sortsAll(Plan plan) {
+        if (plan instanceof Plan.Explaining explaining) {
+            return sortsAll(explaining.plan());
         }
+        return plan instanceof Plan.Locking locking
+                ? sortsAll(locking.query())
+                : plan instanceof Plan.Reading query && RowTree.sortsAll(query.root());
+    }
+
+    /** The plan serves no other literals. */
+    private CompiledStatement compileExactly(
+            String text, Map<Integer, SqlType> times, @Nullable Long taken, SessionOptions options) {
         // No statement begins with the text of a map.
-        String key = times + text;
+        String key = times + " " + taken + " " + text;
         long version = catalog.version();
         CompiledStatement compiled = cache.find(key, options, version);
         if (compiled == null) {
-            compiled = new Compilation(text, catalog, options).compile(Literals.FIXED, new ParameterSlots(times));
+            compiled =
+                    new Compilation(text, catalog, options).compile(Literals.FIXED, new ParameterSlots(times), taken);
             cache.put(key, options, version, compiled);
         }
         return compiled;

@@ -51,7 +51,7 @@ public final class OrderAdvice {
                 .toList();
         List<String> forConditions = scans.stream()
                 .flatMap(access ->
-                        OrderingStatements.of(access, context).flatMap(OrderingStatements::forConditions).stream())
+                        OrderingStatements.of(access, context).stream().flatMap(OrderingStatements::forConditions))
                 .toList();
         if (!forConditions.isEmpty() || scans.isEmpty()) {
             return forConditions.stream();

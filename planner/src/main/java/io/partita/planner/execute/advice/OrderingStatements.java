@@ -17,12 +17,14 @@ import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.path.AccessTarget;
 import io.partita.planner.model.path.ColumnRange;
+import io.partita.planner.model.path.KeyedAccess;
 import io.partita.planner.model.path.OrderedKey;
 import io.partita.planner.model.path.PackedTerms;
 import io.partita.planner.model.path.RangeMatcher;
 import io.partita.planner.model.path.Reach;
 import io.partita.planner.model.plan.TableAccess;
 import io.partita.planner.model.predicate.AttributePaths;
+import io.partita.planner.model.predicate.KeyTerm;
 import io.partita.planner.model.predicate.KnownValues;
 import io.partita.planner.model.predicate.PredicateSimplifier;
 import java.util.ArrayList;
@@ -69,10 +71,21 @@ final class OrderingStatements {
                 .map(table -> new OrderingStatements(access, table, context));
     }
 
+    /** One statement, or one for each alternative of an OR that needs an order. */
+    Stream<String> forConditions() {
+        return forConjuncts(conjuncts)
+                .map(Stream::of)
+                .orElseGet(() -> KeyedAccess.alternatives(conjuncts).stream()
+                        .filter(alternative -> access.path().reach() != Reach.ALL
+                                || alternative.stream()
+                                        .noneMatch(conjunct -> KeyTerm.of(conjunct) instanceof KeyTerm.Equality))
+                        .flatMap(alternative -> forConjuncts(alternative).stream()));
+    }
+
     /** An equality needs no order, and a scan names its index itself. */
-    Optional<String> forConditions() {
-        return first(conjuncts, conjuncts, key -> {
-            ColumnRange range = RangeMatcher.match(key, conjuncts, known).range();
+    private Optional<String> forConjuncts(List<Scalar> given) {
+        return first(given, given, key -> {
+            ColumnRange range = RangeMatcher.match(key, given, known).range();
             return range.width() > 0
                     && (range.reach() != Reach.EQUALITY || access.path().reach() != Reach.ALL);
         });

@@ -56,6 +56,10 @@ final class AccessOutline {
                 access.projection().isEmpty()
                         ? "all"
                         : access.projection().stream().map(Object::toString).collect(Collectors.joining(", "))));
+        if (access.path() instanceof AccessPath.KeyRange range && range.rival() != null) {
+            details.add(new Outline.Text(
+                    "if few rows qualify", describe(range.rival().choice().path())));
+        }
         if (access.consistent() != null) {
             details.add(new Outline.Text("consistent", String.valueOf(access.consistent())));
         }

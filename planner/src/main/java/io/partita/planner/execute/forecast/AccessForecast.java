@@ -49,7 +49,7 @@ final class AccessForecast {
                         .orElse(modelled)
                 : modelled;
         boolean isWhole =
-                isWhole(access) && wanted.isAll() && branches.get(0).target().holdsEveryItem();
+                isWhole(access) && wanted.isAll() && !branches.get(0).target().leavesRowsOut();
         return new Flow(
                 cost.rows(),
                 List.of(cost),

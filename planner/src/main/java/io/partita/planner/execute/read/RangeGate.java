@@ -1,7 +1,11 @@
 package io.partita.planner.execute.read;
 
+import io.partita.engine.api.expression.OrderedRange;
+import io.partita.engine.api.request.ReadOptions;
+import io.partita.engine.api.request.ScanRequest;
 import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.path.AccessPath.SegmentedScan;
+import io.partita.planner.model.path.RangeBounds;
 import io.partita.planner.model.path.ScanCost;
 import io.partita.planner.model.path.ScanRefusal;
 import io.partita.planner.model.plan.TableAccess;
@@ -22,12 +26,18 @@ public final class RangeGate implements ReadGate {
     /** An entry and its item are two reads. Beyond so many for each item, the known size of the table is out of date. */
     private static final int READS_OF_AN_ITEM = 3;
 
+    /** A wide range is sure of its cost if at most so many entries lie on each side of it. */
+    private static final int OUTSIDE_ITEMS = 100;
+
     private final TableAccess access;
     private final ReadContext context;
     private final int previewItems;
 
     /** Empty while the range is narrow. */
     private volatile List<ScanBound> bounds = List.of();
+
+    /** How many items the statement takes if the range has them; 0 if it may stop earlier. */
+    private double sureItems;
 
     private long itemsRead;
     private double consumed;
@@ -56,8 +66,11 @@ public final class RangeGate implements ReadGate {
         }
         boolean isSure = demand.isAll()
                 || (demand.items() == demand.expected() && context.execution().maxRows() == 0);
-        if (isSure && demand.items() > NARROW_ITEMS && access.path().spansAll()) {
-            gate.refusal((double) demand.items()).ifPresent(refusing -> refusing.pass(context));
+        if (isSure && demand.items() > NARROW_ITEMS) {
+            gate.sureItems = (double) demand.items();
+            if (access.path().spansAll()) {
+                gate.refusal(gate.sureItems).ifPresent(refusing -> refusing.pass(context));
+            }
         }
         return gate;
     }
@@ -102,6 +115,7 @@ public final class RangeGate implements ReadGate {
         execution.warn(
                 new Execution.Warning(Execution.Warning.SCAN, "reads a wide range of " + ScanRefusal.what(scan())));
         if (bounds.isEmpty() && context.scanPolicy(access) == ScanPolicy.REJECT) {
+            refuseIfNearlyAll();
             bounds = limits();
             context.scans().judgeTotal(scan());
         }
@@ -111,6 +125,35 @@ public final class RangeGate implements ReadGate {
         double more = due - counted;
         bounds.forEach(bound -> bound.quota().take(more));
         counted = due;
+    }
+
+    /** A bound such as {@code id > 0} excludes next to nothing. Two short reads show that, long before the range reaches the limit. */
+    private void refuseIfNearlyAll() {
+        Optional<ScanGate> refusal = refusal(Math.min(sureItems, cost(scan()).items() - 2 * OUTSIDE_ITEMS));
+        if (refusal.isEmpty()
+                || !(access.path() instanceof AccessPath.KeyRange path)
+                || path.key().hasBuckets()) {
+            return;
+        }
+        List<OrderedRange> ranges = RangeBounds.of(path, context.arguments());
+        if (ranges.size() == 1
+                && isShort(OrderedRange.Bound.FIRST, ranges.get(0).from())
+                && isShort(ranges.get(0).to(), OrderedRange.Bound.LAST)) {
+            refusal.get().pass(context);
+        }
+    }
+
+    private boolean isShort(OrderedRange.Bound from, OrderedRange.Bound to) {
+        SegmentedScan whole = scan();
+        ReadOptions options = ReadOptions.DEFAULT
+                .withLimit(OUTSIDE_ITEMS)
+                .withProjection(
+                        ReadPaths.keysOf(whole.table().definition().key()).projection());
+        return new MeteredStore(context.store(), context.execution(), 0)
+                        .scan(ScanRequest.of(
+                                whole.table().name(), whole.index(), new OrderedRange(from, to, true), options))
+                        .lastKey()
+                == null;
     }
 
     /** Under a low limit, a page still has room for a narrow range. */

@@ -14,6 +14,7 @@ import io.partita.planner.model.plan.TableAccess;
 import io.partita.planner.model.session.Execution;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Opens table accesses: the items of one that satisfy its filter and its remainder, or how many there are. */
@@ -41,13 +42,22 @@ public final class TableReader {
         } else if (path instanceof SegmentedScan scan) {
             return ScanReader.open(read, scan);
         } else if (path instanceof AccessPath.KeyRange range) {
-            return RangeReader.open(read, range);
+            return RacingRanges.applies(range, demand)
+                    ? RacingRanges.open(read, range)
+                    : RangeReader.open(read, OptionalBounds.applied(range, read));
         } else if (path instanceof AccessPath.Union union) {
             return UnitedItems.open(read, union);
         } else if (path instanceof AccessPath.Nothing) {
             return Cursor.empty();
         }
         return QueryReader.open(read, List.of(path), true);
+    }
+
+    /** The items of one access after another. */
+    static Cursor<Item> openEach(List<TableAccess> accesses, ReadContext context, Demand demand) {
+        return new ChainedCursor<>(accesses.stream()
+                .<Supplier<Cursor<Item>>>map(access -> () -> open(access, context, demand))
+                .toList());
     }
 
     /** How many items there are; the engine counts them, or knows, where nothing has to be looked at here. */

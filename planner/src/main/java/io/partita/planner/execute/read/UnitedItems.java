@@ -1,22 +1,27 @@
 package io.partita.planner.execute.read;
 
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
+import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.path.AccessPath;
-import io.partita.planner.model.plan.TableAccess;
-import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The items of the parts of a union. A part is opened when the one before has ended. */
+/** The items of the parts of a union. If the user may not read one of their keys, a scan of the table finds the remaining items. */
 final class UnitedItems implements Cursor<Item> {
-    private final Iterator<TableAccess> waiting;
     private final AccessRead read;
-    private Cursor<Item> current;
+    private final AccessPath.Union union;
+    private Cursor<Item> items = Cursor.empty();
 
-    private UnitedItems(AccessRead read) {
+    private UnitedItems(AccessRead read, AccessPath.Union union) {
         this.read = read;
-        this.waiting = read.access().parts().iterator();
-        this.current = openNext();
+        this.union = union;
+        try {
+            items = TableReader.openEach(read.access().parts(), read.context(), read.demand());
+        } catch (QueryException failure) {
+            scanIfDenied(failure);
+        }
     }
 
     /** Returns each item once. A part may stop at the demanded number, because its own items are distinct. */
@@ -25,33 +30,41 @@ final class UnitedItems implements Cursor<Item> {
         return targets.isEmpty()
                 ? Cursor.empty()
                 : new DeduplicatedItems(
-                        new UnitedItems(read),
+                        new UnitedItems(read, union),
                         targets.get(0).table().definition().key(),
                         read.context().execution());
     }
 
-    private Cursor<Item> openNext() {
-        return TableReader.open(waiting.next(), read.context(), read.demand());
-    }
-
     @Override
     public @Nullable Item next() {
-        Item item = current.next();
-        while (item == null && waiting.hasNext()) {
-            current.close();
-            current = openNext();
-            item = current.next();
+        try {
+            return items.next();
+        } catch (QueryException failure) {
+            scanIfDenied(failure);
+            return items.next();
         }
-        return item;
+    }
+
+    private void scanIfDenied(QueryException failure) {
+        if (!(failure.getCause() instanceof StoreException cause) || cause.code() != ErrorCode.ACCESS_DENIED) {
+            throw failure;
+        }
+        items.close();
+        try {
+            items = TableReader.open(read.access().by(union.scan()), read.context(), read.demand());
+        } catch (QueryException refusal) {
+            failure.addSuppressed(refusal);
+            throw failure;
+        }
     }
 
     @Override
     public boolean isReady() {
-        return current.isReady();
+        return items.isReady();
     }
 
     @Override
     public void close() {
-        current.close();
+        items.close();
     }
 }

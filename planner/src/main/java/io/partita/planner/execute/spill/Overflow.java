@@ -1,6 +1,6 @@
 package io.partita.planner.execute.spill;
 
-import io.partita.planner.execute.operator.tuples.ChainedTuples;
+import io.partita.planner.execute.read.ChainedCursor;
 import io.partita.planner.execute.read.Cursor;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.session.Execution;
@@ -81,7 +81,7 @@ public final class Overflow implements AutoCloseable {
     /** What an operator makes of one part after the other. */
     public Cursor<Row> eachPart(IntFunction<Cursor<Row>> operator) {
         flush();
-        return new ChainedTuples(IntStream.range(0, PARTS)
+        return new ChainedCursor<>(IntStream.range(0, PARTS)
                 .filter(this::has)
                 .<Supplier<Cursor<Row>>>mapToObj(part -> () -> operator.apply(part))
                 .toList());

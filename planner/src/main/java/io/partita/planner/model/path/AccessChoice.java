@@ -32,4 +32,9 @@ public record AccessChoice(
         considered = List.copyOf(considered);
         advice = List.copyOf(advice);
     }
+
+    /** The same with another path to the same items. */
+    public AccessChoice withPath(AccessPath other) {
+        return new AccessChoice(other, filter, remainder, projection, ordered, presorted, estimate, considered, advice);
+    }
 }

@@ -4,6 +4,7 @@ import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.expression.Scalar;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +33,11 @@ public sealed interface AccessPath {
         } else if (this instanceof SegmentedScan scan) {
             return List.of(new Target(scan.table(), scan.index()));
         } else if (this instanceof KeyRange range) {
-            return List.of(new Target(range.key().target().table(), range.key().index()));
+            Target own = new Target(range.key().target().table(), range.key().index());
+            return range.rival() == null
+                    ? List.of(own)
+                    : Stream.concat(Stream.of(own), range.rival().choice().path().targets().stream())
+                            .toList();
         } else if (this instanceof Union union) {
             return union.parts().stream()
                     .flatMap(part -> part.path().targets().stream())
@@ -120,16 +125,41 @@ public sealed interface AccessPath {
         }
     }
 
-    /** A range of an ordered table or index, which may span partition keys. Only Partita's engine has these. */
-    record KeyRange(OrderedKey key, ColumnRange range, RangeOrder order, boolean fetchesItems) implements AccessPath {
+    /**
+     * A range of an ordered table or index, which may span partition keys.
+     *
+     * @param rival null unless the range was chosen for its order, and another key serves the conditions
+     */
+    record KeyRange(
+            OrderedKey key,
+            ColumnRange range,
+            RangeOrder order,
+            boolean fetchesItems,
+            @Nullable Rival rival) implements AccessPath {
+        public KeyRange withRival(@Nullable Rival other) {
+            return new KeyRange(key, range, order, fetchesItems, other);
+        }
+
         @Override
         public Reach reach() {
             return range.reach();
         }
     }
 
-    /** The alternatives of an OR, each with its own path and conditions. An item that two of them find is returned once. */
-    record Union(List<AccessChoice> parts) implements AccessPath {
+    /**
+     * Another path to all rows of a range, in any order. Which of the two is shorter shows only as they are read.
+     *
+     * @param choice its projection has all that the statement, the condition and the order of the range read
+     * @param condition the whole predicate of the access
+     */
+    record Rival(AccessChoice choice, Scalar condition) {}
+
+    /**
+     * The alternatives of an OR, each with its own path and conditions. An item that two of them find is returned once.
+     *
+     * @param scan finds the same items for a user who may only scan the table
+     */
+    record Union(List<AccessChoice> parts, AccessChoice scan) implements AccessPath {
         public Union {
             parts = List.copyOf(parts);
         }

@@ -66,11 +66,6 @@ public record AccessTarget(SqlTable table, @Nullable IndexDefinition index, bool
                                 .isPresent());
     }
 
-    /** Whether it has an entry for each item of the table. */
-    public boolean holdsEveryItem() {
-        return size().items() == table.description().size().items() && !mayHoldNulls();
-    }
-
     /** Whether its size may count entries with NULL in their key, which only ranges read. */
     public boolean mayHoldNulls() {
         return !key().nullable().stream().allMatch(this::isInEveryItem);

@@ -46,6 +46,20 @@ public record KeyedAccess(List<KeyMatch> branches, Set<Scalar> consumed) {
                 && KeyTerm.of(conjunct) == null;
     }
 
+    /** The conjuncts of each alternative of the first OR that keys could serve; none if there is no such OR. */
+    public static List<List<Scalar>> alternatives(List<Scalar> conjuncts) {
+        return conjuncts.stream()
+                .filter(KeyedAccess::isSplittable)
+                .map(either -> ((Scalar.Call) either)
+                        .operands().stream()
+                                .map(PredicateSimplifier::conjunctsOf)
+                                .toList())
+                .filter(alternatives -> alternatives.stream()
+                        .allMatch(each -> each.stream().anyMatch(conjunct -> KeyTerm.of(conjunct) != null)))
+                .findFirst()
+                .orElse(List.of());
+    }
+
     private static Optional<KeyedAccess> split(KeyMatcher matcher, Scalar.Call either, List<Scalar> conjuncts) {
         List<Scalar> others = new ArrayList<>(conjuncts);
         others.remove(either);

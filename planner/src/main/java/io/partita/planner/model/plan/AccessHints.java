@@ -31,4 +31,8 @@ public record AccessHints(
 
     /** One segment of a scan, numbered from 0. */
     public record Segment(int number, int of) {}
+
+    public AccessHints withScanPolicy(ScanPolicy policy) {
+        return new AccessHints(policy, segments, maxReadUnits, only, pinsPath);
+    }
 }

@@ -69,6 +69,12 @@ public final class RowTree {
         return write instanceof WritePlan.PutEach put ? put.query().root() : null;
     }
 
+    /** Whether a node sorts rows without a limit, so that another plan may give its first rows sooner. */
+    public static boolean sortsAll(RowNode node) {
+        RowNode input = node instanceof RowNode.WithSubqueries with ? with.input() : input(node);
+        return node instanceof RowNode.Sort sort ? sort.limit() == null : input != null && sortsAll(input);
+    }
+
     /** All table accesses at and below a node. A union counts as its parts. */
     public static List<TableAccess> accesses(RowNode node) {
         List<TableAccess> accesses = new ArrayList<>();

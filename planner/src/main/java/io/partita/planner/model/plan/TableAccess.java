@@ -38,7 +38,8 @@ public record TableAccess(
         return new TableAccess(path, filter, newRemainder, projection, consistent, estimate, considered, advice, hints);
     }
 
-    private TableAccess part(AccessChoice part) {
+    /** Another path to items of the same table, under the same hints. */
+    public TableAccess by(AccessChoice part) {
         return new TableAccess(
                 part.path(),
                 part.filter(),
@@ -54,7 +55,7 @@ public record TableAccess(
     /** The accesses that send requests: the parts of a union, and otherwise this one. */
     public List<TableAccess> parts() {
         return path instanceof AccessPath.Union union
-                ? union.parts().stream().map(this::part).toList()
+                ? union.parts().stream().map(this::by).toList()
                 : List.of(this);
     }
 

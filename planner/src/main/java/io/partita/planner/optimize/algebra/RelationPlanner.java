@@ -49,6 +49,9 @@ public final class RelationPlanner {
     private int numbers;
     private double units;
 
+    /** The query of the statement, and how many of its rows are taken; null for all. */
+    private record WantedRows(BoundRelation query, @Nullable Long taken) {}
+
     /** A plan of the statement, and its expected read units. */
     private record WeighedPlan(RowNode rows, double units, CommonPlans commonPlans) {}
 
@@ -75,13 +78,20 @@ public final class RelationPlanner {
      *
      * @param readsOnce whether the rows around a subquery must be read only once. A write needs that, because another
      *     writer may change a row between two reads
+     * @param taken how many rows the caller takes at most, or null for all
      * @throws QueryException if the statement makes no sense
      */
     public static Plan.Reading plan(
-            BoundRelation.Query query, boolean readsOnce, KnownValues known, SessionOptions options) {
+            BoundRelation.Query query,
+            boolean readsOnce,
+            @Nullable Long taken,
+            KnownValues known,
+            SessionOptions options) {
         try {
             return new Plan.Reading(
-                    rows(query.relation(), readsOnce, known, options), query.columns(), query.star() != null);
+                    rows(new WantedRows(query.relation(), taken), readsOnce, known, options),
+                    query.columns(),
+                    query.star() != null);
         } catch (RuntimeException failure) {
             // Calcite wraps a time-out or cancellation that is thrown inside a rule.
             PlanningWork.checkRunning();
@@ -90,9 +100,9 @@ public final class RelationPlanner {
     }
 
     /** Computes a common table once if that costs fewer read units than planning it within each use. */
-    private static RowNode rows(BoundRelation relation, boolean readsOnce, KnownValues known, SessionOptions options) {
+    private static RowNode rows(WantedRows wanted, boolean readsOnce, KnownValues known, SessionOptions options) {
         Set<CommonIdentity> once = Set.of();
-        WeighedPlan inline = weighed(relation, readsOnce, once, known, options);
+        WeighedPlan inline = weighed(wanted, readsOnce, once, known, options);
         WeighedPlan best = inline;
         int weighed = 0;
         for (CommonIdentity table : inline.commonPlans().repeated()) {
@@ -100,7 +110,7 @@ public final class RelationPlanner {
             if (isRandom || weighed++ < MOST_WEIGHED_TABLES) {
                 Set<CommonIdentity> more =
                         Stream.concat(once.stream(), Stream.of(table)).collect(Collectors.toSet());
-                WeighedPlan other = weighed(relation, readsOnce, more, known, options);
+                WeighedPlan other = weighed(wanted, readsOnce, more, known, options);
                 if (isRandom || other.units() < best.units()) {
                     best = other;
                     once = more;
@@ -111,24 +121,23 @@ public final class RelationPlanner {
     }
 
     private static WeighedPlan weighed(
-            BoundRelation relation,
+            WantedRows wanted,
             boolean readsOnce,
             Set<CommonIdentity> computedOnce,
             KnownValues known,
             SessionOptions options) {
         try {
-            return new RelationPlanner(known, options, readsOnce, computedOnce, null).statement(relation);
+            return new RelationPlanner(known, options, readsOnce, computedOnce, null).statement(wanted);
         } catch (QueryException refused) {
             if (refused.code() != QueryErrorCode.NOT_SUPPORTED_YET) {
                 throw refused;
             }
-            return new RelationPlanner(known, options, readsOnce, computedOnce, refused.getMessage())
-                    .statement(relation);
+            return new RelationPlanner(known, options, readsOnce, computedOnce, refused.getMessage()).statement(wanted);
         }
     }
 
-    private WeighedPlan statement(BoundRelation relation) {
-        Converted rows = convert(relation, null, false);
+    private WeighedPlan statement(WantedRows wanted) {
+        Converted rows = convert(wanted.query(), null, false, wanted.taken());
         return new WeighedPlan(
                 subqueries.isEmpty()
                         ? rows.node()
@@ -143,11 +152,16 @@ public final class RelationPlanner {
      * @param isRepeated whether it is executed many times
      */
     Converted convert(BoundRelation query, @Nullable OuterQuery around, boolean isRepeated) {
+        return convert(query, around, isRepeated, null);
+    }
+
+    private Converted convert(
+            BoundRelation query, @Nullable OuterQuery around, boolean isRepeated, @Nullable Long taken) {
         RelNode ready = ready(new RelationTree(this).build(query, around));
         return new RelationConversion(
                         new LeafAccess(known, options, isRepeated),
                         LookedUpSubtrees.outermost(known, options, names(around).size()))
-                .convert(ready);
+                .convert(ready, taken);
     }
 
     private static List<String> names(@Nullable OuterQuery around) {

@@ -26,6 +26,7 @@ import io.partita.planner.model.path.PackedTerms;
 import io.partita.planner.model.path.Reach;
 import io.partita.planner.model.predicate.AttributePaths;
 import io.partita.planner.model.predicate.KnownValues;
+import io.partita.planner.model.predicate.PredicateSimplifier;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -76,8 +77,41 @@ public final class AccessPathChooser {
         return mayUnite
                 ? new UnionPaths(request, part -> ofOneKey(part, known))
                         .narrowerThan(reach)
-                        .orElse(choice)
+                        .orElseGet(() -> withRival(choice, request, known))
                 : choice;
+    }
+
+    /** A limit ends a range early only if the other conditions keep many of its rows. If they keep few, their own key finds those sooner. */
+    private static AccessChoice withRival(AccessChoice choice, AccessRequest request, KnownValues known) {
+        if (request.rows() == null
+                || !(choice.path() instanceof AccessPath.KeyRange range)
+                || range.order().terms().isEmpty()
+                || range.fetchesItems()
+                || request.conjuncts().stream().anyMatch(Scalar::isVolatile)) {
+            return choice;
+        }
+        Set<String> bounded = AttributePaths.of(range.key().columns().stream()
+                        .limit(range.range().width())
+                        .map(column -> column.part().value())
+                        .toList())
+                .attributes();
+        List<Scalar> others = request.conjuncts().stream()
+                .filter(conjunct -> !bounded.containsAll(
+                        AttributePaths.of(List.of(conjunct)).attributes()))
+                .toList();
+        AccessTarget target = range.key().target();
+        AttributePaths read = request.output()
+                .plus(request.ordering())
+                .plus(AttributePaths.of(request.conjuncts()))
+                .plus(keys(target));
+        if (others.isEmpty() || !target.covers(read)) {
+            return choice;
+        }
+        AccessChoice rival = choose(request.part(others, read), known);
+        return rival.path().reach() == Reach.ALL
+                ? choice
+                : choice.withPath(range.withRival(
+                        new AccessPath.Rival(rival, PredicateSimplifier.conjunction(request.conjuncts()))));
     }
 
     private static AccessChoice ofOneKey(AccessRequest request, KnownValues known) {
@@ -150,8 +184,7 @@ public final class AccessPathChooser {
         List<CostedPath> paths = new ArrayList<>();
         ways.forEach(way -> weighing.keyed(target, way).ifPresent(paths::add));
         range(target)
-                .filter(range -> paths.stream()
-                        .allMatch(query -> range.improves(query, request.rules().isInUtc())))
+                .filter(range -> paths.stream().allMatch(query -> range.improves(query, request)))
                 .ifPresent(range -> paths.add(0, range));
         if (ways.isEmpty() && paths.isEmpty()) {
             passOver(target, withoutKeyCondition(target));

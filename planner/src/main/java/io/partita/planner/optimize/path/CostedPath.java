@@ -27,16 +27,24 @@ record CostedPath(AccessTarget target, AccessPath path, PredicateSplit split, De
                     : -costed.order().presorted())
             .thenComparingInt(costed -> costed.path().reach() == Reach.EQUALITY ? 0 : -width(costed.path()));
 
-    /** Whether this range uses more of its key than a lookup or query of that key does. */
-    boolean improves(CostedPath query, boolean isInUtc) {
+    /** Whether this range uses more of its key than a lookup or query of that key does, or ends sooner. */
+    boolean improves(CostedPath query, AccessRequest request) {
         if (width(query.path()) == Integer.MAX_VALUE || !(path instanceof AccessPath.KeyRange range)) {
             return false;
         }
         // A query returns a column with both kinds of timestamps in the order of their text.
-        boolean isMoreExact = isInUtc
+        boolean isMoreExact = request.rules().isInUtc()
                 && range.order().hasTimestamp()
                 && !range.key().columns().get(range.order().timestampColumn()).holdsInstants();
+        // With a condition, a query reads a whole page, while the pages of a range begin small.
+        boolean endsSooner = request.rows() != null
+                && !query.split().isEmpty()
+                && order.wanted()
+                && order.presorted() > 0
+                && range.reach() == Reach.EQUALITY
+                && width(path) >= width(query.path());
         return isMoreExact
+                || endsSooner
                 || (!query.order().wanted() && order.presorted() > query.order().presorted())
                 || (width(path) > width(query.path())
                         && (order.wanted() || !query.order().wanted()));

@@ -74,7 +74,7 @@ final class PathWeighing {
         if (!isUseful || (request.rules().wantsSegments() && range.reach() != Reach.EQUALITY)) {
             return Optional.empty();
         }
-        AccessPath path = new AccessPath.KeyRange(key, range, ordering.order(), fetches);
+        AccessPath path = new AccessPath.KeyRange(key, range, ordering.order(), fetches, null);
         return Optional.of(new CostedPath(
                 key.target(), path, split, order, finish(cost.keyRange(key.target(), range), split, order, fetches)));
     }

@@ -1,5 +1,6 @@
 package io.partita.planner.optimize.path;
 
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
@@ -25,6 +26,13 @@ public record RowBounds(@Nullable Scalar offset, @Nullable Scalar limit) {
         BigDecimal skipped = offset == null ? BigDecimal.ZERO : expected(offset);
         BigDecimal read = rows.signum() == 0 ? rows : rows.add(skipped);
         return read.min(BigDecimal.valueOf(Long.MAX_VALUE)).longValue();
+    }
+
+    /** The same where the caller takes at most so many rows, which stand in for a missing LIMIT; null for all. */
+    public @Nullable Long read(@Nullable Long taken) {
+        return limit != null || taken == null
+                ? read()
+                : new RowBounds(offset, new Scalar.Constant(AttributeValue.of(taken))).read();
     }
 
     private static BigDecimal expected(Scalar count) {

@@ -12,6 +12,7 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.UntypedText;
 import io.partita.planner.model.path.AccessTarget;
 import io.partita.planner.model.path.KeyMatcher;
+import io.partita.planner.model.path.KeyedAccess;
 import io.partita.planner.model.path.PathText;
 import io.partita.planner.model.predicate.KeyTerm;
 import io.partita.planner.model.predicate.KnownValues;
@@ -42,6 +43,9 @@ final class ScanAdvice {
         if (request.index() == null) {
             addSparse(indexes, advice);
             addCreatable(advice);
+            if (advice.isEmpty() && !request.rules().namedOnly()) {
+                addForAlternatives(advice);
+            }
             if (!TableKeys.parts(key(null).partitions(), table.rules().packed()).isEmpty()) {
                 advice.add("a condition on the partition key: " + condition(key(null)));
             }
@@ -119,6 +123,19 @@ final class ScanAdvice {
                 + PathText.quoted(table.name()) + " (" + column(pinned.get()) + " PARTITION KEY");
         bounded.ifPresent(term -> statement.append(", ").append(column(term)).append(" SORT KEY"));
         advice.add(statement.append(")").toString());
+    }
+
+    /** An OR needs an index for each alternative that no key serves. */
+    private void addForAlternatives(List<String> advice) {
+        List<String> statements = new ArrayList<>();
+        for (List<Scalar> alternative : KeyedAccess.alternatives(request.conjuncts())) {
+            ScanAdvice part = new ScanAdvice(request.with(alternative), known);
+            if (part.terms().stream()
+                    .noneMatch(term -> term instanceof KeyTerm.Equality && isPartitionKey(term.attribute()))) {
+                part.addCreatable(statements);
+            }
+        }
+        statements.stream().distinct().forEach(advice::add);
     }
 
     private String freeName(String wanted) {

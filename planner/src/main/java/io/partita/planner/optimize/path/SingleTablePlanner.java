@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Plans a query that filters, sorts and cuts one table. Such a query has one shape, and only its access path is to be
@@ -21,8 +22,10 @@ public final class SingleTablePlanner {
     private final BoundQuery query;
     private final ItemSource source;
     private final KnownValues known;
+    private final @Nullable Long taken;
 
-    private SingleTablePlanner(BoundQuery query, KnownValues known) {
+    private SingleTablePlanner(BoundQuery query, @Nullable Long taken, KnownValues known) {
+        this.taken = taken;
         this.query = query;
         this.source = new ItemSource(query.table(), query.index(), query.hints(), query.position());
         this.known = known;
@@ -31,10 +34,11 @@ public final class SingleTablePlanner {
     /**
      * The plan of a query.
      *
+     * @param taken how many rows the caller takes at most, or null for all
      * @throws io.partita.planner.model.error.QueryException if an index that a hint asks for cannot serve
      */
-    public static Plan.Reading plan(BoundQuery query, KnownValues known) {
-        return new Plan.Reading(new SingleTablePlanner(query, known).rows(), query.columns());
+    public static Plan.Reading plan(BoundQuery query, @Nullable Long taken, KnownValues known) {
+        return new Plan.Reading(new SingleTablePlanner(query, taken, known).rows(), query.columns());
     }
 
     private RowNode rows() {
@@ -63,7 +67,7 @@ public final class SingleTablePlanner {
         AccessChoice choice = choose(filtered()
                 .withOutput(AttributePaths.of(read))
                 .withOrder(terms, query.table(), known)
-                .withRows(bounds.read()));
+                .withRows(bounds.read(taken)));
         return bounds.sortAndCut(
                 new RowNode.Access(source.hints().access(choice)),
                 terms,

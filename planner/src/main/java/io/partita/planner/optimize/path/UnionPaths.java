@@ -3,6 +3,7 @@ package io.partita.planner.optimize.path;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.path.AccessChoice;
 import io.partita.planner.model.path.AccessPath;
+import io.partita.planner.model.path.AccessTarget;
 import io.partita.planner.model.path.Candidate;
 import io.partita.planner.model.path.CostModel;
 import io.partita.planner.model.path.KeyedAccess;
@@ -50,7 +51,7 @@ final class UnionPaths {
             }
             parts.add(part);
         }
-        AccessPath path = new AccessPath.Union(parts);
+        AccessPath path = new AccessPath.Union(parts, scan(output));
         return Optional.of(new AccessChoice(
                 path,
                 null,
@@ -61,5 +62,20 @@ final class UnionPaths {
                 CostModel.together(parts.stream().map(AccessChoice::estimate).toList()),
                 List.of(new Candidate(PathText.describe(path), "chosen")),
                 List.of()));
+    }
+
+    private AccessChoice scan(AttributePaths output) {
+        CostedPath scan = new PathWeighing(request).scan(AccessTarget.of(request.table()));
+        AttributePaths read = output.plus(scan.split().remainderPaths());
+        return new AccessChoice(
+                scan.path(),
+                scan.split().filter(),
+                scan.split().remainder(),
+                read.isWhole() ? List.of() : read.projection(),
+                false,
+                0,
+                scan.estimate(),
+                List.of(),
+                List.of());
     }
 }

@@ -99,7 +99,7 @@ class ChosenPathsAgreeTest {
             Scalar predicate = random.nextInt(4) == 0 ? predicate(3) : pinned(2);
             List<Scalar> conjuncts = new PredicateSimplifier(Set.of("p", "s")).conjuncts(predicate);
             List<SortTerm> order = random.nextBoolean() ? List.of() : List.of(sortTerm());
-            Plan.Reading plan = SingleTablePlanner.plan(query(conjuncts, order), KnownValues.CONSTANTS);
+            Plan.Reading plan = SingleTablePlanner.plan(query(conjuncts, order), null, KnownValues.CONSTANTS);
             List<AttributeValue> expected = items.stream()
                     .filter(item -> predicate.isTrue(item, arguments))
                     .map(item -> key(item.get("p"), item.get("s"), item.get("a")))

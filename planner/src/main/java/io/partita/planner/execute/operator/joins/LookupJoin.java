@@ -4,10 +4,10 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.planner.execute.memory.HeapSize;
 import io.partita.planner.execute.operator.tuples.CancellationCheck;
-import io.partita.planner.execute.operator.tuples.ChainedTuples;
 import io.partita.planner.execute.operator.tuples.Columns;
 import io.partita.planner.execute.operator.tuples.ListedTuples;
 import io.partita.planner.execute.operator.tuples.TupleKey;
+import io.partita.planner.execute.read.ChainedCursor;
 import io.partita.planner.execute.read.Cursor;
 import io.partita.planner.execute.read.Demand;
 import io.partita.planner.execute.read.MemoryBound;
@@ -127,7 +127,7 @@ public final class LookupJoin implements Cursor<Row> {
         HashJoin whole = join(batch);
         if (join.keepsOrder() && !whole.isOnePass()) {
             whole.close();
-            joined = new ChainedTuples(batch.stream()
+            joined = new ChainedCursor<>(batch.stream()
                     .<Supplier<Cursor<Row>>>map(row -> () -> joinAlone(row))
                     .toList());
         } else {

@@ -1,6 +1,6 @@
 package io.partita.planner.execute.operator.sets;
 
-import io.partita.planner.execute.operator.tuples.ChainedTuples;
+import io.partita.planner.execute.read.ChainedCursor;
 import io.partita.planner.execute.read.Cursor;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.plan.RowNode;
@@ -21,7 +21,7 @@ public final class SetOperations {
     public static Cursor<Row> open(
             RowNode.SetOperation operation, List<Supplier<Cursor<Row>>> inputs, Execution execution) {
         if (operation.kind() == SetKind.UNION) {
-            Cursor<Row> rows = new ChainedTuples(inputs);
+            Cursor<Row> rows = new ChainedCursor<>(inputs);
             return operation.all() ? rows : DistinctTuples.inAnyOrder(rows, execution);
         }
         Supplier<Cursor<Row>> rows = inputs.get(0);

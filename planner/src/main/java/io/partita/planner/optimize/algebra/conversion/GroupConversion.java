@@ -4,6 +4,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.model.expression.AggregateFunction;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.SubqueryFunction;
+import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.plan.AggregateCall;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowNode.SortTerm;
@@ -39,10 +40,23 @@ final class GroupConversion {
         ConvertedRelation.Rows input = first == null ? leaves.rows(read) : first;
         double groups = keys.isEmpty() ? 1 : Math.max(1, input.rows() / RelationConversion.GROUP);
         return new ConvertedRelation.Rows(
-                new RowNode.Aggregate(input.node(), keys, sets(aggregate), calls),
+                new RowNode.Aggregate(
+                        calls.isEmpty() && keys.stream().allMatch(Scalar::isConstant)
+                                ? anyRow(input.node())
+                                : input.node(),
+                        keys,
+                        sets(aggregate),
+                        calls),
                 ConvertedRelation.columns(keys.size() + calls.size()),
                 groups,
                 input.units());
+    }
+
+    /** EXISTS becomes a group without values, which the first row of a range decides. A limit would make a preview of a scan. */
+    private static RowNode anyRow(RowNode rows) {
+        return rows instanceof RowNode.Access table && table.access().path() instanceof AccessPath.KeyRange
+                ? new RowNode.Limit(rows, null, new Scalar.Constant(AttributeValue.of(1)))
+                : rows;
     }
 
     /** Tables are grouped by the threads that read them, but subqueries are executed by that of the statement. */

@@ -1,6 +1,7 @@
 package io.partita.planner.optimize.algebra.conversion;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.model.expression.AggregateFunction;
@@ -38,6 +39,11 @@ public final class LeafAccess {
 
     /** More than anything that is not refused. */
     private static final double REFUSED_UNITS = 1e12;
+
+    /** A scan of so many items takes no longer than a few lookups. */
+    private static final double FEW_ITEMS = 64;
+
+    private static final double LOOKUP_UNITS = 0.5;
 
     private final KnownValues known;
     private final SessionOptions options;
@@ -104,7 +110,16 @@ public final class LeafAccess {
         ScanPolicy policy = own == null ? options.scanPolicy() : own;
         boolean refused = policy == ScanPolicy.REJECT
                 && ScanCost.of(scan, source.table(), options.consistentReads()).exceeds(options.scanLimitUnits());
-        return (counted ? units : UNCOUNTED_UNITS) + (refused ? REFUSED_UNITS : 0);
+        return (counted ? Math.max(units, leastUnits(scan)) : UNCOUNTED_UNITS) + (refused ? REFUSED_UNITS : 0);
+    }
+
+    /**
+     * Small items cost a scan nearly no units, but time. So two of them weigh as much as a lookup, up to one batch of lookups. A repeated
+     * query scans only once, while it would repeat its lookups.
+     */
+    private double leastUnits(AccessPath.SegmentedScan scan) {
+        double items = ScanCost.of(scan, scan.table(), false).items();
+        return repeated ? 0 : LOOKUP_UNITS * Math.min(BatchGetRequest.MAX_KEYS, (items - FEW_ITEMS) / 2);
     }
 
     /** Whether the scan policy would refuse a scan among the reads of some rows. */

@@ -70,8 +70,9 @@ public final class RelationConversion {
     /** A plan, with the rows and the read units that are expected of it. */
     public record Converted(RowNode node, double rows, double units) {}
 
-    public Converted convert(RelNode root) {
-        ConvertedRelation.Rows rows = rows(root);
+    /** The plan for a caller that takes at most so many rows; null for all. */
+    public Converted convert(RelNode root, @Nullable Long taken) {
+        ConvertedRelation.Rows rows = leaves.rows(visit(root, taken));
         return new Converted(new RowNode.Project(rows.node(), rows.fields()), rows.rows(), rows.units());
     }
 
@@ -80,10 +81,14 @@ public final class RelationConversion {
     }
 
     ConvertedRelation visit(RelNode node) {
+        return visit(node, null);
+    }
+
+    private ConvertedRelation visit(RelNode node, @Nullable Long taken) {
         if (node instanceof ItemsRel items) {
             return new ConvertedRelation.Leaf(items, List.of(new Scalar.WholeItem()), List.of());
         } else if (node instanceof Project project) {
-            ConvertedRelation input = visit(project.getInput());
+            ConvertedRelation input = visit(project.getInput(), taken);
             if (input.fields().stream().anyMatch(Scalar::isLarge)) {
                 input = leaves.rows(input).tuples();
             }
@@ -95,7 +100,7 @@ public final class RelationConversion {
         } else if (node instanceof Aggregate aggregate) {
             return groups.convert(aggregate, visit(aggregate.getInput()));
         } else if (node instanceof Sort sort) {
-            return sort(sort);
+            return sort(sort, taken);
         } else if (node instanceof SetOp operation) {
             return combined(operation);
         }
@@ -218,7 +223,7 @@ public final class RelationConversion {
 
     // ---- order ----
 
-    private ConvertedRelation.Rows sort(Sort sort) {
+    private ConvertedRelation.Rows sort(Sort sort, @Nullable Long taken) {
         ConvertedRelation.Rows united = united(sort);
         if (united != null) {
             return united;
@@ -226,7 +231,7 @@ public final class RelationConversion {
         ConvertedRelation part = visit(sort.getInput());
 
         RowBounds bounds = RowCounts.of(sort);
-        Long read = bounds.read();
+        Long read = bounds.read(taken);
         LeafAccess.Ordered ordered = part instanceof ConvertedRelation.Leaf leaf
                 ? leaves.ordered(leaf, SortTranslation.terms(sort, part.fields()), read)
                 : new OrderedJoins(this, leaves, joins, read)

@@ -49,6 +49,8 @@ class AdviceTest {
             CREATE INDEX ON "order" (note)   | SELECT id FROM "order" ORDER BY note LIMIT 3
             CREATE INDEX ON "order" ("from") | SELECT id FROM "order" WHERE "from" IS NULL
             CREATE INDEX ON "order" ("from") | SELECT id FROM "order" WHERE "from" = 3
+            CREATE INDEX ON "order" (note)   | SELECT id FROM "order" WHERE id = 3 OR note = 'n7'
+            CREATE INDEX ON "order" (due)    | SELECT id FROM "order" WHERE id = 3 OR due > '2025-03-09'
             """;
 
     @ParameterizedTest
@@ -120,6 +122,7 @@ class AdviceTest {
                 "SELECT * FROM events ORDER BY temp LIMIT 1",
                 "SELECT * FROM events ORDER BY device",
                 "SELECT SUM(temp) FROM events",
+                "SELECT * FROM events WHERE size = 1 OR ABS(temp) > 1",
                 "SELECT * FROM events.by_size WHERE at > 1",
                 "SELECT /*+ CONSISTENT */ * FROM events WHERE size = 1",
                 "SELECT * FROM events WHERE ABS(temp) > 1"

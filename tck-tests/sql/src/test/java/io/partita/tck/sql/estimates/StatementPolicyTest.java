@@ -137,6 +137,17 @@ class StatementPolicyTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"id > 0", "at BETWEEN 20 AND 9999", "at < 2990"})
+    void aRangeOfNearlyAllRowsIsRefusedOnceItIsWide(String condition) throws SQLException {
+        client.close();
+        client = new Client(URL + "?scanLimitUnits=160");
+        client.statement().setFetchSize(200);
+        assertRefused("SELECT * FROM events WHERE " + condition, "a wide range of");
+        assertThat(client.consumed().itemsRead()).isLessThan(1_500);
+        assertThat(client.run("SELECT * FROM events WHERE id > 1000")).hasSize(2_000);
+    }
+
     @Test
     void aNarrowRangePassesEveryLimit() throws SQLException {
         try (Client strict = new Client(URL + "?scanLimitUnits=0&scanPreviewItems=1")) {

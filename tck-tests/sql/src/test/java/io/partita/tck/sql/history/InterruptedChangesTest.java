@@ -305,6 +305,32 @@ class InterruptedChangesTest {
         assertThat(other.run("SELECT * FROM notes")).isEqualTo("id=1 v=1");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"\"Delete\"", "\"Create\""})
+    void anotherClientRebuildsAnIndexWithItsCapacity(String lastRequest) {
+        open(Kind.SERVER);
+        owner.prepare(
+                List.of(
+                        "ALTER TABLE items SET (billing = 'provisioned', read_units = 500, write_units = 500)",
+                        "CREATE INDEX by_v ON items (v) WITH (ordered = false, read_units = 70, min_write_units = 30, max_write_units = 90)"));
+        AtomicBoolean isCutOff = new AtomicBoolean();
+        Behaviour cutting = (request, service) -> isCutOff.get()
+                ? Answer.HANG_UP
+                : after("UpdateTable", lastRequest, () -> isCutOff.set(true)).answer(request, service);
+
+        assertThat(ofOwner(cutting, "ALTER INDEX by_v SET (ordered = true)")).startsWith("!");
+
+        assertThat(other.run("INSERT INTO items VALUES (3, 0, 3)")).isEqualTo("1");
+        assertThat(other.run("SHOW CREATE TABLE items"))
+                .contains("read_units = 70", "min_write_units = 30", "max_write_units = 90")
+                .doesNotContain("ordered");
+        other.prepare(List.of("ALTER INDEX by_v RENAME TO by_value"));
+        assertThat(other.run("SHOW CREATE TABLE items")).contains("read_units = 70", "max_write_units = 90");
+        other.prepare(
+                List.of("ALTER TABLE items DROP INDEX by_value, ADD INDEX by_shelf (shelf) WITH (read_units = 33)"));
+        assertThat(other.run("SHOW CREATE TABLE items")).contains("read_units = 33");
+    }
+
     @Test
     void anSdkCannotWriteWhatAConversionWouldLose() {
         open(Kind.SERVER);

@@ -92,7 +92,7 @@ class LargeTableTrafficTest {
                 statement.execute(definition);
             }
             fill(statement, "customers", CUSTOMERS, "g, g || '@example.com', 'name' || g");
-            fill(statement, "items", CUSTOMERS + 1, "g, REPEAT('x', 300)");
+            fill(statement, "items", CUSTOMERS + 1, "g, 'item' || g");
             fill(statement, "orders", ORDERS, """
                     g, MOD(g, %1$d) + 1, MOD(g, %1$d) + 1 + MOD(FLOOR(g / %1$d), 2),
                     CASE WHEN MOD(g, %2$d) = 0 THEN 'open' ELSE 'done' END, 'R' || (1000000 + g),

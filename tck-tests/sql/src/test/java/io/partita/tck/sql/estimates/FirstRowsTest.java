@@ -1,0 +1,107 @@
+package io.partita.tck.sql.estimates;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.partita.jdbc.PartitaStatement;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Statements that want few rows read few items, and give the rows of a table without order and indexes. */
+class FirstRowsTest {
+    private static final String URL = "jdbc:partita:mem:first-rows?timeZone=UTC";
+    private static Client owner;
+
+    @BeforeAll
+    static void load() throws SQLException {
+        owner = new Client(URL).script("""
+                CREATE TABLE users (id INT PRIMARY KEY, name TEXT)
+                INSERT INTO users SELECT g, 'n' || g FROM GENERATE_SERIES(1, 500) g
+                CREATE TABLE plain (id INT PRIMARY KEY, author INT, at TIMESTAMP, score INT, shown BOOLEAN) WITH (ordered = false)
+                INSERT INTO plain SELECT g, g % 500 + 1, TIMESTAMP '2025-01-01 00:00:00' + g * INTERVAL '1' HOUR, NULLIF(FLOOR(g / 4), 7), g % 3 > 0 FROM GENERATE_SERIES(1, 2000) g
+                CREATE TABLE posts (id INT PRIMARY KEY, author INT, at TIMESTAMP, score INT, shown BOOLEAN, INDEX by_at (at), INDEX by_score (score), INDEX by_shown (shown, at))
+                INSERT INTO posts SELECT * FROM plain
+                SELECT MAX(at) FROM posts
+                """).describeAgain("users", "posts", "plain");
+    }
+
+    @AfterAll
+    static void drop() throws SQLException {
+        owner.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0  | 300 | SELECT id FROM posts WHERE score > 490 ORDER BY id LIMIT 20
+            0  | 70  | SELECT id FROM posts WHERE score > 1 ORDER BY id LIMIT 20
+            0  | 900 | SELECT id FROM posts WHERE score > 50 ORDER BY id LIMIT 20
+            0  | 300 | SELECT * FROM posts WHERE at > '2025-03-24' AND id > 100 ORDER BY id LIMIT 5 OFFSET 5
+            0  | 300 | SELECT id FROM posts WHERE id < 40 ORDER BY score DESC, id DESC LIMIT 10
+            0  | 300 | SELECT id FROM posts WHERE id < 40 ORDER BY score DESC NULLS LAST, author LIMIT 10
+            0  | 300 | SELECT id FROM posts WHERE score IS NULL ORDER BY at DESC LIMIT 10
+            0  | 300 | SELECT id FROM posts WHERE id < 5 OR id > 1995 OR score > 498 ORDER BY id LIMIT 7
+            0  | 300 | SELECT MIN(id) FROM posts WHERE at > '2025-03-24'
+            0  | 300 | SELECT name FROM posts p JOIN users u ON u.id = author WHERE score > 490 ORDER BY p.id LIMIT 5
+            0  | 30  | SELECT id FROM posts WHERE shown ORDER BY at DESC LIMIT 20
+            0  | 5   | SELECT EXISTS (SELECT 1 FROM posts WHERE id > 5)
+            0  | 40  | SELECT name FROM posts p JOIN users u ON u.id = author WHERE p.id BETWEEN 1 AND 20 ORDER BY name
+            10 | 30  | SELECT name FROM posts JOIN users u ON u.id = author ORDER BY at DESC
+            10 | 40  | SELECT name FROM posts p LEFT JOIN users u ON u.id = author ORDER BY p.id OFFSET 5
+            10 | 300 | SELECT id FROM posts WHERE score > 490 ORDER BY id
+            0  | 70  | SELECT name FROM posts p JOIN users u ON u.id = author ORDER BY at DESC LIMIT 3 FOR UPDATE OF p
+            3  | 70  | SELECT name FROM posts JOIN users u ON u.id = author ORDER BY at FOR SHARE
+            0  | 600 | SELECT id FROM posts WHERE score > 490 ORDER BY id LIMIT 2 FOR UPDATE SKIP LOCKED
+            """)
+    void alsoInATransaction(int maxRows, int mostItems, String query) throws SQLException {
+        try (Client client = new Client(URL)) {
+            client.statement().setMaxRows(maxRows);
+            List<String> expected = client.run(query.replace("posts", "plain"));
+            assertThat(client.run(query)).isNotEmpty().isEqualTo(expected);
+            assertThat(client.consumed().itemsRead()).isLessThanOrEqualTo(mostItems);
+
+            String writes = """
+                    UPDATE posts SET score = 495, at = at + INTERVAL '100' DAY WHERE id IN (2, 900)
+                    DELETE FROM posts WHERE id IN (3, 1965, 2000)
+                    """;
+            client.script("BEGIN").script(writes).script(writes.replace("posts", "plain"));
+            assertThat(client.run(query)).isEqualTo(client.run(query.replace("posts", "plain")));
+            client.run("ROLLBACK");
+        }
+    }
+
+    @Test
+    void aRivalThatNeedsTooMuchMemoryIsGivenUp() throws SQLException {
+        try (Client tight = new Client(URL + "&maxIntermediateBytes=4000")) {
+            assertThat(tight.run("SELECT id FROM posts WHERE score > 490 ORDER BY id LIMIT 3"))
+                    .containsExactly("1964", "1965", "1966");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1500 | 1501 | id > ? ORDER BY id
+                 | 1    | id > ? ORDER BY id
+            100  | 399  | score < ? ORDER BY score DESC, id DESC
+                 | 31   | score < ? ORDER BY score DESC, id DESC
+            400  | 1602 | (score, id) > (?, 1601) ORDER BY score NULLS FIRST, id
+            """)
+    void aParameterTurnsABoundOff(Integer bound, int first, String rest) throws SQLException {
+        try (PreparedStatement page = owner.statement()
+                .getConnection()
+                .prepareStatement("SELECT id FROM posts WHERE ? IS NULL OR " + rest + " LIMIT 1")) {
+            page.setObject(1, bound);
+            page.setObject(2, bound);
+            ResultSet rows = page.executeQuery();
+            assertThat(rows.next()).isTrue();
+            assertThat(rows.getInt(1)).isEqualTo(first);
+            assertThat(page.unwrap(PartitaStatement.class).consumed().itemsRead())
+                    .isLessThan(10);
+        }
+    }
+}

@@ -1,0 +1,148 @@
+package io.partita.tck.sql.ranges;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.StoreLocation;
+import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.table.ResourcePolicy;
+import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
+import io.partita.engine.server.PartitaServer;
+import io.partita.engine.server.ServerOptions;
+import io.partita.engine.server.access.SignedAuthentication;
+import io.partita.engine.server.identity.CredentialsFile;
+import io.partita.engine.server.identity.Identities;
+import io.partita.engine.server.identity.KeyMaker;
+import io.partita.engine.server.identity.KeyRecord;
+import io.partita.engine.server.identity.LiveIdentities;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A user who may scan a table keeps the statements that its indexes now serve, and gains no others. */
+class RangePoliciesTest {
+    private static final String POLICY = """
+            {"Version": "2012-10-17", "Statement": [
+              {"Effect": "Allow", "Action": ["dynamodb:Describe*", "dynamodb:List*"], "Resource": "*"},
+              {"Effect": "Allow", "Action": ["dynamodb:GetItem", "dynamodb:Scan"],
+               "Resource": ["arn:aws:dynamodb:*:*:table/staff", "arn:aws:dynamodb:*:*:table/partly"]},
+              {"Effect": "Deny", "Action": "dynamodb:Scan", "Resource": "arn:aws:dynamodb:*:*:table/staff/index/by_pay"},
+              {"Effect": "Deny", "Action": "dynamodb:Scan", "Resource": "arn:aws:dynamodb:*:*:table/partly",
+               "Condition": {"StringEquals": {"dynamodb:Select": "ALL_ATTRIBUTES"}}},
+              {"Effect": "Deny", "Action": "dynamodb:Scan", "Resource": "arn:aws:dynamodb:*:*:table/partly",
+               "Condition": {"ForAnyValue:StringEquals": {"dynamodb:Attributes": ["pay"]}}}]}
+            """;
+
+    private static final SecureRandom RANDOM = new SecureRandom();
+    private static final KeyRecord ADMIN = new KeyMaker(RANDOM).permanent(Instant.EPOCH);
+    private static final KeyRecord READER = new KeyMaker(RANDOM).permanent(Instant.EPOCH);
+    private static ItemStore store;
+    private static PartitaServer server;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws IOException {
+        CredentialsFile file = CredentialsFile.in(directory.resolve("credentials"), null, RANDOM);
+        Identities unused = file.change(all -> all.createUser("admin", Instant.EPOCH)
+                .attach("admin", "full-access")
+                .addKey("admin", ADMIN)
+                .putPolicy("own", POLICY)
+                .createUser("reader", Instant.EPOCH)
+                .attach("reader", "own")
+                .addKey("reader", READER));
+        store = new EmbeddedItemStoreProvider().open(new StoreLocation.Memory());
+        server = PartitaServer.open(
+                store,
+                ServerOptions.of(
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                        new SignedAuthentication(
+                                LiveIdentities.open(file, ServerOptions.ACCOUNT), InstantSource.system(), null)));
+        List.of("staff", "partly", "closed").forEach(table -> create(table, true));
+    }
+
+    private static void create(String table, boolean isOrdered) {
+        assertThat(answer(
+                        ADMIN,
+                        "driver",
+                        "CREATE TABLE " + table
+                                + " (id INT PRIMARY KEY, age INT, pay INT, INDEX by_age (age), INDEX by_pay (pay)) WITH (ordered = "
+                                + isOrdered + ")"))
+                .isEmpty();
+        assertThat(answer(ADMIN, "driver", "INSERT INTO " + table + " VALUES (1, 40, 7), (2, 30, 8), (3, 20, 9)"))
+                .isEmpty();
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+        store.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            2 1   | SELECT * FROM staff WHERE age > 25 ORDER BY age
+            40    | SELECT MAX(age) FROM staff
+            1 3   | SELECT id FROM staff WHERE id = 1 OR age = 20 ORDER BY id
+            2     | SELECT COUNT(*) FROM staff WHERE age = 20 OR pay = 8
+            3     | SELECT id FROM partly WHERE age < 25
+            28000 | SELECT id FROM staff WHERE pay > 7
+            28000 | SELECT id FROM staff.by_age
+            28000 | SELECT * FROM partly WHERE age < 25
+            28000 | SELECT id FROM partly ORDER BY pay LIMIT 1
+            28000 | SELECT id FROM closed WHERE age < 25
+            28000 | SELECT id FROM closed WHERE id = 1 OR age = 20
+            """)
+    void theRightToScanTheTableSuffices(String expected, String query) {
+        assertThat(answer(READER, "driver", query)).isEqualTo(expected);
+        assertThat(answer(READER, "server", query)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"driver", "server"})
+    void aConvertedTableKeepsItsResourcePolicy(String execution) {
+        String table = "by_" + execution;
+        create(table, false);
+        store.updateTable(new TableUpdate.SetPolicy(table, ResourcePolicy.OF_TABLE, """
+                {"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Principal": "*", "Action": "dynamodb:Scan", "Resource": "arn:aws:dynamodb:*:*:table/%s"}]}
+                """.formatted(table), null));
+
+        assertThat(answer(ADMIN, execution, "ALTER TABLE " + table + " SET (ordered = true)"))
+                .isEmpty();
+
+        assertThat(answer(READER, execution, "SELECT MAX(id) FROM " + table)).isEqualTo("3");
+        assertThat(answer(READER, execution, "EXPLAIN SELECT MAX(id) FROM " + table))
+                .contains("IndexRange");
+    }
+
+    /** The first column of the rows, or the SQLSTATE. */
+    private static String answer(KeyRecord key, String execution, String sql) {
+        String url =
+                "jdbc:partita://127.0.0.1:" + server.address().getPort() + "?silenceTimeout=60&execution=" + execution;
+        try (Connection connection = DriverManager.getConnection(url, key.id(), key.secret());
+                Statement statement = connection.createStatement()) {
+            List<String> values = new ArrayList<>();
+            ResultSet rows = statement.execute(sql) ? statement.getResultSet() : null;
+            while (rows != null && rows.next()) {
+                values.add(rows.getString(1));
+            }
+            return String.join(" ", values);
+        } catch (SQLException refusal) {
+            return refusal.getSQLState();
+        }
+    }
+}
