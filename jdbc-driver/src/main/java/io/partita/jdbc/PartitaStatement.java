@@ -1,5 +1,7 @@
 package io.partita.jdbc;
 
+import java.io.Reader;
+import java.io.Writer;
 import java.sql.SQLException;
 import java.sql.Statement;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +24,12 @@ public interface PartitaStatement extends Statement {
      */
     @Nullable
     String plan() throws SQLException;
+
+    /** Executes {@code COPY … FROM STDIN} with these rows, and returns their number. The caller closes the reader. */
+    long copyIn(String sql, Reader data) throws SQLException;
+
+    /** Executes {@code COPY … TO STDOUT}, and returns the number of rows. The caller closes the writer. */
+    long copyOut(String sql, Writer data) throws SQLException;
 
     /** Takes the progress of statements that read or rewrite all rows of a table, such as ALTER TABLE. */
     @FunctionalInterface

@@ -1,6 +1,8 @@
 package io.partita.jdbc;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.jdbc.copy.CopyLoad;
+import io.partita.jdbc.copy.CopyWriter;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.metadata.DescribedTypes;
@@ -24,6 +26,8 @@ import io.partita.planner.execute.RowCursor;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
+import java.io.Reader;
+import java.io.Writer;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
@@ -491,6 +495,40 @@ class SessionStatement extends StatementSettings implements PartitaStatement {
     public final long executeLargeUpdate(@Nullable String sql, @Nullable String @Nullable [] keyColumns)
             throws SQLException {
         return countText(sql, KeyColumns.of(keyColumns));
+    }
+
+    @Override
+    public final long copyIn(String sql, Reader data) throws SQLException {
+        requireTakesText();
+        return executing(begun -> {
+            PreparedQuery query = prepared(sql, KeyColumns.NONE).query();
+            if (!(query.lastPlan() instanceof Plan.CopyingIn copy)) {
+                throw SqlErrors.of(SqlState.WRONG_KIND_OF_RESULT, "copyIn takes COPY … FROM STDIN");
+            }
+            connection.requireMayWrite(query);
+            try {
+                updateCount = new CopyLoad(copy, new ConnectionCopy(connection, begun), begun).run(data);
+            } catch (RuntimeException failure) {
+                throw SqlErrors.of(failure);
+            }
+            return updateCount;
+        });
+    }
+
+    @Override
+    public final long copyOut(String sql, Writer data) throws SQLException {
+        requireTakesText();
+        return executing(begun -> {
+            if (!(prepared(sql, KeyColumns.NONE).query().lastPlan() instanceof Plan.CopyingOut copy)) {
+                throw SqlErrors.of(SqlState.WRONG_KIND_OF_RESULT, "copyOut takes COPY … TO STDOUT");
+            }
+            try {
+                return new CopyWriter(copy.format(), data)
+                        .write(rows(prepared(copy.query(), KeyColumns.NONE).query(), NO_PARAMETERS, begun));
+            } finally {
+                dropResults();
+            }
+        });
     }
 
     private boolean executeText(@Nullable String sql, KeyColumns keys) throws SQLException {

@@ -180,7 +180,7 @@ final class QueryFormatter {
             sql.add(rollup.cube() ? "CUBE (" : "ROLLUP (").list(rollup.elements(), this::expression);
             sql.add(")");
         } else if (item instanceof GroupingSets sets) {
-            sql.add("GROUPING SETS (").list(sets.sets(), this::groupingSet).add(")");
+            sql.add("GROUPING SETS (").list(sets.sets(), this::groupItem).add(")");
         }
     }
 

@@ -95,7 +95,7 @@ final class RandomStatements {
     Statement statement() {
         return switch (dice.number(4)) {
             case 0 -> expressions.withoutParameters(this::definition);
-            case 1 -> dice.chance(20) ? backup() : session();
+            case 1 -> dice.chance(20) ? backup() : dice.chance(10) ? copy() : session();
             case 2 -> new Explain(dice.chance(50), dice.pick(ExplainFormat.values()), data(), NONE);
             default -> data();
         };
@@ -104,8 +104,7 @@ final class RandomStatements {
     private Statement data() {
         return switch (dice.number(10)) {
             case 8 -> dice.chance(80) ? merge() : overwrite();
-            case 9 ->
-                dice.chance(30) ? copy() : new Statement.WriteWith(dice.list(1, 2, this::commonTable), update(), NONE);
+            case 9 -> new Statement.WriteWith(dice.list(1, 2, this::commonTable), update(), NONE);
             case 0, 1 -> insert();
             case 2, 3 -> update();
             case 4 ->

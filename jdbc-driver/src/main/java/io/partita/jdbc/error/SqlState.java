@@ -26,6 +26,8 @@ public enum SqlState {
     NO_DATE_OR_TIME("22007"),
     NO_SUCH_VALUE("22018"),
     INVALID_VALUE("22023"),
+    /** A line of COPY that is no row. */
+    BAD_COPY_DATA("22P04"),
     NO_CURRENT_ROW("24000"),
     NO_TRANSACTION("25P01"),
     /** What cannot be done before the transaction has ended. */
@@ -37,6 +39,8 @@ public enum SqlState {
     STATEMENT_TOO_COMPLEX("54001"),
     NO_ROOM("53100"),
     BUFFER_FULL("54P03"),
+    /** The reader or writer of COPY has failed. */
+    STREAM_FAILED("58030"),
     DRIVER_DEFECT("XX000");
 
     private final String code;

@@ -74,7 +74,10 @@ final class ExpectationNames {
             List.of(PartitaLexer.CUBE, PartitaLexer.GROUPING, PartitaLexer.ROLLUP)
                     .forEach(rest::remove);
         }
-        if (rest.contains(PartitaLexer.NULL) && rest.contains(PartitaLexer.PARAMETER)) {
+        if (rest.contains(PartitaLexer.PARAMETER) && !rest.contains(PartitaLexer.STRING)) {
+            // LIMIT NULL is accepted, but is no advice.
+            rest.remove(PartitaLexer.NULL);
+        } else if (rest.contains(PartitaLexer.NULL) && rest.contains(PartitaLexer.PARAMETER)) {
             kind("an expression", 0, EXPRESSION);
         }
         if (rest.contains(PartitaLexer.SYMMETRIC) && !rest.contains(PartitaLexer.IDENTIFIER)) {

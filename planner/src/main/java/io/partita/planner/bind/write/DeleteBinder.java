@@ -33,7 +33,7 @@ public final class DeleteBinder {
         WriteConditions conditions = WriteConditions.of(binding, table, names, expressions, delete.where());
         WritePredicate predicate = conditions.predicate();
         Returned returned =
-                new ReturningBinder(binding, scope).bind(delete.returning(), ReturningBinder.WriteKind.DELETE);
+                new ReturningBinder(binding, scope, names).bind(delete.returning(), ReturningBinder.WriteKind.DELETE);
         if (conditions.needQuery()) {
             return conditions.found(null, returned);
         }

@@ -80,7 +80,7 @@ public final class InsertBinder {
 
     public BoundStatement bind() {
         new HintBinder(binding, scope).bind(insert.hints());
-        ReturningBinder returning = new ReturningBinder(binding, scope);
+        ReturningBinder returning = new ReturningBinder(binding, scope, null);
         List<Scalar> items = insert.source() instanceof InsertQuery ? List.of() : items();
         Conflict conflict = conflict();
         WritePlan.Put put = new WritePlan.Put(

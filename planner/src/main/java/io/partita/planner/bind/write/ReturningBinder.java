@@ -1,18 +1,25 @@
 package io.partita.planner.bind.write;
 
 import io.partita.engine.api.error.RefusalTexts;
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Position;
+import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Query.AllColumns;
 import io.partita.parser.syntax.Statement.Returning;
 import io.partita.parser.syntax.Statement.ReturningImage;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.expression.ExpressionBinder;
+import io.partita.planner.bind.expression.Scope;
 import io.partita.planner.bind.query.SelectListBinder;
 import io.partita.planner.bind.table.TableScope;
 import io.partita.planner.model.plan.WritePlan.Image;
 import io.partita.planner.model.plan.WritePlan.Returned;
+import io.partita.planner.model.type.ColumnDescription;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** RETURNING. */
@@ -26,10 +33,13 @@ final class ReturningBinder {
 
     private final Binding binding;
     private final TableScope scope;
+    private final @Nullable WriteScope others;
 
-    ReturningBinder(Binding binding, TableScope scope) {
+    /** @param others the names of an UPDATE or DELETE, whose query reads its other tables; null for an INSERT */
+    ReturningBinder(Binding binding, TableScope scope, @Nullable WriteScope others) {
         this.binding = binding;
         this.scope = scope;
+        this.others = others;
     }
 
     @Nullable
@@ -40,16 +50,55 @@ final class ReturningBinder {
         Returning returning = clause.get();
         Image image = returning.image().map(ReturningBinder::image).orElse(defaultImage(statement));
         checkImage(returning, image, statement);
-        SelectListBinder list = new SelectListBinder(scope, new ExpressionBinder(binding, scope));
-        if (returning.items().isEmpty() || list.isStar(returning.items())) {
+        Scope names = others == null || others.written().others().isEmpty() ? scope : new ReturnedScope(scope, others);
+        SelectListBinder list = new SelectListBinder(scope, new ExpressionBinder(binding, names));
+        List<Query.SelectItem> written = returning.items();
+        if (written.isEmpty() || (written.size() == 1 && isOwnStar(written.get(0)) && scope.view() == null)) {
             boolean whole = image == Image.ALL_NEW || image == Image.ALL_OLD;
             return new Returned(image, List.of(), whole ? SelectListBinder.known(scope.table()) : List.of());
         }
-        List<SelectListBinder.Item> items = list.bind(returning.items());
+        List<SelectListBinder.Item> items = list.bind(written.stream()
+                .flatMap(this::expanded)
+                .map(item -> names instanceof ReturnedScope both ? both.labelled(item) : item)
+                .toList());
         return new Returned(
                 image,
                 items.stream().map(SelectListBinder.Item::scalar).toList(),
-                items.stream().map(SelectListBinder.Item::column).toList());
+                items.stream()
+                        .map(item -> names instanceof ReturnedScope both ? both.describe(item) : item.column())
+                        .toList());
+    }
+
+    private boolean isOwnStar(Query.SelectItem item) {
+        return item instanceof AllColumns star
+                && star.qualifier().map(scope::isTable).orElse(true);
+    }
+
+    /** Beside other items, a star stands for the columns that are known. */
+    private Stream<Query.SelectItem> expanded(Query.SelectItem item) {
+        if (!(item instanceof AllColumns star)) {
+            return Stream.of(item);
+        }
+        Position at = star.position();
+        List<ColumnDescription> columns;
+        if (isOwnStar(star)) {
+            columns = scope.view() == null
+                    ? SelectListBinder.known(binding.names().expand(scope.table()))
+                    : scope.view().columns();
+        } else if (others != null) {
+            columns = others.columns(star);
+        } else {
+            throw BindingRefusals.starOfUnknownTable(star.qualifier().orElseThrow());
+        }
+        return columns.stream()
+                .map(column -> new Identifier(column.label(), true, at))
+                .map(name -> new Query.Output(
+                        star.qualifier()
+                                .map(table -> new Expression.PathExpression(
+                                        table, List.of(new Expression.NameStep(name, at)), at))
+                                .orElse(new Expression.PathExpression(name, List.of(), at)),
+                        Optional.of(name),
+                        at));
     }
 
     private static Image defaultImage(WriteKind statement) {

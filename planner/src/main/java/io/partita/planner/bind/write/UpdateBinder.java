@@ -41,7 +41,7 @@ public final class UpdateBinder {
         WriteConditions conditions = WriteConditions.of(binding, table, names, expressions, update.where());
         WritePredicate predicate = conditions.predicate();
         Returned returned =
-                new ReturningBinder(binding, scope).bind(update.returning(), ReturningBinder.WriteKind.UPDATE);
+                new ReturningBinder(binding, scope, names).bind(update.returning(), ReturningBinder.WriteKind.UPDATE);
         if (conditions.needQuery()) {
             return conditions.found(assignments, returned);
         }

@@ -2,13 +2,17 @@ package io.partita.planner.bind.write;
 
 import io.partita.engine.api.expression.Path;
 import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Operands;
+import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Query.Output;
 import io.partita.parser.syntax.Query.SelectItem;
+import io.partita.parser.syntax.Relation;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.expression.ForwardingScope;
 import io.partita.planner.bind.query.RelationBinder;
 import io.partita.planner.bind.table.TableScope;
+import io.partita.planner.bind.table.ViewOutputs;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
@@ -96,12 +100,35 @@ final class WriteScope extends ForwardingScope {
     }
 
     private ColumnDescription describe(Expression subquery) {
-        SelectItem item = new Output(subquery, Optional.empty(), subquery.position());
+        return columns(new Output(subquery, Optional.empty(), subquery.position()))
+                .get(0);
+    }
+
+    /** Whether a path begins with one of the other tables, or with a column that one of them is known to have. */
+    boolean isKnownToOthers(Expression.PathExpression path) {
+        return written.others().filter(others -> names(others, path.root())).isPresent()
+                || ViewOutputs.find(columns(new Query.AllColumns(Optional.empty(), path.position())), path.root())
+                        .isPresent();
+    }
+
+    private static boolean names(Relation relation, Identifier name) {
+        if (relation instanceof Relation.Join join) {
+            return names(join.left(), name) || names(join.right(), name);
+        }
+        Optional<Identifier> own = relation instanceof Relation.TableReference table
+                ? table.alias().or(() -> Optional.of(table.table()))
+                : relation instanceof Relation.Derived derived
+                        ? derived.alias()
+                        : relation instanceof Relation.TableFunction function ? function.alias() : Optional.empty();
+        return own.filter(each -> each.text().equalsIgnoreCase(name.text())).isPresent();
+    }
+
+    /** The columns that an item has in the query of the write. */
+    List<ColumnDescription> columns(SelectItem item) {
         return new RelationBinder(binding)
                 .statement(written.query(List.of(item), Optional.empty()))
                 .query()
-                .columns()
-                .get(0);
+                .columns();
     }
 
     @Override

@@ -163,7 +163,11 @@ final class GuardedWrites {
                 return failed(failed.failure());
             }
             Item image = outcome.response().attributes();
-            return Step.over(new Written(1, returned == null || image == null ? List.of() : List.of(image)));
+            return Step.over(new Written(
+                    1,
+                    returned == null || image == null
+                            ? List.of()
+                            : List.of(returned.outputs().isEmpty() ? image : withCarried(image))));
         }
 
         private Step failed(StoreException failure) {

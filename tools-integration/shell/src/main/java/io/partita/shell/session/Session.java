@@ -5,19 +5,26 @@ import io.partita.shell.encoding.FileName;
 import io.partita.shell.encoding.ScriptText;
 import io.partita.shell.print.Style;
 import io.partita.shell.session.DisplaySettings.Format;
+import io.partita.shell.text.CopyLines;
+import io.partita.shell.text.FirstWord;
 import io.partita.shell.text.ScriptLines;
 import io.partita.shell.text.ScriptStep;
 import io.partita.shell.text.StatementAssembler;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.Reader;
+import java.io.Writer;
 import java.nio.charset.Charset;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +41,9 @@ public final class Session {
     private @Nullable Charset encoding;
     private boolean continuing;
     private int includes;
+    /** Opens the data that follows a COPY in the running script; null at a terminal. */
+    private @Nullable Supplier<Reader> followingData;
+
     private boolean ended;
 
     /**
@@ -81,6 +91,16 @@ public final class Session {
      */
     public boolean run(BufferedReader script, String name) throws IOException {
         StatementAssembler assembler = new StatementAssembler();
+        Supplier<Reader> outer = followingData;
+        followingData = () -> new CopyLines(script, assembler);
+        try {
+            return run(script, assembler, name);
+        } finally {
+            followingData = outer;
+        }
+    }
+
+    private boolean run(BufferedReader script, StatementAssembler assembler, String name) throws IOException {
         boolean good = true;
         while (!ended) {
             List<ScriptStep> steps = ScriptLines.next(script, assembler);
@@ -110,7 +130,10 @@ public final class Session {
 
     private boolean runStep(ScriptStep step, String place) {
         if (step instanceof ScriptStep.Statement statement) {
-            return runner.run(statement.text(), place);
+            Optional<CopyCommand> copy = FirstWord.of(statement.text()).equals("COPY")
+                    ? CopyCommand.of(statement.text()).filter(each -> each.file() == null)
+                    : Optional.empty();
+            return copy.isPresent() ? copy(copy.get(), place) : runner.run(statement.text(), place);
         } else if (step instanceof ScriptStep.TooLong) {
             return complain(
                     place + "ERROR 42601: the statement has more than the " + StatementAssembler.MAX_LENGTH
@@ -156,6 +179,12 @@ public final class Session {
             case FUNCTIONS -> {
                 return runner.run("SHOW FUNCTIONS LIKE '" + argument.replace("'", "''") + "%'", place);
             }
+            case COPY -> {
+                return CopyCommand.of("COPY " + argument)
+                        .map(copy -> copy(copy, place))
+                        .orElseGet(() -> complain(
+                                place + "\\copy needs a table and a file: \\copy orders FROM 'orders.csv' CSV HEADER"));
+            }
             case INCLUDE -> {
                 return include(argument, place);
             }
@@ -196,6 +225,35 @@ public final class Session {
                 ? List.of("DESCRIBE ", "SHOW CREATE VIEW ")
                 : List.of("DESCRIBE ", "SHOW INDEXES ON ", "SHOW CREATE TABLE ");
         return statements.stream().allMatch(statement -> runner.run(statement + table, place));
+    }
+
+    private boolean copy(CopyCommand copy, String place) {
+        String file = copy.file();
+        try {
+            if (!copy.loads()) {
+                return file == null
+                        ? runner.copyOut(copy.statement(), output, place)
+                        : copyToFile(copy.statement(), FileName.path(file), place);
+            } else if (file == null && followingData == null) {
+                return complain(
+                        place
+                                + "the rows of COPY FROM STDIN follow it in a script; for a file, write \\copy TABLE FROM 'FILE'");
+            }
+            try (Reader data =
+                    file == null ? followingData.get() : ScriptText.open(FileName.existing(file), encoding)) {
+                return runner.copyIn(copy.statement(), data, place);
+            }
+        } catch (NoSuchFileException e) {
+            return complain(place + "there is no " + (copy.loads() ? "file " : "folder for ") + file);
+        } catch (IOException | InvalidPathException e) {
+            return complain(place + "COPY cannot use " + (file == null ? "its data" : file) + ": " + e.getMessage());
+        }
+    }
+
+    private boolean copyToFile(String statement, Path file, String place) throws IOException {
+        try (Writer data = Files.newBufferedWriter(file)) {
+            return runner.copyOut(statement, data, place);
+        }
     }
 
     private boolean include(String argument, String place) {

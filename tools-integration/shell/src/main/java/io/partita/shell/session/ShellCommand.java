@@ -18,6 +18,7 @@ public enum ShellCommand {
     TIMING("\\timing", "[on|off]", "the time and units after each statement"),
     PLAN("\\plan", "[on|off]", "the access path after each statement"),
     INCLUDE("\\i", "FILE", "run a script"),
+    COPY("\\copy", "TABLE FROM|TO FILE", "load or write a file, with the options of COPY"),
     QUIT("\\q", "", "leave; also exit, quit or Ctrl-D");
 
     private static final int TEXT_COLUMN = 28;
@@ -54,7 +55,7 @@ public enum ShellCommand {
                 "; a shell has one database, which its command line names: partita sql DATABASE";
             case "\\dn" -> "; there are no schemas, and \\dt lists all tables";
             case "\\du", "\\dg", "\\dp" -> "; partita user list shows the users of a server and their policies";
-            case "\\copy", "\\o" -> "; partita import reads files, and partita export writes them";
+            case "\\o" -> "; partita import reads files, and partita export writes them";
             case "\\pset", "\\a" -> "; \\format sets the format of rows";
             default -> "; \\? lists them";
         };

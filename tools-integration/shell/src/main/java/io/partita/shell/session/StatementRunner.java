@@ -8,6 +8,8 @@ import io.partita.shell.print.Style;
 import io.partita.shell.text.FailureText;
 import io.partita.shell.text.FirstWord;
 import java.io.PrintWriter;
+import java.io.Reader;
+import java.io.Writer;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class StatementRunner {
     private static final Set<String> DESCRIPTIONS = Set.of("EXPLAIN", "SHOW");
     private static final Set<String> WRITES =
-            Set.of("INSERT", "UPSERT", "REPLACE", "UPDATE", "DELETE", "MERGE", "WITH", "TRUNCATE", "FROM");
+            Set.of("INSERT", "UPSERT", "REPLACE", "UPDATE", "DELETE", "MERGE", "WITH", "TRUNCATE", "FROM", "COPY");
     /** What EXPLAIN and SHOW CREATE TABLE call the column that holds lines of text. */
     private static final Set<String> TEXT_COLUMNS = Set.of("plan", "statement");
 
@@ -57,11 +59,37 @@ final class StatementRunner {
      * @return whether it succeeded
      */
     boolean run(String text, String place) {
+        return run(text, place, statement -> statement.execute(text));
+    }
+
+    /** The same for COPY FROM STDIN. */
+    boolean copyIn(String text, Reader data, String place) {
+        return run(text, place, statement -> {
+            statement.copyIn(text, data);
+            return false;
+        });
+    }
+
+    /** The same for COPY TO STDOUT. It shows no count, which could be taken for data. */
+    boolean copyOut(String text, Writer data, String place) {
+        return run(text, place, statement -> {
+            statement.copyOut(text, data);
+            return false;
+        });
+    }
+
+    /** Executes a statement, and returns whether it has rows to show. */
+    @FunctionalInterface
+    private interface Call {
+        boolean execute(PartitaStatement statement) throws SQLException;
+    }
+
+    private boolean run(String text, String place, Call call) {
         long start = nanoseconds.getAsLong();
         try (Statement statement = connection.createStatement()) {
             running = statement;
             try (StatementWarnings warnings = new StatementWarnings(statement, this::warn)) {
-                if (execute(statement, text)) {
+                if (execute(statement.unwrap(PartitaStatement.class), call)) {
                     showRows(text, warnings.watch(statement.getResultSet()));
                 } else {
                     showCount(text, statement.getLargeUpdateCount());
@@ -81,10 +109,10 @@ final class StatementRunner {
         }
     }
 
-    private static boolean execute(Statement statement, String text) throws SQLException {
+    private static boolean execute(PartitaStatement statement, Call call) throws SQLException {
         try (StatementProgress progress = new StatementProgress()) {
-            statement.unwrap(PartitaStatement.class).setProgressListener(progress);
-            return statement.execute(text);
+            statement.setProgressListener(progress);
+            return call.execute(statement);
         }
     }
 
@@ -137,7 +165,7 @@ final class StatementRunner {
     }
 
     private void showCount(String text, long count) {
-        if (!settings.isForPeople()) {
+        if (!settings.isForPeople() || count < 0) {
             return;
         }
         if (!WRITES.contains(FirstWord.of(text))) {

@@ -91,6 +91,11 @@ public final class StatementAssembler {
         return steps;
     }
 
+    /** Counts a line that is data, and no SQL. */
+    void skipLine() {
+        lines++;
+    }
+
     /** Adds a part of a line. The caller passes the last part to {@link #add(String)}. */
     List<ScriptStep> addPart(String part) {
         List<ScriptStep> steps = new ArrayList<>();

@@ -1,0 +1,220 @@
+package io.partita.jdbc.copy;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.jdbc.error.SqlErrors;
+import io.partita.jdbc.error.SqlState;
+import io.partita.jdbc.statement.Batch;
+import io.partita.jdbc.statement.BoundParameters;
+import io.partita.planner.PreparedQuery;
+import io.partita.planner.execute.BatchResult;
+import io.partita.planner.execute.memory.HeapSize;
+import io.partita.planner.model.column.ColumnRules;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.Execution;
+import java.io.IOException;
+import java.io.Reader;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One COPY FROM. It reads and checks all lines before it writes the first row, and keeps them in a {@link Batch} meanwhile. Rows that are too many for
+ * one transaction are written in parts, and deleted again if a later one breaks a constraint.
+ */
+public final class CopyLoad {
+    /** A row in a transaction takes about so many times the heap of its fields. */
+    private static final int TRANSACTION_FACTOR = 8;
+
+    private static final int PROGRESS_ROWS = 1_000;
+    private static final String SAVEPOINT = "SAVEPOINT \"partita$copy\"";
+
+    private final Plan.CopyingIn plan;
+    private final CopyTarget target;
+    private final Execution execution;
+    private final long memory;
+    private long heapBytes;
+
+    public CopyLoad(Plan.CopyingIn plan, CopyTarget target, Execution execution) {
+        this.plan = plan;
+        this.target = target;
+        this.execution = execution;
+        this.memory = execution.options().maxIntermediateBytes();
+    }
+
+    /** Loads the rows, and returns their number. */
+    public long run(Reader data) throws SQLException {
+        PreparedQuery insert =
+                target.prepare("INSERT INTO " + quoted(plan.table().name())
+                        + plan.columns().stream().map(CopyLoad::quoted).collect(Collectors.joining(", ", " (", ")"))
+                        + " OVERRIDING SYSTEM VALUE VALUES ("
+                        + String.join(", ", Collections.nCopies(plan.columns().size(), "?")) + ")");
+        try (Batch rows = new Batch(memory)) {
+            read(
+                    data,
+                    new BoundParameters(insert.parameters()),
+                    Arguments.of(List.of(), Instant.EPOCH, execution),
+                    rows);
+            if (target.isInTransaction()) {
+                inOpenTransaction(insert, rows);
+            } else if (heapBytes > memory / TRANSACTION_FACTOR) {
+                inParts(insert, rows);
+            } else {
+                atomically(insert, rows);
+            }
+            return rows.size();
+        }
+    }
+
+    static String quoted(String name) {
+        return '"' + name.replace("\"", "\"\"") + '"';
+    }
+
+    /** An entry of the batch is the values of a row, and then its line. */
+    private void read(Reader data, BoundParameters parameters, Arguments arguments, Batch rows) throws SQLException {
+        CopyReader reader = new CopyReader(data, plan.format(), plan.columns());
+        ColumnRules rules = ColumnRules.of(plan.table().definition());
+        try {
+            for (List<@Nullable String> fields = reader.next(); fields != null; fields = reader.next()) {
+                List<@Nullable AttributeValue> entry = values(fields, parameters);
+                check(entry, rules, arguments);
+                entry.add(AttributeValue.of(reader.line()));
+                heapBytes += entry.stream().mapToLong(HeapSize::of).sum();
+                rows.add(entry);
+                if (rows.size() % PROGRESS_ROWS == 0) {
+                    execution.checkRunning();
+                    execution.report(
+                            new Execution.Progress("reading " + plan.table().name(), rows.size(), 0));
+                }
+            }
+        } catch (SQLException refusal) {
+            throw at(reader.line(), refusal);
+        } catch (IOException failure) {
+            throw at(
+                    reader.line(),
+                    SqlErrors.of(SqlState.STREAM_FAILED, "the data cannot be read: " + failure.getMessage(), failure));
+        }
+    }
+
+    private List<@Nullable AttributeValue> values(List<@Nullable String> fields, BoundParameters parameters)
+            throws SQLException {
+        for (int place = 0; place < fields.size(); place++) {
+            String field = fields.get(place);
+            parameters.set(place + 1, field == null ? null : AttributeValue.of(field), null);
+        }
+        return new ArrayList<>(parameters.snapshot(memory));
+    }
+
+    /** NULL is left to the INSERT, where a column may draw a number for it. */
+    private void check(List<@Nullable AttributeValue> values, ColumnRules rules, Arguments arguments)
+            throws SQLException {
+        try {
+            for (int place = 0; place < values.size(); place++) {
+                AttributeValue value = values.get(place);
+                if (value != null) {
+                    AttributeValue unused = rules.of(plan.columns().get(place)).assign(value, arguments);
+                }
+            }
+        } catch (QueryException refusal) {
+            throw SqlErrors.of(refusal);
+        }
+    }
+
+    private void inOpenTransaction(PreparedQuery insert, Batch rows) throws SQLException {
+        target.control(SAVEPOINT);
+        try {
+            insertAll(insert, rows, null);
+        } catch (SQLException | RuntimeException failure) {
+            try {
+                target.control("ROLLBACK TO " + SAVEPOINT);
+            } catch (SQLException | RuntimeException lost) {
+                failure.addSuppressed(lost);
+            }
+            throw failure;
+        }
+        target.control("RELEASE " + SAVEPOINT);
+    }
+
+    /** Only an attempt shows whether the rows and their guards fit the store's transactions. */
+    private void atomically(PreparedQuery insert, Batch rows) throws SQLException {
+        try (Batch first = new Batch(memory);
+                Batch second = new Batch(memory)) {
+            while (rows.hasNextPart()) {
+                for (List<@Nullable AttributeValue> entry : rows.nextPart()) {
+                    first.add(entry);
+                    second.add(entry);
+                }
+            }
+            try {
+                inOwnTransaction(insert, first);
+            } catch (SQLException failure) {
+                if (!QueryErrorCode.TRANSACTION_TOO_LARGE.sqlState().equals(failure.getSQLState())
+                        && !QueryErrorCode.TRANSACTION_REFUSED.sqlState().equals(failure.getSQLState())) {
+                    throw failure;
+                }
+                inParts(insert, second);
+            }
+        }
+    }
+
+    private void inOwnTransaction(PreparedQuery insert, Batch rows) throws SQLException {
+        target.control("BEGIN");
+        try {
+            insertAll(insert, rows, null);
+            target.control("COMMIT");
+        } finally {
+            if (target.isInTransaction()) {
+                target.control("ROLLBACK");
+            }
+        }
+    }
+
+    private void inParts(PreparedQuery insert, Batch rows) throws SQLException {
+        execution.warn(new Execution.Warning(
+                Execution.Warning.NOT_ATOMIC,
+                "the rows of COPY " + plan.table().name()
+                        + " are too many for one transaction, so others may see them arrive in parts"));
+        try (LoadedKeys loaded = new LoadedKeys(plan.table(), target, memory)) {
+            try {
+                insertAll(insert.returning(loaded.attributes()), rows, loaded);
+            } catch (SQLException failure) {
+                throw loaded.undo(failure);
+            } catch (RuntimeException failure) {
+                throw loaded.undo(SqlErrors.of(failure));
+            }
+        }
+    }
+
+    /** Ends with the first part in which a row fails. */
+    private void insertAll(PreparedQuery insert, Batch rows, @Nullable LoadedKeys loaded) throws SQLException {
+        int width = plan.columns().size();
+        for (long done = 0; rows.hasNextPart(); ) {
+            execution.checkRunning();
+            List<List<@Nullable AttributeValue>> part = rows.nextPart();
+            List<BatchResult> results = target.executeEach(
+                    insert, part.stream().map(entry -> entry.subList(0, width)).toList());
+            if (loaded != null) {
+                loaded.add(results);
+            }
+            for (int row = 0; row < results.size(); row++) {
+                if (results.get(row) instanceof BatchResult.Failed failed
+                        && part.get(row).get(width) instanceof AttributeValue.NumberValue line) {
+                    throw at(line.value().longValue(), SqlErrors.of(failed.failure()));
+                }
+            }
+            done += part.size();
+            execution.report(new Execution.Progress("loading " + plan.table().name(), done, rows.size()));
+        }
+    }
+
+    private SQLException at(long line, SQLException failure) {
+        return SqlErrors.within(
+                "COPY " + plan.table().name() + ", line " + Math.max(1, line) + " of the data", failure);
+    }
+}

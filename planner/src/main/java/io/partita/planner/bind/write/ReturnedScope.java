@@ -1,0 +1,64 @@
+package io.partita.planner.bind.write;
+
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Expression.PathExpression;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Query;
+import io.partita.planner.bind.expression.ColumnLabels;
+import io.partita.planner.bind.expression.ForwardingScope;
+import io.partita.planner.bind.expression.ScalarTypes;
+import io.partita.planner.bind.query.SelectListBinder;
+import io.partita.planner.bind.table.TableScope;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.predicate.AttributePaths;
+import io.partita.planner.model.type.ColumnDescription;
+import java.util.List;
+import java.util.Optional;
+
+/** The names in RETURNING of a write with FROM or USING. The query that finds a row also carries what is returned of the other tables. */
+final class ReturnedScope extends ForwardingScope {
+    private final TableScope table;
+    private final WriteScope query;
+
+    ReturnedScope(TableScope table, WriteScope query) {
+        super(query);
+        this.table = table;
+        this.query = query;
+    }
+
+    @Override
+    public Scalar resolve(PathExpression path) {
+        return isOfOthers(path) ? query.subquery(path) : table.resolve(path);
+    }
+
+    private boolean isOfOthers(PathExpression path) {
+        return !table.knows(path.root()) && query.isKnownToOthers(path);
+    }
+
+    /** The query would compute it of the row as it was before the write. */
+    @Override
+    public Scalar subquery(Expression expression) {
+        return table.subquery(expression);
+    }
+
+    /** A carried column keeps its name. */
+    Query.SelectItem labelled(Query.SelectItem item) {
+        return item instanceof Query.Output output
+                        && output.alias().isEmpty()
+                        && output.expression() instanceof PathExpression path
+                        && isOfOthers(path)
+                ? new Query.Output(
+                        path,
+                        Optional.of(new Identifier(ColumnLabels.of(path), true, path.position())),
+                        output.position())
+                : item;
+    }
+
+    ColumnDescription describe(SelectListBinder.Item item) {
+        boolean isCarried =
+                AttributePaths.of(List.of(item.scalar())).attributes().stream().anyMatch(WriteScope::isSubquery);
+        return isCarried
+                ? new ColumnDescription(item.column().label(), new ScalarTypes(this).of(item.scalar()), null, null)
+                : item.column();
+    }
+}
