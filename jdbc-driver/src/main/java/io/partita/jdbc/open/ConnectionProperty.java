@@ -20,10 +20,10 @@ public enum ConnectionProperty {
     DIALECT(
             "dialect",
             "sql",
-            "sql|partiql",
-            "Whose rules apply where SQL and DynamoDB's PartiQL differ, for instance about NULL and absent attributes."),
+            "sql|partiql|postgresql",
+            "Whose rules apply where SQL, DynamoDB's PartiQL and PostgreSQL differ, for instance about absent attributes and division."),
     /** The old name of {@link #DIALECT}: it still works, and the driver does not list it. */
-    MANNER("manner", "sql", "sql|partiql", "The old name of dialect."),
+    MANNER("manner", "sql", "sql|partiql|postgresql", "The old name of dialect."),
     UNKNOWN_NAMES(
             "unknownNames",
             "auto",

@@ -2,6 +2,7 @@ package io.partita.jdbc.open;
 
 import io.partita.engine.cache.CacheOptions;
 import io.partita.jdbc.value.TypeMapping;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.SessionOptions.Dialect;
 import io.partita.planner.model.session.SessionOptions.ScanPolicy;
@@ -18,28 +19,35 @@ import org.jspecify.annotations.Nullable;
 
 /** A checked value for every connection property. Immutable. */
 public final class ConnectionSettings {
-    public static final ConnectionSettings DEFAULT = new ConnectionSettings(defaults());
+    /** The defaults of a dialect with {@link Meaning#STRICT_STATEMENTS}. */
+    private static final Map<ConnectionProperty, String> STRICT =
+            Map.of(ConnectionProperty.ATOMIC_STATEMENTS, "always", ConnectionProperty.CONSISTENT_READS, "true");
 
+    public static final ConnectionSettings DEFAULT = new ConnectionSettings(new EnumMap<>(ConnectionProperty.class));
+
+    private final Dialect dialect;
+
+    /** Only those that were set. */
     private final Map<ConnectionProperty, String> values;
+
     private final TypeMapping typeMapping;
     private final @Nullable ZoneId timeZone;
 
     private ConnectionSettings(Map<ConnectionProperty, String> values) {
         this.values = values;
+        this.dialect = Dialect.valueOf(
+                values.getOrDefault(ConnectionProperty.DIALECT, ConnectionProperty.DIALECT.defaultValue())
+                        .toUpperCase(Locale.ROOT));
         this.typeMapping = new TypeMapping(
                 text(ConnectionProperty.COMPLEX_TYPES).equals("native"),
                 text(ConnectionProperty.NUMBER_TYPE).equals("numeric"),
-                !text(ConnectionProperty.DIALECT).equals("partiql"));
+                dialect.isSql());
         String zone = text(ConnectionProperty.TIME_ZONE);
         this.timeZone = zone.isEmpty() ? null : ZoneId.of(zone);
     }
 
-    private static Map<ConnectionProperty, String> defaults() {
-        Map<ConnectionProperty, String> defaults = new EnumMap<>(ConnectionProperty.class);
-        for (ConnectionProperty property : ConnectionProperty.values()) {
-            defaults.put(property, property.defaultValue());
-        }
-        return defaults;
+    public Dialect dialect() {
+        return dialect;
     }
 
     /**
@@ -54,7 +62,11 @@ public final class ConnectionSettings {
     }
 
     public String text(ConnectionProperty property) {
-        return values.getOrDefault(property.current(), property.defaultValue());
+        return values.getOrDefault(
+                property.current(),
+                dialect.has(Meaning.STRICT_STATEMENTS)
+                        ? STRICT.getOrDefault(property, property.defaultValue())
+                        : property.defaultValue());
     }
 
     /** The value of a property whose values are numbers. */
@@ -92,7 +104,7 @@ public final class ConnectionSettings {
     /** What the query layer is told, in UTC. */
     public SessionOptions options() {
         return new SessionOptions(
-                Dialect.valueOf(text(ConnectionProperty.DIALECT).toUpperCase(Locale.ROOT)),
+                dialect,
                 ScanPolicy.valueOf(text(ConnectionProperty.SCAN_POLICY).toUpperCase(Locale.ROOT)),
                 number(ConnectionProperty.SCAN_LIMIT_UNITS),
                 (int) number(ConnectionProperty.SCAN_PREVIEW_ITEMS),

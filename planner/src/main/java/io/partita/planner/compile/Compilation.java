@@ -42,7 +42,7 @@ final class Compilation {
         this.text = text;
         this.catalog = catalog;
         this.options = options;
-        this.statement = parse(text, options.dialect() == SessionOptions.Dialect.SQL);
+        this.statement = parse(text, options.dialect().isSql());
     }
 
     private static Statement parse(String text, boolean isSql) {
@@ -77,7 +77,7 @@ final class Compilation {
     CompiledStatement compile(Literals literals, ParameterSlots parameters, @Nullable Long taken) {
         Binding binding = new Binding(text, catalog, options, parameters, literals);
         BoundStatement bound = switch (options.dialect()) {
-            case SQL -> new StatementBinder(binding, stage -> plan(stage, literals, null)).bind(statement);
+            case SQL, POSTGRESQL -> new StatementBinder(binding, stage -> plan(stage, literals, null)).bind(statement);
             case PARTIQL -> new PartiqlPlanner(binding).bind(statement);
         };
         binding.warnings().addAll(binding.names().additions());

@@ -11,6 +11,7 @@ import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.limit.PlanningWork;
 import io.partita.planner.model.names.StatementNames;
 import io.partita.planner.model.session.Execution.Warning;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -84,6 +85,11 @@ public record Binding(
                 movesSequences,
                 work,
                 stages);
+    }
+
+    /** Whether the dialect of this text has a meaning. */
+    public boolean has(Meaning meaning) {
+        return options.dialect().has(meaning);
     }
 
     /** The table or view of this name, as {@link SqlCatalog#named} finds it. Warns if its schema record cannot be read. */

@@ -190,7 +190,7 @@ public final class Execution extends CallLimit {
 
     /** Tests whether values of the wrong type cause warnings. DynamoDB has no such warnings. */
     public boolean warnsOfTypes() {
-        return options.dialect() == SessionOptions.Dialect.SQL;
+        return options.dialect().isSql();
     }
 
     /**

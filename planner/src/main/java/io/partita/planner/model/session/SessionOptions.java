@@ -66,10 +66,20 @@ public record SessionOptions(
         return Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 4);
     }
 
-    /** The two dialects of the language. */
+    /** The dialects of the language. */
     public enum Dialect {
         SQL,
-        PARTIQL
+        PARTIQL,
+        POSTGRESQL;
+
+        /** Whether its statements go to the binder of SQL. */
+        public boolean isSql() {
+            return this != PARTIQL;
+        }
+
+        public boolean has(Meaning meaning) {
+            return this == POSTGRESQL;
+        }
     }
 
     /** What happens to a scan. */

@@ -1,0 +1,27 @@
+package io.partita.planner.model.session;
+
+/** A point in which PostgreSQL differs from the dialect {@code sql}. Code asks a dialect for one of these, and never for its name. */
+public enum Meaning {
+    /** The quotient of whole numbers is cut to a whole number. */
+    WHOLE_DIVISION,
+    /** A backslash escapes in LIKE unless ESCAPE names another character. */
+    LIKE_BACKSLASH,
+    /** The first element of an array has the number 1. */
+    ARRAYS_FROM_ONE,
+    /** Values have PostgreSQL's text, and NUMERIC keeps its scale. */
+    POSTGRESQL_TEXT,
+    /** A SQL table has only the columns that it declares. */
+    DECLARED_NAMES,
+    /** Without a list of columns, INSERT fills the first declared ones in their order. */
+    INSERT_BY_POSITION,
+    /** A view of the rows of one table can be written. */
+    WRITABLE_VIEWS,
+    /** A new SQL table is closed, keeps its constraints against every writer, and gets no key that it does not declare. */
+    STRICT_TABLES,
+    /** Unless properties say otherwise, statements are atomic, read strongly and lock what they write. */
+    STRICT_STATEMENTS,
+    /** After an error, a transaction takes nothing but a rollback. */
+    FAILED_TRANSACTIONS,
+    /** Metadata has PostgreSQL's product name, schema and lower case. */
+    POSTGRESQL_METADATA
+}
