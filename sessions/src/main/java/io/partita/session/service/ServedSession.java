@@ -7,14 +7,21 @@ import io.partita.engine.api.session.SessionService;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.session.wire.Messages;
+import java.io.IOException;
+import java.net.ProtocolException;
 import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The life of one session: one request at a time, and then its end. A request that has begun always gets its reply before the
  * farewell, so the client knows what has happened. Safe to share between threads.
+ *
+ * <p>The thread that reads a request also executes it and sends the reply. If that takes long, another thread takes over the reading, so
+ * that heartbeats, a cancel and the client's departure are noticed.
  */
 final class ServedSession implements SessionService.Listener {
     private static final System.Logger LOG = System.getLogger(ServedSession.class.getName());
@@ -24,21 +31,36 @@ final class ServedSession implements SessionService.Listener {
     private final SessionState state;
     private final Executor workers;
     private final Consumer<ServedSession> onEnd;
-    private boolean isBusy;
+
+    /** Held while a frame is sent. It is taken before this, which no thread holds while it waits for the client. */
+    private final Object sending = new Object();
+
+    private Phase phase = Phase.CONNECTING;
     private boolean handsOver;
     private boolean isConnected = true;
     private boolean hasEnded;
     private @Nullable String reasonToEnd;
 
+    private enum Phase {
+        CONNECTING,
+        IDLE,
+        /** The reading thread executes a request. */
+        BUSY,
+        /** The same, and the watch has seen that request. */
+        SLOW,
+        /** The request goes on, and another thread reads. */
+        RELIEVED
+    }
+
     ServedSession(
             SessionService.User user,
             SessionService.Client client,
-            SessionState state,
+            Function<Consumer<SessionFrame>, SessionState> states,
             Executor workers,
             Consumer<ServedSession> onEnd) {
         this.user = user;
         this.client = client;
-        this.state = state;
+        this.state = states.apply(this::send);
         this.workers = workers;
         this.onEnd = onEnd;
     }
@@ -48,53 +70,96 @@ final class ServedSession implements SessionService.Listener {
     }
 
     @Override
-    public synchronized void received(SessionFrame frame) {
-        checkUser();
-        if (hasEnded) {
-            return;
+    public synchronized void connected() {
+        phase = Phase.IDLE;
+        workers.execute(this::read);
+        releaseIfDue();
+    }
+
+    private void read() {
+        try {
+            while (take(client.receive())) {
+                // The next frame is for this thread too.
+            }
+        } catch (ProtocolException refused) {
+            end(String.valueOf(refused.getMessage()));
+        } catch (IOException closed) {
+            client.close(false);
+            disconnected();
+        } catch (RuntimeException | Error defect) {
+            LOG.log(System.Logger.Level.ERROR, "A session failed", defect);
+            client.close(false);
         }
+    }
+
+    /** Returns whether this thread is still the one that reads. */
+    private boolean take(SessionFrame frame) {
         switch (frame.type()) {
-            case Messages.HEARTBEAT -> client.send(Messages.signal(Messages.HEARTBEAT));
+            case Messages.REQUEST -> {
+                return !begin() || finish(answer(frame));
+            }
+            case Messages.HEARTBEAT -> send(Messages.signal(Messages.HEARTBEAT));
             case Messages.CANCEL -> state.stopper().stop(Stopper.Cause.CANCEL);
             case Messages.TIME_OUT -> state.stopper().stop(Stopper.Cause.TIME_OUT);
-            case Messages.REQUEST -> begin(frame);
             default -> end("a message has the unknown type " + frame.type());
         }
+        return true;
     }
 
-    private void begin(SessionFrame request) {
-        if (isBusy) {
+    private synchronized boolean begin() {
+        checkUser();
+        if (phase != Phase.IDLE) {
             end("a request came before the reply to the last one");
-            return;
+            return false;
+        } else if (hasEnded) {
+            return false;
         }
         state.stopper().reset();
-        workers.execute(() -> answer(request));
-        isBusy = true;
+        phase = Phase.BUSY;
+        return true;
     }
 
-    private void answer(SessionFrame request) {
-        SessionFrame reply;
+    private SessionFrame answer(SessionFrame request) {
         try {
-            reply = state.answer(request);
+            return state.answer(request);
         } catch (RuntimeException | Error defect) {
             LOG.log(System.Logger.Level.ERROR, "A request of a session failed", defect);
             end("the server has failed; its log has the cause");
-            reply = state.afterDefect();
-        }
-        if (finish(reply)) {
-            release();
+            return state.afterDefect();
         }
     }
 
-    private synchronized boolean finish(SessionFrame reply) {
-        isBusy = false;
-        if (isConnected) {
+    private boolean finish(SessionFrame reply) {
+        synchronized (sending) {
+            boolean stillReads;
+            synchronized (this) {
+                stillReads = phase != Phase.RELIEVED;
+                phase = Phase.IDLE;
+                releaseIfDue();
+            }
             client.send(reply);
+            return stillReads;
         }
-        return endIfDue();
     }
 
-    void checkUser() {
+    private void send(SessionFrame frame) {
+        synchronized (sending) {
+            client.send(frame);
+        }
+    }
+
+    /** The watch calls this at each of its steps. */
+    synchronized void look() {
+        checkUser();
+        if (phase == Phase.BUSY) {
+            phase = Phase.SLOW;
+        } else if (phase == Phase.SLOW) {
+            workers.execute(this::read);
+            phase = Phase.RELIEVED;
+        }
+    }
+
+    private void checkUser() {
         if (!user.isValid()) {
             end(QueryException.of(
                     new StoreException(ErrorCode.ACCESS_DENIED, "the access key was revoked or has expired")));
@@ -107,8 +172,7 @@ final class ServedSession implements SessionService.Listener {
         releaseIfDue();
     }
 
-    @Override
-    public void end(String reason) {
+    private void end(String reason) {
         end(new QueryException(QueryErrorCode.CANCELLED, reason));
     }
 
@@ -129,27 +193,29 @@ final class ServedSession implements SessionService.Listener {
     }
 
     private void releaseIfDue() {
-        if (endIfDue()) {
-            workers.execute(this::release);
+        boolean isDue = isConnected
+                ? phase == Phase.IDLE && (reasonToEnd != null || (handsOver && state.isEmpty()))
+                : phase == Phase.IDLE || phase == Phase.CONNECTING;
+        if (isDue && !hasEnded) {
+            hasEnded = true;
+            String farewell = isConnected ? Objects.requireNonNullElse(reasonToEnd, "the server stops") : null;
+            try {
+                workers.execute(() -> release(farewell));
+            } catch (RejectedExecutionException closed) {
+                release(null);
+            }
         }
     }
 
-    /** Returns true once, to the caller that has to {@link #release} the session. */
-    private boolean endIfDue() {
-        if (hasEnded || isBusy || (isConnected && reasonToEnd == null && !(handsOver && state.isEmpty()))) {
-            return false;
-        }
-        hasEnded = true;
-        if (isConnected) {
-            client.sendLast(Messages.farewell(Objects.requireNonNullElse(reasonToEnd, "the server stops")));
-        }
-        return true;
-    }
-
-    private void release() {
+    /** Frees the state first, because a client that does not read delays the farewell. */
+    private void release(@Nullable String farewell) {
         try {
             state.close();
         } finally {
+            if (farewell != null) {
+                send(Messages.farewell(farewell));
+                client.close(true);
+            }
             onEnd.accept(this);
         }
     }

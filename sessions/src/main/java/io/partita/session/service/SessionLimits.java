@@ -13,6 +13,11 @@ record SessionLimits(int sessions, long heapBytes) {
 
     private static final int SCAN_SEGMENTS = 1_000;
 
+    /** Whether a user who has some places gets another. Each user leaves a quarter of the room that the others do not use. */
+    static boolean admits(long own, long free) {
+        return own < 3 * free;
+    }
+
     /** What all sessions may hold together. */
     long heldBytes() {
         return heapBytes / 3;

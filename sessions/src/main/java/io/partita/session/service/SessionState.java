@@ -43,10 +43,10 @@ final class SessionState {
     private long lastNumber;
     private long definition;
 
-    SessionState(UserWorkspace workspace, SessionLimits limits, Consumer<Execution.Progress> progress) {
+    SessionState(UserWorkspace workspace, SessionLimits limits, Consumer<SessionFrame> client) {
         this.workspace = workspace;
         this.limits = limits;
-        this.progress = progress;
+        this.progress = step -> client.accept(Messages.of(step));
         this.transaction = new ServedTransaction(workspace);
     }
 

@@ -21,8 +21,8 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All sessions of a server. An idle session has no thread, and a running request has its own, so that statements which wait for locks
- * cannot keep a commit from running. A watch ends the sessions of revoked keys, and the largest ones when all together hold too much.
+ * All sessions of a server. Each has its own thread, so that statements which wait for locks cannot keep a commit from running.
+ * A watch ends the sessions of revoked keys, and the largest ones when all together hold too much.
  */
 final class Sessions implements SessionService {
     private static final Duration WATCH_STEP = Duration.ofMillis(50);
@@ -37,7 +37,7 @@ final class Sessions implements SessionService {
     /** Guarded by this. */
     private final Map<Object, Shared> workspaces = new HashMap<>();
 
-    private record Shared(UserWorkspace workspace, Set<ServedSession> sessions) {}
+    private record Shared(User user, UserWorkspace workspace, Set<ServedSession> sessions) {}
 
     Sessions(SessionLimits limits) {
         this.limits = limits;
@@ -57,23 +57,32 @@ final class Sessions implements SessionService {
     @Override
     public synchronized @Nullable Listener open(User user, String tablePrefix, Client client) {
         Object key = List.of(user.identity(), tablePrefix);
-        if (open.size() >= limits.sessions()
-                || (!workspaces.containsKey(key) && workspaces.size() >= limits.workspaces())) {
+        if (!hasRoom(user, key)) {
             return null;
         }
         Shared shared = workspaces.computeIfAbsent(
-                key, absent -> new Shared(new UserWorkspace(user, tablePrefix), new HashSet<>()));
-        SessionState state =
-                new SessionState(shared.workspace(), limits, progress -> client.send(Messages.of(progress)));
-        ServedSession session = new ServedSession(user, client, state, workers, ended -> {
-            if (remove(key, ended)) {
-                shared.workspace().close();
-            }
-        });
+                key, absent -> new Shared(user, new UserWorkspace(user, tablePrefix), new HashSet<>()));
+        ServedSession session = new ServedSession(
+                user, client, sender -> new SessionState(shared.workspace(), limits, sender), workers, ended -> {
+                    if (remove(key, ended)) {
+                        shared.workspace().close();
+                    }
+                });
         shared.sessions().add(session);
         open.add(session);
         watch.wakeAfter(WATCH_STEP);
         return session;
+    }
+
+    private boolean hasRoom(User user, Object key) {
+        List<Shared> own = workspaces.values().stream()
+                .filter(each ->
+                        user.name() != null && user.name().equals(each.user().name()))
+                .toList();
+        int ownSessions = own.stream().mapToInt(each -> each.sessions().size()).sum();
+        return SessionLimits.admits(ownSessions, limits.sessions() - open.size())
+                && (workspaces.containsKey(key)
+                        || SessionLimits.admits(own.size(), limits.workspaces() - workspaces.size()));
     }
 
     /** Returns whether it was the last session of its workspace. */
@@ -85,7 +94,7 @@ final class Sessions implements SessionService {
     }
 
     private @Nullable Duration look() {
-        open.forEach(ServedSession::checkUser);
+        open.forEach(ServedSession::look);
         bound(SessionState::heldBytes, limits.heldBytes(), QueryErrorCode.MEMORY_EXCEEDED, "memory");
         bound(SessionState::spilledBytes, SessionLimits.SPILL_BYTES, QueryErrorCode.SPILL_EXCEEDED, "temporary files");
         return open.isEmpty() ? null : WATCH_STEP;

@@ -13,7 +13,7 @@ public record SessionFrame(byte type, byte[] body) {
     /** The largest body that a server takes. */
     public static final int MAX_REQUEST_BYTES = 20 << 20;
 
-    /** The largest body that a client takes. The answer to the end of a transaction has all its writes. */
+    /** The largest body that a client takes. The answer to a batch has all the rows that its entries return. */
     public static final int MAX_REPLY_BYTES = 256 << 20;
 
     public byte[] bytes() {

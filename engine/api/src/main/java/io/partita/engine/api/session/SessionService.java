@@ -1,6 +1,7 @@
 package io.partita.engine.api.session;
 
 import io.partita.engine.api.ItemStore;
+import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** The sessions of one server. Safe to share between threads. */
@@ -15,6 +16,10 @@ public interface SessionService extends AutoCloseable {
         /** Equal for users who may do and see the same, and so may share plans and samples. */
         Object identity();
 
+        /** The name by which the user's sessions are counted, or null on a server without users. */
+        @Nullable
+        String name();
+
         /** Whether the key is still valid. It does not block. */
         boolean isValid();
 
@@ -22,23 +27,33 @@ public interface SessionService extends AutoCloseable {
         ItemStore openStore(String tablePrefix);
     }
 
-    /** The way to the client. No method blocks. */
+    /** The way to the client. One thread at a time receives, and one sends; both wait for the client. */
     interface Client {
+        /**
+         * Waits for the next frame.
+         *
+         * @throws java.net.ProtocolException if the frame is refused; the client can still be told why
+         */
+        SessionFrame receive() throws IOException;
+
+        /** Sends a frame, or closes a connection that does not take it. */
         void send(SessionFrame frame);
 
-        /** Sends a last frame, and closes the connection soon after. */
-        void sendLast(SessionFrame frame);
+        /**
+         * Closes the connection. It does not block.
+         *
+         * @param lingers whether to wait a second first. A request that crosses the last frame would otherwise cause a reset, which can overtake that frame
+         */
+        void close(boolean lingers);
     }
 
     /** What the connection reports to its session. No method blocks. */
     interface Listener {
-        void received(SessionFrame frame);
+        /** The handshake is over, and the session may use its client. */
+        void connected();
 
         /** The server stops in order: the session is to end as soon as its client loses nothing by that. */
         void handOver();
-
-        /** The session has to end for this reason. */
-        void end(String reason);
 
         void disconnected();
     }

@@ -18,7 +18,6 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
@@ -182,8 +181,9 @@ final class Conversation extends ChannelInboundHandlerAdapter {
             send(context, response(context, reply, false), true);
             return;
         }
-        SessionService.Listener session =
-                sessions.open(call, challenge, new FramedConversation.Sender(context.channel()));
+        FramedConversation framed =
+                new FramedConversation((DetachableChannel) context.channel(), connections, deadline);
+        SessionService.Listener session = sessions.open(call, challenge, framed);
         if (session == null) {
             refuse(
                     context,
@@ -197,10 +197,8 @@ final class Conversation extends ChannelInboundHandlerAdapter {
         response.headers()
                 .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.UPGRADE)
                 .set(HttpHeaderNames.UPGRADE, call.header("Upgrade"));
-        ChannelFuture unused = context.writeAndFlush(response);
-        context.pipeline().replace(this, null, new FramedConversation(session, connections, deadline));
-        context.pipeline().remove(HttpServerCodec.class);
-        context.channel().config().setAutoRead(true);
+        context.pipeline().remove(this);
+        framed.begin(response, session);
     }
 
     private void finish(

@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
  */
 final class Deadline extends ChannelInboundHandlerAdapter {
     private final HttpLimits limits;
-    private State state = State.IDLE;
-    private long since;
+    private volatile State state = State.IDLE;
+    private volatile long since;
 
     /** What the connection waits for. */
     private enum State {
@@ -45,7 +45,7 @@ final class Deadline extends ChannelInboundHandlerAdapter {
         super.channelRead(context, message);
     }
 
-    /** The request is whole; on the connection's thread, as all of these. */
+    /** The request is whole. A session is also in this state between its frames. */
     void working() {
         enter(State.WORKING);
     }
@@ -54,12 +54,8 @@ final class Deadline extends ChannelInboundHandlerAdapter {
         enter(State.SENDING);
     }
 
-    /** A session may be idle as long as a request may take, but has the usual time for a frame in either direction. */
-    void inSession(boolean isReceiving, boolean isSending) {
-        State next = isSending ? State.SENDING : isReceiving ? State.RECEIVING : State.WORKING;
-        if (next != state || next == State.WORKING) {
-            enter(next);
-        }
+    void receiving() {
+        enter(State.RECEIVING);
     }
 
     void idle() {
@@ -67,8 +63,9 @@ final class Deadline extends ChannelInboundHandlerAdapter {
     }
 
     private void enter(State next) {
-        state = next;
+        // The timer reads the state first, so it never pairs a new state with an old time.
         since = System.nanoTime();
+        state = next;
     }
 
     private Duration allowed() {

@@ -1,154 +1,163 @@
 package io.partita.engine.server.http;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.nio.NioChannelOption;
-import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.ssl.SslHandler;
 import io.partita.engine.api.session.SessionFrame;
 import io.partita.engine.api.session.SessionService;
-import java.util.List;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.nio.ByteBuffer;
+import java.nio.channels.ByteChannel;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import jdk.net.ExtendedSocketOptions;
+import org.jspecify.annotations.Nullable;
 
-/** A connection after its upgrade: it cuts the bytes into frames for a session, within the limits of the listener. */
-final class FramedConversation extends ByteToMessageDecoder {
-    private final SessionService.Listener session;
+/**
+ * A connection after its upgrade: it carries the frames of a session, within the limits of the listener. The session's own thread reads
+ * and writes the socket. The event loop only keeps its deadline, and closes it.
+ */
+final class FramedConversation implements SessionService.Client {
+    private static final int READ_BYTES = 8 << 10;
+
+    /** The JDK keeps a native buffer of the largest write for each thread. */
+    private static final int WRITE_BYTES = 32 << 10;
+
+    /** The session of a machine that has vanished ends after a minute. */
+    private static final Map<ChannelOption<?>, ?> KEEP_ALIVE = Map.of(
+            ChannelOption.SO_KEEPALIVE,
+            true,
+            NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE),
+            30,
+            NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL),
+            10,
+            NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT),
+            3);
+
+    private final DetachableChannel channel;
     private final Connections connections;
     private final Deadline deadline;
-    private int reserved;
-    private boolean isRefused;
+    private final ByteBuffer arrived = ByteBuffer.allocate(READ_BYTES).flip();
+    private volatile @Nullable ByteChannel socket;
 
-    FramedConversation(SessionService.Listener session, Connections connections, Deadline deadline) {
-        this.session = session;
+    FramedConversation(DetachableChannel channel, Connections connections, Deadline deadline) {
+        this.channel = channel;
         this.connections = connections;
         this.deadline = deadline;
     }
 
-    /** The way from a session to its client. */
-    record Sender(Channel channel) implements SessionService.Client {
-        @Override
-        public void send(SessionFrame frame) {
-            ChannelFuture unused = channel.writeAndFlush(Unpooled.wrappedBuffer(frame.bytes()), channel.voidPromise());
-        }
-
-        /** A request may cross the frame. Closing at once would answer it with a reset, which can overtake the frame. */
-        @Override
-        public void sendLast(SessionFrame frame) {
-            // The queue of the loop keeps the frame behind a reply that another thread has just sent.
-            channel.eventLoop()
-                    .execute(() -> channel.writeAndFlush(Unpooled.wrappedBuffer(frame.bytes()))
-                            .addListener(sent -> {
-                                Future<?> unused = channel.eventLoop()
-                                        .schedule(() -> Connections.close(channel), 1, TimeUnit.SECONDS);
-                            }));
-        }
+    /** Sends the last answer of the handshake, and gives the socket to the session. Only in the event loop. */
+    void begin(FullHttpResponse switching, SessionService.Listener session) {
+        channel.config().setAutoRead(false).setOptions(KEEP_ALIVE);
+        channel.closeFuture().addListener(closed -> session.disconnected());
+        channel.writeAndFlush(switching)
+                .addListener(sent -> channel.deregister().addListener(left -> detach(session)));
     }
 
-    @Override
-    public void handlerAdded(ChannelHandlerContext context) {
-        // The session of a machine that has vanished ends after a minute.
-        context.channel()
-                .config()
-                .setOptions(Map.of(
-                        ChannelOption.SO_KEEPALIVE,
-                        true,
-                        NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE),
-                        30,
-                        NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL),
-                        10,
-                        NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT),
-                        3));
-        context.channel().closeFuture().addListener(closed -> {
-            stopReading();
-            session.disconnected();
+    private void detach(SessionService.Listener session) {
+        try {
+            SslHandler tls = channel.pipeline().get(SslHandler.class);
+            socket = tls == null ? channel.detach() : new TlsChannel(channel.detach(), tls.engine());
+            if (tls != null) {
+                channel.pipeline().remove(tls);
+            }
+        } catch (IOException closed) {
+            Connections.close(channel);
+            return;
+        }
+        channel.pipeline().addLast(new ChannelInboundHandlerAdapter() {
+            @Override
+            public void userEventTriggered(ChannelHandlerContext context, Object event) {
+                if (event == Connections.Event.DRAINING) {
+                    session.handOver();
+                }
+            }
         });
         if (connections.isDraining()) {
             session.handOver();
         }
+        session.connected();
     }
 
     @Override
-    protected void decode(ChannelHandlerContext context, ByteBuf bytes, List<Object> unused) {
-        while (!isRefused && bytes.readableBytes() >= SessionFrame.HEAD_BYTES) {
-            int length = bytes.getInt(bytes.readerIndex() + 1) - Integer.BYTES;
-            if (length < 0 || length > SessionFrame.MAX_REQUEST_BYTES) {
-                refuse("a message has the length " + length);
-            } else if (bytes.readableBytes() < SessionFrame.HEAD_BYTES + length) {
-                break;
-            } else {
-                byte type = bytes.readByte();
-                session.received(new SessionFrame(
-                        type,
-                        ByteBufUtil.getBytes(bytes.skipBytes(Integer.BYTES).readSlice(length))));
+    public SessionFrame receive() throws IOException {
+        while (arrived.remaining() < SessionFrame.HEAD_BYTES) {
+            fill();
+        }
+        byte type = arrived.get();
+        int length = arrived.getInt() - Integer.BYTES;
+        if (length < 0 || length > SessionFrame.MAX_REQUEST_BYTES) {
+            throw new ProtocolException("a message has the length " + length);
+        }
+        return new SessionFrame(type, length <= arrived.remaining() ? take(length) : collect(length));
+    }
+
+    private byte[] take(int length) {
+        byte[] bytes = new byte[length];
+        arrived.get(bytes);
+        return bytes;
+    }
+
+    /** Waits for the rest of a body. What has arrived counts among the bytes that the listener holds. */
+    private byte[] collect(int length) throws IOException {
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        deadline.receiving();
+        try {
+            while (body.size() < length) {
+                if (!arrived.hasRemaining()) {
+                    fill();
+                }
+                int part = Math.min(arrived.remaining(), length - body.size());
+                if (!connections.reserve(part)) {
+                    throw new ProtocolException("the server has as many requests as it can hold");
+                }
+                body.writeBytes(take(part));
             }
+            return body.toByteArray();
+        } finally {
+            connections.release(body.size());
+            deadline.working();
         }
-        if (!isRefused) {
-            keep(bytes.readableBytes());
+    }
+
+    private void fill() throws IOException {
+        if (Objects.requireNonNull(socket).read(arrived.compact()) < 0) {
+            throw new EOFException();
         }
-        if (isRefused) {
-            bytes.skipBytes(bytes.readableBytes());
-        }
-        watch(context);
-    }
-
-    /** Counts the beginning of a frame among the bytes that the listener holds. */
-    private void keep(int bytes) {
-        if (bytes <= reserved) {
-            connections.release(reserved - bytes);
-        } else if (!connections.reserve(bytes - reserved)) {
-            refuse("the server has as many requests as it can hold");
-            return;
-        }
-        reserved = bytes;
-    }
-
-    private void refuse(String reason) {
-        stopReading();
-        session.end(reason);
-    }
-
-    private void stopReading() {
-        isRefused = true;
-        connections.release(reserved);
-        reserved = 0;
-    }
-
-    private void watch(ChannelHandlerContext context) {
-        deadline.inSession(reserved > 0, !context.channel().isWritable());
-    }
-
-    /** A client that takes no answers gets no further ones. */
-    @Override
-    public void channelWritabilityChanged(ChannelHandlerContext context) {
-        context.channel().config().setAutoRead(context.channel().isWritable());
-        watch(context);
+        arrived.flip();
     }
 
     @Override
-    public void channelReadComplete(ChannelHandlerContext context) {
-        // The superclass would read on although reading is switched off, because no message goes up the pipeline.
-        discardSomeReadBytes();
-    }
-
-    @Override
-    public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (event instanceof ChannelInputShutdownEvent) {
-            Connections.close(context);
-        } else if (event == Connections.Event.DRAINING) {
-            session.handOver();
+    public void send(SessionFrame frame) {
+        byte[] bytes = frame.bytes();
+        deadline.sending();
+        try {
+            for (int sent = 0; sent < bytes.length; ) {
+                sent += Objects.requireNonNull(socket)
+                        .write(ByteBuffer.wrap(bytes, sent, Math.min(WRITE_BYTES, bytes.length - sent)));
+            }
+            deadline.working();
+        } catch (IOException broken) {
+            close(false);
         }
     }
 
     @Override
-    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        Conversation.closeAfter(context, cause);
+    public void close(boolean lingers) {
+        try {
+            Future<?> unused =
+                    channel.eventLoop().schedule(() -> Connections.close(channel), lingers ? 1 : 0, TimeUnit.SECONDS);
+        } catch (RejectedExecutionException stopped) {
+            // The listener has closed all connections.
+        }
     }
 }

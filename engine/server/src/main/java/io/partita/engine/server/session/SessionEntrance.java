@@ -11,6 +11,7 @@ import io.partita.engine.server.http.HttpService;
 import io.partita.engine.server.http.InProcessCalls;
 import io.partita.engine.server.http.Upgrades;
 import io.partita.engine.server.protocol.Authentication;
+import io.partita.engine.server.signature.AccessKey;
 import io.partita.engine.server.table.TableStates;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -106,6 +107,11 @@ public final class SessionEntrance implements Upgrades, AutoCloseable {
         @Override
         public Object identity() {
             return List.of(admission.identity(), peer.getAddress());
+        }
+
+        @Override
+        public @Nullable String name() {
+            return admission.identity() instanceof AccessKey key ? key.userName() : null;
         }
 
         @Override
