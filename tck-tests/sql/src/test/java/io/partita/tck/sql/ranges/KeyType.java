@@ -21,8 +21,8 @@ enum KeyType {
     UUID("UUID", uuid('0'), uuid('7'), uuid('8'), uuid('f')),
     DAY("DATE", "'1969-12-31'", "'2024-02-29'", "'2024-03-31'", "'2024-04-01'", "'2024-10-27'"),
     TIME("TIME", "'00:00:00'", "'09:30:00'", "'09:30:00.5'", "'09:30:00.5001'", "'09:30:01'", "'23:59:59'"),
-    TIMESTAMP("TIMESTAMP", timestamps("10-27 00:15:00")),
-    INSTANT("TIMESTAMPTZ", timestamps("10-27 01:15:00"));
+    TIMESTAMP("TIMESTAMP", timestamps()),
+    INSTANT("TIMESTAMPTZ", timestamps());
 
     private final String declaration;
     private final String literals;
@@ -45,8 +45,8 @@ enum KeyType {
         return "'" + first + "0000000-0000-0000-0000-000000000001'";
     }
 
-    /** Local times and instants within one millisecond, and around both changes of the clocks in Berlin. In the hour that they repeat, a scan finds the MAX only of a TIMESTAMPTZ. */
-    private static String[] timestamps(String inAutumn) {
+    /** Local times and instants within one millisecond, and around both changes of the clocks in Berlin. */
+    private static String[] timestamps() {
         return Stream.of(
                         "03-31 00:00:00",
                         "03-31 01:10:00",
@@ -58,7 +58,8 @@ enum KeyType {
                         "04-01 10:00:00.1234",
                         "04-01 12:00:00",
                         "10-27 00:30:00",
-                        inAutumn,
+                        "10-27 00:15:00",
+                        "10-27 01:15:00",
                         "10-27 02:20:00")
                 .flatMap(time -> Stream.of("'2024-" + time + "'", "'2024-" + time + "Z'"))
                 .toArray(String[]::new);

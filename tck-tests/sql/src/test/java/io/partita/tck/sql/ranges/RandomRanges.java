@@ -138,7 +138,7 @@ final class RandomRanges {
         int equal = oneIn(2) ? 0 : random.nextInt(key.size());
         String join = oneIn(6) ? any(List.of(" JOIN", " LEFT JOIN")) + partners() : "";
         String from = " FROM " + table + join + " WHERE " + condition(key, equal)
-                + (oneIn(6) ? " OR " + condition(key(), 0) : "");
+                + (oneIn(6) ? " OR " + condition(key(), 0) : oneIn(4) ? " AND " + bound(key()) : "");
         Part first = key.get(equal);
         if (oneIn(8)) {
             return step("SELECT " + any(List.of("id", "COUNT(*)", "SUM(n)")) + from, List.of(ID), false, 0);
@@ -207,7 +207,7 @@ final class RandomRanges {
         if (first.type().isText() && oneIn(3)) {
             return first.text() + " LIKE " + text(any(List.of("a%", "ab%", "a_", "a%b", "%b", "b")));
         }
-        return switch (random.nextInt(9)) {
+        return switch (random.nextInt(10)) {
             case 0 -> first.text() + " BETWEEN " + value(first) + " AND " + value(first);
             case 1 -> first.text() + " IS NOT NULL";
             case 2 -> equality(first);
@@ -215,6 +215,7 @@ final class RandomRanges {
             case 5 ->
                 "(" + first.text() + operator + value(first) + " OR " + equality(first) + " AND "
                         + bound(row.subList(row.size() - 1, row.size())) + ")";
+            case 6 -> "(" + number(random.nextInt(3)) + " = 0 OR " + bound(parts) + ")";
             default -> first.text() + operator + value(first);
         };
     }
