@@ -1,6 +1,9 @@
 package io.partita.planner.optimize.algebra.conversion;
 
+import io.partita.engine.api.item.AttributeType;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunction;
+import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.path.Reach;
 import io.partita.planner.model.plan.JoinKind;
 import io.partita.planner.model.plan.RowNode.SortTerm;
@@ -28,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 final class OrderedJoins {
     /** A condition on another table keeps one of so many rows; assumed. */
     private static final long FILTER = 10;
+
+    private static final Set<ScalarFunction> WIDE_TESTS =
+            Set.of(ScalarFunctions.NOT, ScalarFunctions.NOT_EQUAL, ScalarFunctions.IS_NULL);
 
     private final RelationConversion conversion;
     private final LeafAccess leaves;
@@ -117,7 +123,7 @@ final class OrderedJoins {
             List<SortTerm> own = within(terms, offset, inputs.get(leading));
             if (!own.isEmpty()) {
                 RelNode input = inputs.remove(leading);
-                isFiltered |= inputs.stream().anyMatch(OrderedJoins::hasCondition);
+                isFiltered |= inputs.stream().anyMatch(OrderedJoins::mayKeepFew);
                 ConvertedRelation.Rows rows = ordered(input, own);
                 if (rows == null) {
                     return null;
@@ -153,10 +159,20 @@ final class OrderedJoins {
                 : joins.inOrder(kind, left, conversion.side(join.getRight()), JoinCondition.of(join));
     }
 
-    private static boolean hasCondition(RelNode node) {
+    private static boolean mayKeepFew(RelNode node) {
         return node instanceof ItemsRel items
-                ? !items.conjuncts().isEmpty()
-                : node instanceof Filter || node.getInputs().stream().anyMatch(OrderedJoins::hasCondition);
+                ? !items.conjuncts().stream().allMatch(OrderedJoins::keepsMany)
+                : node instanceof Filter || node.getInputs().stream().anyMatch(OrderedJoins::mayKeepFew);
+    }
+
+    /** A flag, a test for NULL and a negation are assumed to keep a large part of a table. */
+    private static boolean keepsMany(Scalar condition) {
+        return !(condition instanceof Scalar.Call call)
+                || call.function().isImplicit()
+                || WIDE_TESTS.contains(call.function())
+                || call.operands().stream()
+                        .anyMatch(operand -> operand instanceof Scalar.Constant constant
+                                && constant.value().type() == AttributeType.BOOL);
     }
 
     private static int width(RelNode node) {

@@ -21,11 +21,11 @@ class FirstRowsTest {
     @BeforeAll
     static void load() throws SQLException {
         owner = new Client(URL).script("""
-                CREATE TABLE users (id INT PRIMARY KEY, name TEXT)
-                INSERT INTO users SELECT g, 'n' || g FROM GENERATE_SERIES(1, 500) g
+                CREATE TABLE users (id INT PRIMARY KEY, name TEXT, active BOOLEAN)
+                INSERT INTO users SELECT g, 'n' || g, g % 5 > 0 FROM GENERATE_SERIES(1, 500) g
                 CREATE TABLE plain (id INT PRIMARY KEY, author INT, at TIMESTAMP, score INT, shown BOOLEAN) WITH (ordered = false)
                 INSERT INTO plain SELECT g, g % 500 + 1, TIMESTAMP '2025-01-01 00:00:00' + g * INTERVAL '1' HOUR, NULLIF(FLOOR(g / 4), 7), g % 3 > 0 FROM GENERATE_SERIES(1, 2000) g
-                CREATE TABLE posts (id INT PRIMARY KEY, author INT, at TIMESTAMP, score INT, shown BOOLEAN, INDEX by_at (at), INDEX by_score (score), INDEX by_shown (shown, at))
+                CREATE TABLE posts (id INT PRIMARY KEY, author INT, at TIMESTAMP, score INT, shown BOOLEAN, INDEX by_author (author), INDEX by_at (at), INDEX by_score (score), INDEX by_shown (shown, at))
                 INSERT INTO posts SELECT * FROM plain
                 SELECT MAX(at) FROM posts
                 """).describeAgain("users", "posts", "plain");
@@ -49,6 +49,10 @@ class FirstRowsTest {
             0  | 300 | SELECT MIN(id) FROM posts WHERE at > '2025-03-24'
             0  | 300 | SELECT name FROM posts p JOIN users u ON u.id = author WHERE score > 490 ORDER BY p.id LIMIT 5
             0  | 30  | SELECT id FROM posts WHERE shown ORDER BY at DESC LIMIT 20
+            0  | 100 | SELECT name FROM posts JOIN users u ON u.id = author WHERE active ORDER BY at DESC LIMIT 10
+            0  | 100 | SELECT name FROM posts JOIN users u ON u.id = author WHERE active = TRUE AND name <> 'n9' ORDER BY at LIMIT 10
+            0  | 520 | SELECT at FROM posts JOIN users u ON u.id = author WHERE name = 'n9' ORDER BY at LIMIT 10
+            0  | 30  | SELECT id FROM posts p WHERE EXISTS (SELECT 1 FROM users u WHERE u.id = p.author) ORDER BY at LIMIT 10
             0  | 5   | SELECT EXISTS (SELECT 1 FROM posts WHERE id > 5)
             0  | 40  | SELECT name FROM posts p JOIN users u ON u.id = author WHERE p.id BETWEEN 1 AND 20 ORDER BY name
             10 | 30  | SELECT name FROM posts JOIN users u ON u.id = author ORDER BY at DESC
