@@ -1,5 +1,6 @@
 package io.partita.engine.storage;
 
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,21 @@ public interface OrderedReads {
      */
     default OrderedStore.Entries lazyRange(byte[] from, byte[] to, boolean descending) {
         return range(from, to, descending);
+    }
+
+    /** A {@link #lazyRange} for each of one or more pairs of bounds. A state may seek them together. */
+    default OrderedStore.Entries[] lazyRanges(byte[][] from, byte[][] to, boolean descending) {
+        OrderedStore.Entries[] walks = new OrderedStore.Entries[from.length];
+        int opened = 0;
+        try {
+            for (; opened < walks.length; opened++) {
+                walks[opened] = lazyRange(from[opened], to[opened], descending);
+            }
+            return walks;
+        } catch (RuntimeException failure) {
+            Arrays.stream(walks, 0, opened).forEach(OrderedStore.Entries::close);
+            throw failure;
+        }
     }
 
     /**

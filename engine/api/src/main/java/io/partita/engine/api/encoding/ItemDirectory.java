@@ -3,6 +3,7 @@ package io.partita.engine.api.encoding;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.ItemShape;
+import org.jspecify.annotations.Nullable;
 
 /** A walk over the directory of an encoded item, attribute by attribute. It never looks outside of the item. For one thread. */
 final class ItemDirectory {
@@ -35,6 +36,34 @@ final class ItemDirectory {
         if (valueLength > bytes.length - value) {
             throw corrupt("a value ends behind its last byte");
         }
+    }
+
+    /** Begins the walk, and decodes values as long as their names are the first ones of a shape. Returns how many there were. */
+    int readLeading(ItemShape shape, @Nullable AttributeValue[] values) {
+        byte[] item = bytes;
+        int at = position;
+        int valueAt = value;
+        int place = 0;
+        for (; place < values.length && at < end; place++) {
+            int after = at + 1 + item[at];
+            if (after <= at || after >= end || !shape.hasAt(place, item, at + 1, item[at])) {
+                break;
+            }
+            int length = item[after++];
+            if (length < 0 && after < end) {
+                length = (length & 0x7f) | item[after++] << 7;
+            }
+            // Longer values, and damage, are left to next().
+            if (length < 0 || length > item.length - valueAt) {
+                break;
+            }
+            values[place] = ValueEncoding.readWhole(item, valueAt, length);
+            valueAt += length;
+            at = after;
+        }
+        position = at;
+        value = valueAt;
+        return place;
     }
 
     /** Steps to the next attribute whose name may be one of a shape; false if there is none. */
@@ -73,6 +102,8 @@ final class ItemDirectory {
     private int length() {
         if (position < end && bytes[position] >= 0) {
             return bytes[position++];
+        } else if (position + 1 < end && bytes[position + 1] >= 0) {
+            return (bytes[position++] & 0x7f) | bytes[position++] << 7;
         }
         ByteReader reader = new ByteReader(bytes, position, end);
         int length = reader.readVariableInt();

@@ -141,9 +141,13 @@ public final class ValueEncoding {
 
     /** The one value that some bytes are. Scans decode little else than short strings and numbers, so these need no reader. */
     static AttributeValue readWhole(byte[] bytes, int from, int length) {
-        if (length >= 2 && bytes[from] == STRING && bytes[from + 1] == length - 2) {
-            String text = new String(bytes, from + 2, length - 2, StandardCharsets.UTF_8);
-            if (text.indexOf('\uFFFD') < 0) {
+        if (length >= 3 && bytes[from] == STRING) {
+            int first = bytes[from + 1];
+            int header = first >= 0 ? 2 : 3;
+            int count = first >= 0 ? first : (first & 0x7f) | bytes[from + 2] << 7;
+            String text =
+                    count == length - header ? new String(bytes, from + header, count, StandardCharsets.UTF_8) : null;
+            if (text != null && text.indexOf('\uFFFD') < 0) {
                 return AttributeValue.of(text);
             }
         } else if (length >= 3 && bytes[from] == NUMBER) {

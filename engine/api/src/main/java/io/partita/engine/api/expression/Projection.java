@@ -43,16 +43,20 @@ public record Projection(List<Path> paths, boolean whole) {
      * that were asked for move together, in their order. Where one path lies within another, the longer one adds nothing.
      */
     public Item apply(Item item) {
-        return isAll() ? item : ProjectionApplication.apply(paths, item);
+        if (isAll()) {
+            return item;
+        }
+        ItemShape shape = ProjectionApplication.shape(paths);
+        return shape == null ? ProjectionApplication.apply(paths, item) : item.select(shape);
     }
 
     /** Does what {@link #apply} does, faster for many items. */
     public UnaryOperator<Item> prepared() {
-        if (isAll() || paths.size() > ItemShape.MAX_NAMES || !ProjectionApplication.areTopLevel(paths)) {
-            return this::apply;
+        if (isAll()) {
+            return UnaryOperator.identity();
         }
         ItemShape shape = ProjectionApplication.shape(paths);
-        return item -> item.select(shape);
+        return shape == null ? item -> ProjectionApplication.apply(paths, item) : item -> item.select(shape);
     }
 
     /**
@@ -61,7 +65,11 @@ public record Projection(List<Path> paths, boolean whole) {
      * @throws io.partita.engine.api.error.StoreException VALIDATION, in the words of the service
      */
     public void checkDistinct() {
-        if (paths.size() > 1) {
+        if (paths.size() < 2) {
+            return;
+        }
+        ItemShape shape = ProjectionApplication.shape(paths);
+        if (shape == null || shape.size() < paths.size()) {
             PathTree.ofDistinct(paths, path -> path, "ProjectionExpression");
         }
     }

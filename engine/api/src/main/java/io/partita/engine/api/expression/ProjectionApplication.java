@@ -20,11 +20,7 @@ final class ProjectionApplication {
     private ProjectionApplication() {}
 
     static Item apply(List<Path> paths, Item item) {
-        if (paths.size() == 1 && paths.get(0).isTopLevel()) {
-            String name = paths.get(0).attribute();
-            AttributeValue value = item.get(name);
-            return value == null ? Item.EMPTY : Item.of(Map.of(name, value));
-        }
+
         Map<String, AttributeValue> parts = new LinkedHashMap<>(paths.size() * 2);
         if (areTopLevel(paths)) {
             for (Path path : paths) {
@@ -38,7 +34,7 @@ final class ProjectionApplication {
         return Item.of(parts);
     }
 
-    static boolean areTopLevel(List<Path> paths) {
+    private static boolean areTopLevel(List<Path> paths) {
         for (Path path : paths) {
             if (!path.isTopLevel()) {
                 return false;
@@ -79,16 +75,37 @@ final class ProjectionApplication {
         return parts.isEmpty() ? null : AttributeValue.of(parts);
     }
 
-    /** The shape of top-level paths. Most requests repeat a projection, so its shape is kept until another takes the slot. */
-    static ItemShape shape(List<Path> paths) {
-        int slot = paths.hashCode() & (SHAPES.length - 1);
-        KnownShape known = SHAPES[slot];
-        if (known == null || !known.paths.equals(paths)) {
-            known = new KnownShape(
-                    paths,
-                    new ItemShape(paths.stream().map(Path::attribute).distinct().toList()));
-            SHAPES[slot] = known;
+    /**
+     * The shape of some paths, or null if they are nested or too many. Most requests repeat a projection, so its shape is kept until
+     * others take both of its slots.
+     */
+    static @Nullable ItemShape shape(List<Path> paths) {
+        if (paths.size() > ItemShape.MAX_NAMES) {
+            return null;
         }
-        return known.shape;
+        int hash = 0;
+        for (int i = 0; i < paths.size(); i++) {
+            Path path = paths.get(i);
+            if (!path.isTopLevel()) {
+                return null;
+            }
+            hash = 31 * hash + path.attribute().hashCode();
+        }
+        int slot = (hash ^ (hash >>> 16)) & (SHAPES.length - 1);
+        KnownShape first = SHAPES[slot];
+        if (first != null && first.paths.equals(paths)) {
+            return first.shape;
+        }
+        KnownShape second = SHAPES[slot ^ 1];
+        if (second != null && second.paths.equals(paths)) {
+            return second.shape;
+        }
+        ItemShape shape =
+                new ItemShape(paths.stream().map(Path::attribute).distinct().toList());
+        if (first != null) {
+            SHAPES[slot ^ 1] = first;
+        }
+        SHAPES[slot] = new KnownShape(paths, shape);
+        return shape;
     }
 }

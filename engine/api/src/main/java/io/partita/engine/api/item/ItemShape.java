@@ -27,6 +27,9 @@ public final class ItemShape {
     /** For each place the {@link #beginning} of its name. */
     private final long[] beginnings;
 
+    /** For each place the {@link #ending} of its name. */
+    private final long[] lastWords;
+
     private final long lengths;
     private final long endings;
 
@@ -58,6 +61,7 @@ public final class ItemShape {
         this.names = names.toArray(String[]::new);
         this.encoded = new byte[this.names.length][];
         this.beginnings = new long[this.names.length];
+        this.lastWords = new long[this.names.length];
         this.byText = new int[Integer.highestOneBit(this.names.length + 1) * 8];
         this.byBytes = new int[byText.length];
         for (int place = 0; place < this.names.length; place++) {
@@ -67,9 +71,13 @@ public final class ItemShape {
             }
             encoded[place] = name.getBytes(StandardCharsets.UTF_8);
             beginnings[place] = beginning(encoded[place], 0, encoded[place].length);
+            lastWords[place] = ending(encoded[place], 0, encoded[place].length);
             insert(byText, name.hashCode(), place);
             if (isWellFormed(place)) {
                 insert(byBytes, hash(encoded[place], 0, encoded[place].length), place);
+            } else {
+                // UTF-8 has no such bytes, so no stored name matches.
+                beginnings[place] = -1;
             }
         }
         this.lengths = Stream.of(encoded).mapToLong(name -> 1L << name.length).reduce(0, (left, right) -> left | right);
@@ -181,7 +189,7 @@ public final class ItemShape {
         byte[] name = encoded[place];
         return name.length == length
                 && beginnings[place] == beginning(bytes, from, length)
-                && ending(name, 0, length) == ending(bytes, from, length)
+                && lastWords[place] == ending(bytes, from, length)
                 && (length <= 2 * Long.BYTES || Arrays.equals(name, 0, length, bytes, from, from + length));
     }
 }

@@ -19,6 +19,10 @@ public final class ShapedItem implements Item {
         this.values = values;
     }
 
+    public ItemShape shape() {
+        return shape;
+    }
+
     /** The array itself. */
     public @Nullable AttributeValue[] values() {
         return values;

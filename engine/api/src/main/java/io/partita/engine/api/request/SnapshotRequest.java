@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Opens a {@link Snapshot}.
  *
  * @param indexes by table, the global indexes that are going to be read beside the table and its local indexes. Names that
- *     nothing has are passed over. Null for all tables with all their indexes
+ *     nothing has are passed over. Null for all tables with all their indexes. Not to be changed afterwards
  * @param maxAge after which the store releases it; at most {@link #LONGEST}
  * @param lease after which the store releases it if it is neither read nor renewed
  */

@@ -124,6 +124,11 @@ public final class Catalog {
         return byKey.of(storageKey);
     }
 
+    /** Whether a replica set serves all partitions of the table or index that a storage key belongs to. */
+    public boolean isKeyspaceServedBy(byte[] storageKey, int replicaSetId) {
+        return byKey.isKeyspaceServedBy(storageKey, replicaSetId);
+    }
+
     /**
      * With a new table, which must not be there yet; its indexes can be used at once.
      *

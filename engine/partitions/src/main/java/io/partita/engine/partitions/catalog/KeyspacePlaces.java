@@ -23,8 +23,17 @@ final class KeyspacePlaces {
      * One keyspace.
      *
      * @param places in the order of the partitions; those of a local index are its table's
+     * @param onlySet the replica set that serves all partitions, or -1
      */
-    private record Part(Space space, PartitionMap partitions, List<PartitionPlace> places) {
+    private record Part(Space space, PartitionMap partitions, List<PartitionPlace> places, int onlySet) {
+        Part(Space space, PartitionMap partitions, List<PartitionPlace> places) {
+            this(space, partitions, places, onlySetOf(partitions.partitions()));
+        }
+
+        private static int onlySetOf(List<Partition> partitions) {
+            int first = partitions.get(0).replicaSetId();
+            return partitions.stream().allMatch(partition -> partition.isServedBy(first)) ? first : -1;
+        }
 
         boolean covers(int code) {
             return code == space.code()
@@ -67,6 +76,16 @@ final class KeyspacePlaces {
 
     @Nullable
     PartitionPlace of(byte[] storageKey) {
+        Part part = partOf(storageKey);
+        return part == null ? null : part.places().get(part.partitions().position(storageKey));
+    }
+
+    boolean isKeyspaceServedBy(byte[] storageKey, int replicaSetId) {
+        Part part = partOf(storageKey);
+        return part != null && part.onlySet() == replicaSetId;
+    }
+
+    private @Nullable Part partOf(byte[] storageKey) {
         if (storageKey.length < Keyspace.KEY_AT) {
             return null;
         }
@@ -75,6 +94,6 @@ final class KeyspacePlaces {
             return null;
         }
         Part part = parts.get(position);
-        return part.covers(storageKey[0]) ? part.places().get(part.partitions().position(storageKey)) : null;
+        return part.covers(storageKey[0]) ? part : null;
     }
 }

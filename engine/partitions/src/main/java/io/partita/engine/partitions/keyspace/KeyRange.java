@@ -1,6 +1,7 @@
 package io.partita.engine.partitions.keyspace;
 
 import io.partita.engine.storage.key.KeyBuffer;
+import io.partita.engine.storage.key.KeyOrder;
 import java.util.Arrays;
 
 /**
@@ -21,11 +22,11 @@ public record KeyRange(byte[] from, byte[] to) {
     }
 
     public boolean isEmpty() {
-        return Arrays.compareUnsigned(from, to) >= 0;
+        return KeyOrder.compare(from, to) >= 0;
     }
 
     public boolean contains(byte[] key) {
-        return Arrays.compareUnsigned(from, key) <= 0 && Arrays.compareUnsigned(key, to) < 0;
+        return KeyOrder.compare(from, key) <= 0 && KeyOrder.compare(key, to) < 0;
     }
 
     /** Whether all keys, if they are of a keyspace, have the same hash, as those of one partition key have. */
@@ -38,16 +39,16 @@ public record KeyRange(byte[] from, byte[] to) {
     /** The keys that both have. */
     public KeyRange intersection(KeyRange other) {
         return new KeyRange(
-                Arrays.compareUnsigned(from, other.from) >= 0 ? from : other.from,
-                Arrays.compareUnsigned(to, other.to) <= 0 ? to : other.to);
+                KeyOrder.compare(from, other.from) >= 0 ? from : other.from,
+                KeyOrder.compare(to, other.to) <= 0 ? to : other.to);
     }
 
     /** What lies behind the key in the direction of reading. */
     public KeyRange behind(byte[] key, boolean descending) {
         if (descending) {
-            return new KeyRange(from, Arrays.compareUnsigned(key, to) < 0 ? key : to);
+            return new KeyRange(from, KeyOrder.compare(key, to) < 0 ? key : to);
         }
         byte[] next = Arrays.copyOf(key, key.length + 1);
-        return new KeyRange(Arrays.compareUnsigned(next, from) > 0 ? next : from, to);
+        return new KeyRange(KeyOrder.compare(next, from) > 0 ? next : from, to);
     }
 }

@@ -2,8 +2,8 @@ package io.partita.engine.partitions.keyspace;
 
 import io.partita.engine.api.encoding.ByteReader;
 import io.partita.engine.api.encoding.ByteWriter;
+import io.partita.engine.storage.key.KeyOrder;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -25,13 +25,13 @@ public final class KeyRanges {
     public static KeyRanges of(Collection<KeyRange> ranges) {
         List<KeyRange> sorted = new ArrayList<>(ranges);
         sorted.removeIf(KeyRange::isEmpty);
-        sorted.sort((one, other) -> Arrays.compareUnsigned(one.from(), other.from()));
+        sorted.sort((one, other) -> KeyOrder.compare(one.from(), other.from()));
         List<KeyRange> merged = new ArrayList<>(sorted.size());
         for (KeyRange range : sorted) {
             KeyRange last = merged.isEmpty() ? null : merged.get(merged.size() - 1);
-            if (last == null || Arrays.compareUnsigned(last.to(), range.from()) < 0) {
+            if (last == null || KeyOrder.compare(last.to(), range.from()) < 0) {
                 merged.add(range);
-            } else if (Arrays.compareUnsigned(last.to(), range.to()) < 0) {
+            } else if (KeyOrder.compare(last.to(), range.to()) < 0) {
                 merged.set(merged.size() - 1, new KeyRange(last.from(), range.to()));
             }
         }
@@ -54,7 +54,7 @@ public final class KeyRanges {
     /** Whether it has every key of a range. */
     public boolean covers(KeyRange range) {
         KeyRange around = around(range.from());
-        return range.isEmpty() || (around != null && Arrays.compareUnsigned(range.to(), around.to()) <= 0);
+        return range.isEmpty() || (around != null && KeyOrder.compare(range.to(), around.to()) <= 0);
     }
 
     public boolean overlaps(KeyRange range) {
@@ -66,7 +66,7 @@ public final class KeyRanges {
         int high = ranges.size();
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (Arrays.compareUnsigned(ranges.get(middle).to(), key) <= 0) {
+            if (KeyOrder.compare(ranges.get(middle).to(), key) <= 0) {
                 low = middle + 1;
             } else {
                 high = middle;

@@ -292,7 +292,7 @@ public final class Replica implements StateMachine {
 
     /** Whether this set is responsible for a whole range. Call this after a read. */
     public boolean hosts(KeyRange range) {
-        return ServedRanges.of(catalog(), replicaSetId, range) != null;
+        return ServedRanges.isServed(catalog(), replicaSetId, range);
     }
 
     /** Reads what is committed. */

@@ -226,7 +226,11 @@ public final class LocalReplicaSet implements ReplicaSet {
     }
 
     private static List<KeyRange> ranges(List<byte[]> storageKeys) {
-        return storageKeys.stream().map(KeyRange::ofKey).toList();
+        List<KeyRange> ranges = new ArrayList<>(storageKeys.size());
+        for (byte[] storageKey : storageKeys) {
+            ranges.add(KeyRange.ofKey(storageKey));
+        }
+        return ranges;
     }
 
     @Override
@@ -262,7 +266,9 @@ public final class LocalReplicaSet implements ReplicaSet {
                         reader -> reader.read(request))
                 : replica.get().reader().read(request);
         Replica now = replica.get();
-        request.ranges().forEach(range -> check(now.hosts(range)));
+        if (!now.catalog().isKeyspaceServedBy(request.range().from(), now.replicaSetId())) {
+            request.ranges().forEach(range -> check(now.hosts(range)));
+        }
         return measured(request, page, consistent);
     }
 
@@ -311,7 +317,9 @@ public final class LocalReplicaSet implements ReplicaSet {
         return new SetReads() {
             @Override
             public @Nullable Item get(byte[] storageKey, boolean consistent) {
-                return getEach(List.of(storageKey), consistent).get(0);
+                Item item = views.read(id, List.of(KeyRange.ofKey(storageKey)), reader -> reader.get(storageKey));
+                measure(replica.get(), storageKey, item, consistent);
+                return item;
             }
 
             @Override

@@ -115,7 +115,11 @@ final class LocalViews {
         group.readBarrier();
         pause.await();
         Catalog catalog = replica.get().catalog();
-        open.ranges().list().forEach(range -> served(catalog, range));
+        for (KeyRange range : open.ranges().list()) {
+            if (!ServedRanges.isServed(catalog, replica.get().replicaSetId(), range)) {
+                throw CatalogRefusals.moved();
+            }
+        }
         ReplicaView view;
         if (open.basis() == Basis.OWN_MOMENT) {
             view = locked.viewOfOneMoment(open.ranges());
@@ -201,8 +205,11 @@ final class LocalViews {
         HeldViews.Held held = held(id);
         if (!held.view.isSealed()) {
             throw HeldViews.gone();
-        } else if (!ranges.stream().allMatch(held.view.ranges()::covers)) {
-            throw CatalogRefusals.moved();
+        }
+        for (int i = 0; i < ranges.size(); i++) {
+            if (!held.view.ranges().covers(ranges.get(i))) {
+                throw CatalogRefusals.moved();
+            }
         }
         try {
             return reading.apply(held);

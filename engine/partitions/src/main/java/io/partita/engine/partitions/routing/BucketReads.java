@@ -60,13 +60,14 @@ final class BucketReads {
                 }
             }
         }
-        return BucketMerge.page(request, Bucket::new);
+        return BucketMerge.page(
+                request, () -> request.ranges().stream().map(Bucket::new).toArray(Bucket[]::new));
     }
 
     private boolean isAllIn(int replicaSetId) {
         List<Partition> partitions = request.ranges().size() == 1 ? partitionsOf(request.range()) : map.partitions();
-        for (Partition partition : partitions) {
-            if (partition.replicaSetId() != replicaSetId) {
+        for (int i = 0; i < partitions.size(); i++) {
+            if (partitions.get(i).replicaSetId() != replicaSetId) {
                 return false;
             }
         }

@@ -120,7 +120,7 @@ final class ItemReads {
         request.keys()
                 .forEach(key -> ranges.add(
                         table.partitions(), KeyRange.ofKey(table.items().keyOf(key))));
-        return new Snapshots.Scope(ranges, List.of());
+        return new Snapshots.Scope(ranges);
     }
 
     /** The keys of a batch that belong to one set, with their positions in it. */

@@ -60,12 +60,23 @@ final class PageReads {
                         .isGlobalIndex()) {
             return snapshots.read(snapshot, sets -> queryOnce(request, sets));
         }
-        return briefly(
-                request.table(),
-                request.index(),
-                own -> snapshots.read(
-                        own,
-                        sets -> queryOnce(request.withOptions(request.options().in(own)), sets)));
+        Page page = onlySet == null
+                ? null
+                : snapshots
+                        .read(
+                                null,
+                                sets -> Optional.ofNullable(onlySet.readAtRest(
+                                        tables.table(request.table()).id(), () -> queryOnce(request, sets, true))))
+                        .orElse(null);
+        return page != null
+                ? page
+                : briefly(
+                        request.table(),
+                        request.index(),
+                        own -> snapshots.read(
+                                own,
+                                sets -> queryOnce(
+                                        request.withOptions(request.options().in(own)), sets)));
     }
 
     private <T> T briefly(String table, @Nullable String index, Function<Snapshot, T> reading) {
@@ -73,6 +84,11 @@ final class PageReads {
     }
 
     private Page queryOnce(QueryRequest request, IntFunction<SetReads> sets) {
+        return queryOnce(request, sets, false);
+    }
+
+    /** @param isCaughtUp whether the caller has waited for the global index already */
+    private Page queryOnce(QueryRequest request, IntFunction<SetReads> sets, boolean isCaughtUp) {
 
         ReadTarget target = ReadTarget.of(tables.table(request.table()), request.index());
         KeyCondition condition = request.key();
@@ -85,7 +101,7 @@ final class PageReads {
         if (startKey != null) {
             range = range.behind(StartKey.ofQuery(target, condition, startKey), !request.ascending());
         }
-        boolean strong = prepare(target, options);
+        boolean strong = isCaughtUp || prepare(target, options);
         // The range has no NULL in the given attributes, nor in the one after them.
         PageAssembly page = assembly(
                 target, options, target.hasNullsFrom(condition.further().size() + 2));

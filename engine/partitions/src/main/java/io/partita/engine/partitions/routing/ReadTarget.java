@@ -71,8 +71,8 @@ record ReadTarget(Table table, @Nullable Index index) {
             ConditionLimits.check(options.filter(), "FilterExpression");
         }
         options.projection().checkDistinct();
-        if (isGlobalIndex()) {
-            if (options.projection().whole() && !holdsAll()) {
+        if (isGlobalIndex() && !holdsAll()) {
+            if (options.projection().whole()) {
                 throw StoreException.validation(
                         "One or more parameter values were invalid: Select type ALL_ATTRIBUTES is"
                                 + " not supported for global secondary index " + keyspaceName()

@@ -5,7 +5,8 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import io.partita.engine.partitions.replicaset.ViewStep;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.function.LongFunction;
 
@@ -21,27 +22,38 @@ record SnapshotId(long view, List<Integer> replicaSetIds) {
     private static final int LONGEST = 50_000;
 
     Snapshot encode() {
-        StringBuilder id = new StringBuilder(Long.toUnsignedString(view, RADIX));
+        // Long.toUnsignedString makes a BigInteger of half of all numbers.
+        long leading = Long.divideUnsigned(view, RADIX);
+        StringBuilder id = new StringBuilder(leading == 0 ? "" : Long.toString(leading, RADIX))
+                .append(Character.forDigit((int) (view - leading * RADIX), RADIX));
         replicaSetIds.forEach(replicaSetId -> id.append('.').append(Integer.toString(replicaSetId, RADIX)));
         return new Snapshot(id.toString());
     }
 
     /** @throws StoreException VALIDATION if no store has made it */
     static SnapshotId decode(Snapshot snapshot) {
-        String[] parts = snapshot.id().length() > LONGEST
-                ? new String[] {""}
-                : snapshot.id().split("\\.", -1);
+        String id = snapshot.id().length() > LONGEST ? "" : snapshot.id();
+        int end = endOfPart(id, 0);
         try {
-            return new SnapshotId(
-                    Long.parseUnsignedLong(parts[0], RADIX),
-                    Arrays.stream(parts)
-                            .skip(1)
-                            .map(part -> Integer.parseUnsignedInt(part, RADIX))
-                            .distinct()
-                            .toList());
+            return new SnapshotId(Long.parseUnsignedLong(id, 0, end, RADIX), replicaSetIds(id, end));
         } catch (NumberFormatException malformed) {
             throw StoreException.validation("The id of the snapshot is not one that OpenSnapshot has returned");
         }
+    }
+
+    private static List<Integer> replicaSetIds(String id, int firstDot) {
+        List<Integer> ids = new ArrayList<>(1);
+        for (int dot = firstDot; dot < id.length(); ) {
+            int end = endOfPart(id, dot + 1);
+            ids.add(Integer.parseUnsignedInt(id, dot + 1, end, RADIX));
+            dot = end;
+        }
+        return ids.size() > 1 ? List.copyOf(new LinkedHashSet<>(ids)) : ids;
+    }
+
+    private static int endOfPart(String id, int from) {
+        int dot = id.indexOf('.', from);
+        return dot < 0 ? id.length() : dot;
     }
 
     /** Sends a step to its views, and does not wait. A view that does not hear of it ends with its lease, and a pause with its limit. */

@@ -4,7 +4,6 @@ import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import io.partita.engine.partitions.replicaset.ViewStep;
@@ -28,7 +27,7 @@ final class SnapshotOpening {
     private final ReplicaSets sets;
     private final LongSupplier ids;
     private final Map<Integer, KeyRanges> ranges;
-    private final List<Table> indexed;
+    private final Map<Integer, List<Integer>> indexed;
     private final Basis basis;
     private final long earliest;
     private final Duration maxAge;
@@ -40,7 +39,7 @@ final class SnapshotOpening {
             ReplicaSets sets, LongSupplier ids, Snapshots.Scope scope, long earliest, Duration maxAge, Duration lease) {
         this.sets = sets;
         this.ids = ids;
-        this.ranges = scope.ranges().bySet();
+        this.ranges = scope.ranges();
         this.indexed = scope.indexed();
         Basis moment = ranges.size() > 1 || earliest > 0 ? Basis.COMMON_MOMENT : Basis.OWN_MOMENT;
         this.basis = scope.isByCommitTime() ? Basis.COMMIT_TIME : moment;
@@ -93,13 +92,7 @@ final class SnapshotOpening {
         // Global indexes tell the changes of the snapshot from later ones by their times.
         boolean needsTime = basis == Basis.COMMIT_TIME || earliest > 0 || !indexed.isEmpty();
         everywhere(set -> new ViewStep.Settle(
-                id.view(),
-                needsTime ? time : 0,
-                indexed.stream()
-                        .filter(table -> table.sets().contains(set))
-                        .map(Table::id)
-                        .toList(),
-                indexed.isEmpty()));
+                id.view(), needsTime ? time : 0, indexed.getOrDefault(set, List.of()), indexed.isEmpty()));
         if (!indexed.isEmpty()) {
             everywhere(set -> new ViewStep.Seal(id.view()));
         } else if (basis == Basis.COMMON_MOMENT) {

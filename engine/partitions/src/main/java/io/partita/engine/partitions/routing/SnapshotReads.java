@@ -53,6 +53,9 @@ record SnapshotReads(ReplicaSets sets, SnapshotId id, int expected) implements S
     }
 
     private <T extends @Nullable Object> T read(Function<SetReads, T> reading) {
+        if (id.replicaSetIds().size() == 1) {
+            return reading.apply(view(id.replicaSetIds().get(0)));
+        }
         List<Integer> candidates = new ArrayList<>(id.replicaSetIds());
         if (candidates.remove((Integer) expected)) {
             candidates.add(0, expected);

@@ -5,16 +5,13 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.SnapshotRequest;
-import io.partita.engine.api.table.TableDescription.Status;
 import io.partita.engine.partitions.catalog.Catalog;
-import io.partita.engine.partitions.catalog.Index;
-import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import io.partita.engine.partitions.replicaset.SetReads;
 import io.partita.engine.partitions.replicaset.ViewStep;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -25,7 +22,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -40,12 +36,14 @@ final class Snapshots {
     private static final int MOST_ATTEMPTS = 30;
 
     private final Tables tables;
+    private final SnapshotScopes scopes;
     private final ReplicaSets sets;
     private final LongSupplier ids;
     private final InstantSource clock;
 
     Snapshots(Tables tables, ReplicaSets sets, LongSupplier ids, InstantSource clock) {
         this.tables = tables;
+        this.scopes = new SnapshotScopes(tables);
         this.sets = sets;
         this.ids = ids;
         this.clock = clock;
@@ -54,13 +52,14 @@ final class Snapshots {
     /**
      * What a snapshot has.
      *
-     * @param indexed the tables of which it has global indexes
+     * @param ranges by replica set
+     * @param indexed by replica set, the ids of its tables of which the snapshot has global indexes
      * @param isByCommitTime whether it need not be the state of one moment of real time
      */
-    record Scope(SetRanges ranges, List<Table> indexed, boolean isByCommitTime) {
-
-        Scope(SetRanges ranges, List<Table> indexed) {
-            this(ranges, indexed, false);
+    record Scope(Map<Integer, KeyRanges> ranges, Map<Integer, List<Integer>> indexed, boolean isByCommitTime) {
+        /** A scope without global indexes. */
+        Scope(SetRanges ranges) {
+            this(ranges.bySet(), Map.of(), false);
         }
 
         Scope byCommitTime() {
@@ -70,11 +69,11 @@ final class Snapshots {
 
     Snapshot open(SnapshotRequest request) {
         if (request.indexes() != null) {
-            return open(() -> scope(request.indexes()), request.maxAge(), request.lease());
+            return open(() -> scopes.of(request.indexes()), request.maxAge(), request.lease());
         }
         AtomicReference<Catalog> before = new AtomicReference<>();
         Supplier<Scope> all = () -> {
-            Scope scope = scope(null);
+            Scope scope = scopes.ofAllTables();
             before.set(tables.known());
             return scope;
         };
@@ -91,44 +90,6 @@ final class Snapshots {
         return layouts;
     }
 
-    private Scope scope(@Nullable Map<String, Set<String>> names) {
-        Catalog known = tables.known();
-        Catalog catalog = names != null
-                        && names.entrySet().stream().allMatch(each -> has(known.table(each.getKey()), each.getValue()))
-                ? known
-                : tables.refreshed();
-        Scope scope = new Scope(new SetRanges(), new ArrayList<>());
-        if (names == null) {
-            catalog.tables().forEach(table -> add(scope, table, index -> true));
-        } else {
-            names.forEach((name, indexes) -> {
-                Table table = catalog.table(name);
-                if (table != null) {
-                    add(scope, table, index -> indexes.contains(index.name()));
-                }
-            });
-        }
-        return scope;
-    }
-
-    private static boolean has(@Nullable Table table, Set<String> indexes) {
-        return table != null
-                && indexes.stream()
-                        .map(table::index)
-                        .allMatch(index -> index != null && index.status() == Status.ACTIVE);
-    }
-
-    private static void add(Scope scope, Table table, Predicate<Index> isWanted) {
-        scope.ranges().addAll(table.items(), table.partitions());
-        List<Index> indexes = table.indexes().stream()
-                .filter(index -> !index.isGlobal() || (index.status() == Status.ACTIVE && isWanted.test(index)))
-                .toList();
-        indexes.forEach(index -> scope.ranges().addAll(index.keyspace(), index.partitions()));
-        if (indexes.stream().anyMatch(Index::isGlobal)) {
-            scope.indexed().add(table);
-        }
-    }
-
     /** @param scope asked again for each attempt, because partitions may have moved */
     Snapshot open(Supplier<Scope> scope, Duration maxAge, Duration lease) {
         return open(scope, 0, maxAge, lease).snapshot();
@@ -138,12 +99,12 @@ final class Snapshots {
     Cut cut(Collection<Integer> tableIds, long earliest, boolean isByCommitTime, Duration lease) {
         Supplier<Scope> items = () -> {
             Catalog catalog = tables.refreshed();
-            Scope scope = new Scope(new SetRanges(), List.of(), isByCommitTime);
+            SetRanges ranges = new SetRanges();
             tableIds.stream()
                     .map(catalog::table)
                     .filter(Objects::nonNull)
-                    .forEach(table -> scope.ranges().addAll(table.items(), table.partitions()));
-            return scope;
+                    .forEach(table -> ranges.addAll(table.items(), table.partitions()));
+            return new Scope(ranges.bySet(), Map.of(), isByCommitTime);
         };
         return open(items, earliest, SnapshotRequest.LONGEST, lease);
     }
@@ -205,7 +166,7 @@ final class Snapshots {
 
     /** The scope of some tables, each with some of its global indexes. */
     Supplier<Scope> of(Map<String, Set<String>> indexes) {
-        return () -> scope(indexes);
+        return () -> scopes.of(indexes);
     }
 
     /**

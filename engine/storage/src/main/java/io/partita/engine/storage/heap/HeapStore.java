@@ -49,6 +49,20 @@ public final class HeapStore implements OrderedStore {
         }
 
         @Override
+        public Entries[] lazyRanges(byte[][] from, byte[][] to, boolean descending) {
+            byte[][] starts = descending ? to : from;
+            LeafWalk[] walks = LeafWalk.toEach(copy.root(), starts);
+            StepwiseEntries[] entries = new StepwiseEntries[walks.length];
+            for (int i = 0; i < walks.length; i++) {
+                entries[i] = new StepwiseEntries(walks[i], starts[i], descending ? from[i] : to[i], descending);
+            }
+            for (StepwiseEntries each : entries) {
+                each.prefetch();
+            }
+            return entries;
+        }
+
+        @Override
         public void close() {
             copy.close();
         }
@@ -72,7 +86,9 @@ public final class HeapStore implements OrderedStore {
     @Override
     public Entries range(byte[] from, byte[] to, boolean descending) {
         TreeNode state = root();
-        return descending ? new DescendingEntries(state, from, end(to)) : new AscendingEntries(state, from, end(to));
+        return descending
+                ? new StepwiseEntries(new LeafWalk(state, end(to)), end(to), from, true)
+                : new AscendingEntries(state, from, end(to));
     }
 
     @Override

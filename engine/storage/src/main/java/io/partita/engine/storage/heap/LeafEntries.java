@@ -3,7 +3,7 @@ package io.partita.engine.storage.heap;
 import io.partita.engine.storage.OrderedStore;
 
 /** A walk over one state of the tree, leaf by leaf. */
-abstract sealed class LeafEntries implements OrderedStore.Entries permits AscendingEntries, DescendingEntries {
+abstract sealed class LeafEntries implements OrderedStore.Entries permits AscendingEntries, StepwiseEntries {
     final LeafWalk walk;
     TreeLeaf leaf;
     /** Where the walk is in the leaf; outside of the leaf before the first entry and after the last. */

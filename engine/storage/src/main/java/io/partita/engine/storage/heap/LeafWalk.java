@@ -8,26 +8,57 @@ final class LeafWalk {
     private TreeBranch[] branches = new TreeBranch[4];
     private int[] indexes = new int[branches.length];
     private int depth;
-    private final TreeLeaf start;
+
+    /** The node that the way down has reached. */
+    private TreeNode start;
+
+    /** What prefetching has read; kept so that the compiler keeps the reads. */
+    @SuppressWarnings("UnusedVariable")
+    private int prefetched;
+
+    private LeafWalk(TreeNode root) {
+        start = root;
+    }
 
     /** Goes to the leaf in which the key lies or would lie; to the last one if it is null. */
     LeafWalk(TreeNode root, byte @Nullable [] key) {
-        TreeNode node = root;
-        while (node instanceof TreeBranch branch) {
-            int index = key == null ? branch.size - 1 : branch.childOf(key);
-            if (depth == branches.length) {
-                branches = Arrays.copyOf(branches, 2 * depth);
-                indexes = Arrays.copyOf(indexes, 2 * depth);
-            }
-            branches[depth] = branch;
-            indexes[depth++] = index;
-            node = branch.children[index];
+        this(root);
+        while (start instanceof TreeBranch branch) {
+            down(branch, key);
         }
-        start = (TreeLeaf) node;
+    }
+
+    /** Goes to the leaves of several keys level by level, so that the processor waits for the nodes of a level together. */
+    static LeafWalk[] toEach(TreeNode root, byte[][] keys) {
+        LeafWalk[] walks = new LeafWalk[keys.length];
+        for (int i = 0; i < walks.length; i++) {
+            walks[i] = new LeafWalk(root);
+        }
+        // All leaves have the same depth.
+        while (walks[0].start instanceof TreeBranch) {
+            for (int i = 0; i < walks.length; i++) {
+                walks[i].down((TreeBranch) walks[i].start, keys[i]);
+            }
+            for (LeafWalk walk : walks) {
+                walk.prefetched = walk.start.prefetchKeys();
+            }
+        }
+        return walks;
+    }
+
+    private void down(TreeBranch branch, byte @Nullable [] key) {
+        int index = key == null ? branch.size - 1 : branch.childOf(key);
+        if (depth == branches.length) {
+            branches = Arrays.copyOf(branches, 2 * depth);
+            indexes = Arrays.copyOf(indexes, 2 * depth);
+        }
+        branches[depth] = branch;
+        indexes[depth++] = index;
+        start = branch.children[index];
     }
 
     TreeLeaf start() {
-        return start;
+        return (TreeLeaf) start;
     }
 
     /** The next leaf (step 1) or the one before (step -1), or null at the end. */

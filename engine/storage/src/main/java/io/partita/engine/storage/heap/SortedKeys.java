@@ -1,8 +1,6 @@
 package io.partita.engine.storage.heap;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
+import io.partita.engine.storage.key.KeyOrder;
 import java.util.Arrays;
 
 /**
@@ -11,7 +9,7 @@ import java.util.Arrays;
  * keys have eight or more bytes in common, as those of an ordered table do, the numbers hold the bytes after them.
  */
 final class SortedKeys {
-    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+    private static final int WORDS_OF_A_CACHE_LINE = 8;
 
     private final byte[][] keys;
     private final long[] beginnings;
@@ -49,31 +47,50 @@ final class SortedKeys {
     }
 
     private int search(int count, byte[] key, int least) {
+        if (shared > 0 && count > 0) {
+            int order = KeyOrder.compareFirst(Math.min(shared, key.length), key, keys[0]);
+            if (order != 0 || key.length < shared) {
+                return order > 0 ? count : 0;
+            }
+        }
+        return searchBeginnings(count, key, least);
+    }
+
+    /** Assumes that the key has the common bytes too. */
+    private int searchBeginnings(int count, byte[] key, int least) {
         long beginning = beginning(key);
         int low = 0;
         int high = count;
         while (low < high) {
             int middle = (low + high) >>> 1;
-            int order = Long.compareUnsigned(beginnings[middle], beginning);
-            if (order == 0) {
-                order = Arrays.compareUnsigned(keys[middle], key);
-            }
-            if (order < least) {
+            long own = beginnings[middle];
+            if (own == beginning
+                    ? KeyOrder.compare(keys[middle], key) < least
+                    : Long.compareUnsigned(own, beginning) < 0) {
                 low = middle + 1;
             } else {
                 high = middle;
             }
         }
-        if (shared == 0 || count == 0) {
-            return low;
-        }
-        // The search has assumed that the key has the common bytes too.
-        int order = compareShared(key, keys[Math.min(low, count - 1)]);
-        return order == 0 ? low : order < 0 ? 0 : count;
+        return low;
     }
 
-    private int compareShared(byte[] key, byte[] own) {
-        return Arrays.compareUnsigned(key, 0, Math.min(shared, key.length), own, 0, shared);
+    /** The index of a key among the first ones, or -1. */
+    int indexOf(int count, byte[] key) {
+        int at = searchBeginnings(count, key, 0);
+        return at < count && isAt(at, key) ? at : -1;
+    }
+
+    /** Reads a word from each cache line that a search or a test of the two ends needs. */
+    int prefetch(int count) {
+        if (count <= 0) {
+            return 0;
+        }
+        long sum = beginnings[count - 1] + keys[0].length + keys[count - 1].length;
+        for (int i = 0; i < count; i += WORDS_OF_A_CACHE_LINE) {
+            sum += beginnings[i];
+        }
+        return (int) sum;
     }
 
     /**
@@ -130,14 +147,6 @@ final class SortedKeys {
 
     /** The eight bytes after the shared ones as an unsigned number; as if zeros followed a shorter key. */
     private long beginning(byte[] key) {
-        int length = key.length - shared;
-        if (length >= Long.BYTES) {
-            return (long) LONGS.get(key, shared);
-        }
-        long beginning = 0;
-        for (int i = 0; i < length; i++) {
-            beginning |= (key[shared + i] & 0xffL) << (Long.SIZE - Byte.SIZE * (i + 1));
-        }
-        return beginning;
+        return KeyOrder.word(key, shared);
     }
 }

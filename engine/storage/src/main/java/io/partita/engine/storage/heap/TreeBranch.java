@@ -181,6 +181,11 @@ final class TreeBranch extends TreeNode {
     }
 
     @Override
+    int prefetchKeys() {
+        return separators.prefetch(size - 1) + children.length;
+    }
+
+    @Override
     long bytesIn(byte[] from, byte @Nullable [] to) {
         int first = childOf(from);
         int last = to == null ? size - 1 : childOf(to);

@@ -30,8 +30,8 @@ final class TreeLeaf extends TreeNode {
 
     @Override
     byte @Nullable [] get(byte[] key) {
-        int at = keys.lowerBound(size, key);
-        return has(at, key) ? values[at] : null;
+        int at = keys.indexOf(size, key);
+        return at < 0 ? null : values[at];
     }
 
     private boolean has(int at, byte[] key) {
@@ -104,6 +104,11 @@ final class TreeLeaf extends TreeNode {
     }
 
     @Override
+    int prefetchKeys() {
+        return keys.prefetch(size) + values.length;
+    }
+
+    @Override
     long bytesIn(byte[] from, byte @Nullable [] to) {
         return bytesOf(keys.lowerBound(size, from), to == null ? size : keys.lowerBound(size, to));
     }
@@ -124,6 +129,20 @@ final class TreeLeaf extends TreeNode {
             }
         }
         return sum;
+    }
+
+    /** The same for the key and the value of one entry. */
+    int prefetchEntry(int index) {
+        byte[] value = values[index];
+        return keys.get(index).length
+                + byteAt(value, CACHE_LINE)
+                + byteAt(value, 2 * CACHE_LINE)
+                + byteAt(value, 3 * CACHE_LINE)
+                + byteAt(value, 4 * CACHE_LINE);
+    }
+
+    private static int byteAt(byte[] value, int at) {
+        return at < value.length ? value[at] : 0;
     }
 
     private long bytesOf(int from, int to) {

@@ -52,6 +52,9 @@ abstract sealed class TreeNode permits TreeLeaf, TreeBranch {
     /** The least key that may lie in this node's first child or entry; only if there is one. */
     abstract byte[] firstKey();
 
+    /** Reads a word from each cache line that a search of this node needs. The result has no meaning. */
+    abstract int prefetchKeys();
+
     /** The lengths of the keys and values from one key to another (null for no end). */
     abstract long bytesIn(byte[] from, byte @Nullable [] to);
 

@@ -1,5 +1,6 @@
 package io.partita.engine.storage.rocks;
 
+import io.partita.engine.storage.key.KeyOrder;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -90,6 +91,11 @@ final class CachedRun {
 
     /** How many of its keys are less than a key. */
     int lowerBound(byte[] key) {
+        if (KeyOrder.compare(key, from) <= 0) {
+            return 0;
+        } else if (!reaches(key)) {
+            return values.length;
+        }
         int low = 0;
         int high = values.length;
         while (low < high) {
@@ -105,6 +111,6 @@ final class CachedRun {
 
     /** Whether it ends after a key. */
     boolean reaches(byte[] key) {
-        return Arrays.compareUnsigned(key, to) < 0;
+        return KeyOrder.compare(key, to) < 0;
     }
 }

@@ -2,6 +2,7 @@ package io.partita.engine.storage.rocks;
 
 import io.partita.engine.storage.OrderedReads;
 import io.partita.engine.storage.OrderedStore;
+import io.partita.engine.storage.key.KeyOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -55,7 +56,7 @@ final class LazyEntries implements OrderedStore.Entries {
     @Override
     public boolean next() {
         while (leftInRun == 0) {
-            if (Arrays.compareUnsigned(from, to) >= 0) {
+            if (KeyOrder.compare(from, to) >= 0) {
                 run = null;
                 return false;
             }
@@ -78,9 +79,8 @@ final class LazyEntries implements OrderedStore.Entries {
                 return known;
             }
             byte[] neighbour = descending ? cache.previousEnd(to) : cache.nextRun(from);
-            boolean isWithin = neighbour != null
-                    && Arrays.compareUnsigned(from, neighbour) < 0
-                    && Arrays.compareUnsigned(neighbour, to) < 0;
+            boolean isWithin =
+                    neighbour != null && KeyOrder.compare(from, neighbour) < 0 && KeyOrder.compare(neighbour, to) < 0;
             gapEnd = isWithin ? neighbour : descending ? from : to;
             gap = descending ? state.range(gapEnd, to, true) : state.range(from, gapEnd, false);
         }
@@ -121,8 +121,8 @@ final class LazyEntries implements OrderedStore.Entries {
     }
 
     private void enter(CachedRun next) {
-        int first = Arrays.compareUnsigned(from, next.from) <= 0 ? 0 : next.lowerBound(from);
-        int end = next.reaches(to) ? next.lowerBound(to) : next.values.length;
+        int first = next.lowerBound(from);
+        int end = next.lowerBound(to);
         run = next;
         leftInRun = end - first;
         if (descending) {

@@ -18,7 +18,7 @@ final class OpenWalks {
 
     private final Path directory;
     private final Set<RocksEntries> walks = ConcurrentHashMap.newKeySet();
-    private final Set<RocksState> states = ConcurrentHashMap.newKeySet();
+    private final Set<RocksSnapshot> states = ConcurrentHashMap.newKeySet();
 
     /** Memory outside of the heap, dear to make and cheap to keep: as many pieces as were ever in use at once. */
     private final Queue<ByteBuffer> buffers = new ConcurrentLinkedQueue<>();
@@ -43,12 +43,12 @@ final class OpenWalks {
         return walk;
     }
 
-    RocksState frozen(RocksState state) {
+    RocksSnapshot frozen(RocksSnapshot state) {
         states.add(state);
         return state;
     }
 
-    void released(RocksState state) {
+    void released(RocksSnapshot state) {
         states.remove(state);
     }
 
@@ -59,7 +59,7 @@ final class OpenWalks {
     /** Ends all walks and states; none may begin meanwhile. */
     void endAll() {
         walks.forEach(RocksEntries::close);
-        states.forEach(RocksState::close);
+        states.forEach(RocksSnapshot::close);
     }
 
     ByteBuffer takeBuffer() {

@@ -1,7 +1,7 @@
 package io.partita.engine.storage.rocks;
 
 import io.partita.engine.storage.WriteBatch;
-import java.util.Arrays;
+import io.partita.engine.storage.key.KeyOrder;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentNavigableMap;
@@ -33,7 +33,7 @@ final class RangeCache {
 
     private final long maxBytes;
     /** By their first keys. They do not overlap. */
-    private final ConcurrentNavigableMap<byte[], CachedRun> runs = new ConcurrentSkipListMap<>(Arrays::compareUnsigned);
+    private final ConcurrentNavigableMap<byte[], CachedRun> runs = new ConcurrentSkipListMap<>(KeyOrder::compare);
 
     /** The same runs. Most reads begin where a run does, and each step in the skip list is a wait for memory. */
     private final Map<RowKey, CachedRun> byFirstKey = new ConcurrentHashMap<>();
@@ -81,9 +81,7 @@ final class RangeCache {
             return use(ending, state);
         }
         Map.Entry<byte[], CachedRun> before = runs.lowerEntry(key);
-        return before == null || Arrays.compareUnsigned(before.getValue().to, key) < 0
-                ? null
-                : use(before.getValue(), state);
+        return before == null || KeyOrder.compare(before.getValue().to, key) < 0 ? null : use(before.getValue(), state);
     }
 
     private @Nullable CachedRun use(CachedRun run, long state) {
@@ -187,8 +185,8 @@ final class RangeCache {
     private static boolean touches(byte[] from, byte @Nullable [] to, CachedRun run) {
         return run.reaches(from)
                 && (to == null
-                        ? Arrays.compareUnsigned(from, run.from) >= 0
-                        : to.length == 0 || Arrays.compareUnsigned(to, run.from) > 0);
+                        ? KeyOrder.compare(from, run.from) >= 0
+                        : to.length == 0 || KeyOrder.compare(to, run.from) > 0);
     }
 
     /** Removes what a batch is about to change. */

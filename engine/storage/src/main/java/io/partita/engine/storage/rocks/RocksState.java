@@ -1,121 +1,80 @@
 package io.partita.engine.storage.rocks;
 
-import io.partita.engine.api.error.ErrorCode;
-import io.partita.engine.api.error.StoreException;
 import io.partita.engine.storage.OrderedStore;
 import java.util.List;
-import java.util.concurrent.locks.StampedLock;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.ReadOptions;
-import org.rocksdb.RocksDB;
-import org.rocksdb.Snapshot;
 
-/**
- * A snapshot of RocksDB. It keeps the versions of rows that it shows from being compacted away. Safe for any number of threads.
- */
+/** One use of a snapshot. The caches of the store answer for all keys that have not changed since. Safe for any number of threads. */
 final class RocksState implements OrderedStore.State {
-
     private final RocksStore store;
-    private final RocksDB database;
-    private final Snapshot snapshot;
-    private final ReadOptions options;
     private final RowCache rows;
-    private final OpenWalks walks;
+    private final RocksSnapshot snapshot;
+    private final AtomicBoolean isClosed = new AtomicBoolean();
 
-    /** The count of commits around the snapshot. While it stays, the row cache shows the same state. Odd if that is unknown. */
-    private final long commits;
-
-    /** {@link RangeCache#written} before the snapshot. */
-    private final long written;
-
-    /** Held shared during a read, because a read of a released snapshot would end the process. */
-    private final StampedLock use = new StampedLock();
-
-    private boolean isClosed;
-
-    /** The caller keeps the database open during this call. */
-    RocksState(RocksStore store, RocksDB database, RowCache rows, long written, OpenWalks walks) {
-        this.written = written;
-        long before = rows.commits();
+    /** @param snapshot already counts this state as a user */
+    RocksState(RocksStore store, RowCache rows, RocksSnapshot snapshot) {
         this.store = store;
-        this.database = database;
-        this.snapshot = database.getSnapshot();
-        this.options = new ReadOptions().setSnapshot(snapshot);
         this.rows = rows;
-        this.walks = walks;
-        this.commits = rows.commits() == before ? before : 1;
-    }
-
-    private boolean isCurrent() {
-        return (commits & 1) == 0 && rows.commits() == commits;
+        this.snapshot = snapshot;
     }
 
     @Override
     public byte @Nullable [] get(byte[] key) {
-        if (isCurrent()) {
-            byte[] value = store.get(key);
-            if (isCurrent()) {
+        checkOpen();
+        RowKey row = new RowKey(key);
+        if (isUnchanged(row)) {
+            byte[] value = store.get(row);
+            if (isUnchanged(row)) {
                 return value;
             }
         }
-        return read(open -> open.get(options, key));
+        return read(open -> open.get(snapshot.options, key));
+    }
+
+    private boolean isUnchanged(RowKey row) {
+        return RowCache.isUnchanged(rows.stamp(row), snapshot.commits);
     }
 
     @Override
     public List<byte @Nullable []> multiGet(List<byte[]> keys) {
-        if (keys.isEmpty() || isCurrent()) {
-            List<byte @Nullable []> values = store.multiGet(keys);
-            if (keys.isEmpty() || isCurrent()) {
-                return values;
-            }
-        }
-        return read(open -> open.multiGetAsList(options, keys));
+        checkOpen();
+        List<byte @Nullable []> values = store.unchangedValues(keys, snapshot.commits);
+        return values == null ? read(open -> open.multiGetAsList(snapshot.options, keys)) : values;
     }
 
     @Override
     public OrderedStore.Entries range(byte[] from, byte[] to, boolean descending) {
-        return read(open -> walks.begin(open, snapshot, from, to, descending));
+        checkOpen();
+        return read(open -> snapshot.walk(from, to, descending));
     }
 
     @Override
     public OrderedStore.Entries cachedRange(byte[] from, byte[] to) {
-        return store.cached(this, from, to, written);
+        checkOpen();
+        return store.cached(this, from, to, snapshot.written);
     }
 
     @Override
     public OrderedStore.Entries lazyRange(byte[] from, byte[] to, boolean descending) {
-        return new LazyEntries(store.ranges(), written, this, from, to, descending);
+        checkOpen();
+        return new LazyEntries(store.ranges(), snapshot.written, this, from, to, descending);
+    }
+
+    private void checkOpen() {
+        if (isClosed.get()) {
+            throw snapshot.released();
+        }
     }
 
     private <T extends @Nullable Object> T read(RocksStore.Read<T> read) {
-        return store.read(open -> {
-            long hold = use.readLock();
-            try {
-                if (isClosed) {
-                    throw new StoreException(
-                            ErrorCode.UNAVAILABLE,
-                            "A state of the data in " + walks.directory() + " has been released");
-                }
-                return read.from(open);
-            } finally {
-                use.unlockRead(hold);
-            }
-        });
+        return store.read(open -> snapshot.read(read));
     }
 
-    /** The database closes only after this has run for all of its states. */
     @Override
     public void close() {
-        long hold = use.writeLock();
-        try {
-            if (!isClosed) {
-                isClosed = true;
-                database.releaseSnapshot(snapshot);
-                options.close();
-                walks.released(this);
-            }
-        } finally {
-            use.unlockWrite(hold);
+        if (isClosed.compareAndSet(false, true)) {
+            snapshot.release();
         }
     }
 }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.StampedLock;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Range;
@@ -49,6 +50,9 @@ public final class RocksStore implements UnloggedStore {
     private final ShortRanges shortRanges;
 
     private final OpenWalks walks;
+
+    /** The snapshot that states share until the next commit, or null. The store counts as one of its users. */
+    private final AtomicReference<@Nullable RocksSnapshot> latest = new AtomicReference<>();
 
     /** Held shared by whoever uses the database, alone by whoever opens or closes it. */
     private final StampedLock lifecycle = new StampedLock();
@@ -118,13 +122,16 @@ public final class RocksStore implements UnloggedStore {
 
     @Override
     public byte @Nullable [] get(byte[] key) {
-        RowKey row = new RowKey(key);
+        return get(new RowKey(key));
+    }
+
+    byte @Nullable [] get(RowKey row) {
         byte @Nullable [] cached = rows.get(row);
         if (cached != null) {
             return cached;
         }
         long stamp = rows.stamp(row);
-        byte @Nullable [] value = read(database -> database.get(key));
+        byte @Nullable [] value = read(database -> database.get(row.bytes()));
         if (value != null) {
             rows.offer(row, value, stamp);
         }
@@ -133,26 +140,38 @@ public final class RocksStore implements UnloggedStore {
 
     @Override
     public List<byte @Nullable []> multiGet(List<byte[]> keys) {
-        long before = rows.commits();
-        List<byte @Nullable []> values = new ArrayList<>(keys.size());
+        List<byte @Nullable []> values = unchangedValues(keys, rows.commits());
+        // Cached rows and read ones may be of two states; the database alone answers from one.
+        return values == null ? read(database -> database.multiGetAsList(keys)) : values;
+    }
+
+    /** The current values of some keys, or null if one may have changed since the caller noted {@link RowCache#commits}. */
+    @Nullable
+    List<byte @Nullable []> unchangedValues(List<byte[]> keys, long noted) {
+        RowKey[] asked = new RowKey[keys.size()];
+        List<byte @Nullable []> values = new ArrayList<>(asked.length);
         List<byte[]> missing = new ArrayList<>();
-        for (byte[] key : keys) {
-            byte @Nullable [] cached = rows.get(new RowKey(key));
-            values.add(cached);
-            if (cached == null) {
-                missing.add(key);
+        for (int i = 0; i < asked.length; i++) {
+            asked[i] = new RowKey(keys.get(i));
+            values.add(rows.get(asked[i]));
+            if (!RowCache.isUnchanged(rows.stamp(asked[i]), noted)) {
+                return null;
+            } else if (values.get(i) == null) {
+                missing.add(keys.get(i));
             }
         }
         List<byte @Nullable []> read =
                 missing.isEmpty() ? List.of() : read(database -> database.multiGetAsList(missing));
-        if ((before & 1) != 0 || rows.commits() != before) {
-            // Cached rows and read ones may be of two states; the database alone answers from one.
-            return missing.size() == keys.size() ? read : read(database -> database.multiGetAsList(keys));
-        }
-        int next = 0;
-        for (int i = 0; i < values.size(); i++) {
+        for (int i = 0, next = 0; next < read.size(); i++) {
             if (values.get(i) == null) {
-                values.set(i, read.get(next++));
+                byte[] value = read.get(next++);
+                long stamp = rows.stamp(asked[i]);
+                if (!RowCache.isUnchanged(stamp, noted)) {
+                    return null;
+                } else if (value != null) {
+                    rows.offer(asked[i], value, stamp);
+                }
+                values.set(i, value);
             }
         }
         return values;
@@ -191,7 +210,22 @@ public final class RocksStore implements UnloggedStore {
 
     @Override
     public State freeze() {
-        return read(database -> walks.frozen(new RocksState(this, database, rows, ranges.written(), walks)));
+        RocksSnapshot snapshot = latest.get();
+        if (snapshot == null || snapshot.commits != rows.commits() || !snapshot.retain()) {
+            snapshot = read(database -> walks.frozen(new RocksSnapshot(database, rows, ranges, walks)));
+            // A snapshot that was taken during a commit may lack a batch that other readers have seen since.
+            if (snapshot.commits % 2 == 0 && snapshot.retain()) {
+                share(snapshot);
+            }
+        }
+        return new RocksState(this, rows, snapshot);
+    }
+
+    private void share(@Nullable RocksSnapshot snapshot) {
+        RocksSnapshot before = latest.getAndSet(snapshot);
+        if (before != null) {
+            before.release();
+        }
     }
 
     /** By the sizes of files, in which data is compressed, and of the write buffers. */
@@ -236,6 +270,7 @@ public final class RocksStore implements UnloggedStore {
             }
             recover(cause);
         }
+        share(null);
         Set<RowKey> cached = rows.begin(batch);
         shortRanges.cache().begin(batch);
         ranges.begin(batch);

@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * So while the database changes, none of the changed keys is cached, and all readers see the change at the
  * instant at which the database has it: a batch is as atomic with the cache as without.
  *
+ * <p>A stripe takes its number from the count of commits. So the cache also serves an earlier state, for the keys of all
+ * stripes that no commit has touched since.
+ *
  * <p>Reads may come from any number of threads; commits come one at a time.
  */
 final class RowCache {
@@ -59,9 +62,14 @@ final class RowCache {
         return stripes.get(stripe(key));
     }
 
-    /** To be noted before several rows are taken from cache and database, and compared after: odd or other, they may be of several states. */
+    /** Odd during a commit. A reader notes it before it fixes its state. */
     long commits() {
         return commits;
+    }
+
+    /** Whether a key with this {@link #stamp} has had the same value ever since a reader noted the {@link #commits}. */
+    static boolean isUnchanged(long stamp, long noted) {
+        return stamp <= (noted & ~1L);
     }
 
     /** Leaves a row that was read from the database after the stamp was noted. */
@@ -159,7 +167,7 @@ final class RowCache {
     }
 
     private void beginStripe(int stripe) {
-        stripes.set(stripe, stripes.get(stripe) | 1);
+        stripes.set(stripe, commits);
     }
 
     /** May be called again for a stripe that is even already, which then stays. */

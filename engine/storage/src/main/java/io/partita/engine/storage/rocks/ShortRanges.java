@@ -1,8 +1,8 @@
 package io.partita.engine.storage.rocks;
 
 import io.partita.engine.storage.OrderedStore;
+import io.partita.engine.storage.key.KeyOrder;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +19,7 @@ record ShortRanges(RangeCache cache) {
      */
     OrderedStore.@Nullable Entries find(byte[] from, byte[] to, long state) {
         CachedRun run = to.length == 0 ? null : cache.find(from, state);
-        return run == null || Arrays.compareUnsigned(to, run.to) > 0
+        return run == null || KeyOrder.compare(to, run.to) > 0
                 ? null
                 : new RunEntries(run, run.lowerBound(from), run.lowerBound(to));
     }

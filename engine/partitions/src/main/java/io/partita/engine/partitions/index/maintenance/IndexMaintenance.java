@@ -219,6 +219,9 @@ public final class IndexMaintenance implements IndexBacklog, AutoCloseable {
     }
 
     private boolean awaitChanges(int id, Duration patience) {
+        if (source.changes().isEmpty()) {
+            return true;
+        }
         long start = waits.nanoTime().getAsLong();
         for (Partition partition : source.partitions(id)) {
             long target = source.changes().last(partition.id());

@@ -29,6 +29,8 @@ public final class ChangeLog {
     /** What takes the place of partitions that are gone with the commit; they may be there again and have changes. */
     private final Map<Integer, Extent> renewed = new HashMap<>();
 
+    private volatile boolean isEmpty;
+
     private ChangeLog(OrderedStore store) {
         this.store = store;
         this.origins = SplitRecords.read(store, SystemKeys.allOrigins(), SystemKeys::origin);
@@ -64,6 +66,7 @@ public final class ChangeLog {
                 log.extents.put(partition, extent);
             }
         }
+        log.isEmpty = log.extents.isEmpty();
         return log;
     }
 
@@ -77,6 +80,11 @@ public final class ChangeLog {
     public int backlog(int partition) {
         Extent extent = extents.get(partition);
         return extent == null ? 0 : extent.records;
+    }
+
+    /** True only if the indexes have taken in every published change of every partition. */
+    public boolean isEmpty() {
+        return isEmpty;
     }
 
     /** The partitions that have records waiting to be taken in, or whose beginning is yet to be said. */
@@ -186,8 +194,20 @@ public final class ChangeLog {
             publish(extent);
             waiting |= extent.records > 0;
         }
+        if (!isEmpty || waiting) {
+            isEmpty = !waiting && !hasRecords();
+        }
         touched.clear();
         return waiting;
+    }
+
+    private boolean hasRecords() {
+        for (Extent extent : extents.values()) {
+            if (extent.records > 0) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static void publish(Extent extent) {

@@ -1,47 +1,50 @@
 package io.partita.engine.partitions.partition.pages;
 
-import io.partita.engine.api.table.KeySchema;
-import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.storage.OrderedStore;
-import java.util.ArrayList;
+import io.partita.engine.storage.key.KeyOrder;
 import java.util.Arrays;
-import java.util.List;
-import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The entries of several buckets in the order of their keys. It looks at one entry of each bucket beyond those that it
  * has returned. For one thread.
  */
 public final class BucketMerge implements OrderedStore.Entries {
-    private final List<OrderedStore.Entries> buckets = new ArrayList<>(KeySchema.BUCKETS);
-    private final int direction;
+    private static final int PLACE_BITS = 4;
+    private static final int PLACE_MASK = (1 << PLACE_BITS) - 1;
 
-    /** The buckets that have not ended, sorted so that the one with the next entry is last. */
-    private final BucketHead[] heads = new BucketHead[KeySchema.BUCKETS];
+    private final OrderedStore.Entries[] buckets;
+    private final byte[][] keys;
+    private final boolean descending;
+
+    /** The first two words after the hash in the current key of each bucket. They decide most comparisons. */
+    private final long[] firstWords;
+
+    private final long[] secondWords;
+
+    /** The numbers of the buckets that have not ended, sorted by key. The one with the current entry is in the lowest bits. */
+    private long queue;
 
     private int count;
     private boolean hasBegun;
 
-    /** A bucket, and the key of the entry at which it stands. */
-    @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record BucketHead(OrderedStore.Entries bucket, byte[] key) {}
-
-    private BucketMerge(boolean descending) {
-        this.direction = descending ? -1 : 1;
+    private BucketMerge(OrderedStore.Entries[] buckets, boolean descending) {
+        this.buckets = buckets;
+        this.keys = new byte[buckets.length][];
+        this.descending = descending;
+        this.firstWords = new long[buckets.length];
+        this.secondWords = new long[buckets.length];
     }
 
     /**
      * Evaluates a page of a table or global index.
      *
-     * @param open begins a walk over one range of the request, in its direction
+     * @param open begins a walk over each range of the request, in its direction
      */
-    public static PartialPage page(PageRequest request, Function<KeyRange, OrderedStore.Entries> open) {
+    public static PartialPage page(PageRequest request, Supplier<OrderedStore.Entries[]> open) {
         PartialPage page;
-        try (BucketMerge merge = new BucketMerge(request.descending())) {
-            for (KeyRange range : request.ranges()) {
-                merge.buckets.add(open.apply(range));
-            }
+        try (BucketMerge merge = new BucketMerge(open.get(), request.descending())) {
             page = new PageEvaluation(request, merge, storageKey -> null).page();
         }
         return page == null ? page(request.unreduced(), open) : page;
@@ -51,34 +54,56 @@ public final class BucketMerge implements OrderedStore.Entries {
     public boolean next() {
         if (!hasBegun) {
             hasBegun = true;
-            buckets.forEach(this::advance);
+            for (int bucket = 0; bucket < buckets.length; bucket++) {
+                advance(bucket);
+            }
         } else if (count > 0) {
-            advance(heads[--count].bucket());
+            int bucket = bucketAt(0);
+            queue >>>= PLACE_BITS;
+            count--;
+            advance(bucket);
         }
         return count > 0;
     }
 
-    private void advance(OrderedStore.Entries bucket) {
-        if (bucket.next()) {
-            byte[] key = bucket.key();
-            int at = 0;
-            for (int high = count; at < high; ) {
-                int middle = (at + high) >>> 1;
-                if (comesBefore(heads[middle].key(), key)) {
-                    high = middle;
-                } else {
-                    at = middle + 1;
-                }
-            }
-            System.arraycopy(heads, at, heads, at + 1, count++ - at);
-            heads[at] = new BucketHead(bucket, key);
-        }
+    private int bucketAt(int place) {
+        return (int) (queue >>> (PLACE_BITS * place)) & PLACE_MASK;
     }
 
-    private boolean comesBefore(byte[] key, byte[] other) {
-        return direction
-                        * Arrays.compareUnsigned(key, Keyspace.KEY_AT, key.length, other, Keyspace.KEY_AT, other.length)
-                < 0;
+    private void advance(int bucket) {
+        if (!buckets[bucket].next()) {
+            return;
+        }
+        byte[] key = buckets[bucket].key();
+        keys[bucket] = key;
+        // With these bits flipped, a lower signed number comes earlier.
+        long flipped = descending ? Long.MAX_VALUE : Long.MIN_VALUE;
+        firstWords[bucket] = KeyOrder.word(key, Keyspace.KEY_AT) ^ flipped;
+        secondWords[bucket] = KeyOrder.word(key, Keyspace.KEY_AT + Long.BYTES) ^ flipped;
+        int place = 0;
+        for (int high = count; place < high; ) {
+            int middle = (place + high) >>> 1;
+            if (comesBefore(bucket, key, bucketAt(middle))) {
+                high = middle;
+            } else {
+                place = middle + 1;
+            }
+        }
+        long later = queue & (-1L << (PLACE_BITS * place));
+        queue = (later << PLACE_BITS) | ((long) bucket << (PLACE_BITS * place)) | (queue ^ later);
+        count++;
+    }
+
+    private boolean comesBefore(int bucket, byte[] key, int other) {
+        if (firstWords[bucket] != firstWords[other]) {
+            return firstWords[bucket] < firstWords[other];
+        } else if (secondWords[bucket] != secondWords[other]) {
+            return secondWords[bucket] < secondWords[other];
+        }
+        byte[] otherKey = keys[other];
+        int order =
+                Arrays.compareUnsigned(key, Keyspace.KEY_AT, key.length, otherKey, Keyspace.KEY_AT, otherKey.length);
+        return descending ? order > 0 : order < 0;
     }
 
     @Override
@@ -88,18 +113,20 @@ public final class BucketMerge implements OrderedStore.Entries {
 
     @Override
     public byte[] value() {
-        return current().bucket().value();
+        return current().value();
     }
 
-    private BucketHead current() {
+    private OrderedStore.Entries current() {
         if (count == 0) {
             throw new IllegalStateException("there is no entry here: next() was not called, or has said so");
         }
-        return heads[count - 1];
+        return buckets[bucketAt(0)];
     }
 
     @Override
     public void close() {
-        buckets.forEach(OrderedStore.Entries::close);
+        for (OrderedStore.Entries bucket : buckets) {
+            bucket.close();
+        }
     }
 }

@@ -20,6 +20,8 @@ final class PageEvaluation implements Iterator<Item> {
     /** A page also ends after it has passed over so many bytes of entries with NULL. */
     private static final long MOST_SKIPPED_BYTES = 16 * PageRequest.Bounds.PAGE_BYTES;
 
+    private static final int USUAL_ITEMS = 32;
+
     private final PageRequest request;
     private final OrderedStore.Entries entries;
     private final Function<byte[], @Nullable Item> tableItems;
@@ -60,12 +62,10 @@ final class PageEvaluation implements Iterator<Item> {
     }
 
     private List<Item> stored() {
-        List<Item> items = new ArrayList<>();
-        while (hasNext()) {
-            if (request.evaluation().countOnly()) {
-                found = null;
-            } else {
-                items.add(next());
+        List<Item> items = new ArrayList<>(Math.min(request.bounds().entries(), USUAL_ITEMS));
+        for (; hasNext(); found = null) {
+            if (!request.evaluation().countOnly()) {
+                items.add(projection.apply(found));
             }
         }
         return items;

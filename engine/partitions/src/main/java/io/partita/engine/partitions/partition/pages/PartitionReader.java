@@ -55,9 +55,15 @@ public final class PartitionReader {
 
     /** All buckets are read from one state. */
     private PartialPage merged(PageRequest request) {
+        byte[][] from = new byte[request.ranges().size()][];
+        byte[][] to = new byte[from.length][];
+        for (int i = 0; i < from.length; i++) {
+            from[i] = request.ranges().get(i).from();
+            to[i] = request.ranges().get(i).to();
+        }
         try (OrderedStore.State frozen = store instanceof OrderedStore changing ? changing.freeze() : null) {
             OrderedReads state = frozen == null ? store : frozen;
-            return BucketMerge.page(request, range -> state.lazyRange(range.from(), range.to(), request.descending()));
+            return BucketMerge.page(request, () -> state.lazyRanges(from, to, request.descending()));
         }
     }
 }

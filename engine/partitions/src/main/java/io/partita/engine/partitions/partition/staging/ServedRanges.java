@@ -15,6 +15,11 @@ public final class ServedRanges {
 
     private ServedRanges() {}
 
+    /** Whether the set answers for all of the range. */
+    public static boolean isServed(Catalog catalog, int replicaSetId, KeyRange range) {
+        return catalog.isKeyspaceServedBy(range.from(), replicaSetId) || of(catalog, replicaSetId, range) != null;
+    }
+
     /** The partitions in order, or null unless the set answers for all of the range. */
     public static @Nullable List<Partition> of(Catalog catalog, int replicaSetId, KeyRange range) {
         List<Partition> partitions = new ArrayList<>(1);

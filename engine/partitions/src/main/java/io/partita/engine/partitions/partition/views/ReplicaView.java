@@ -142,9 +142,11 @@ public final class ReplicaView implements AutoCloseable {
         NavigableMap<byte[], WriteBatch.Change> later = new TreeMap<>(Arrays::compareUnsigned);
         synchronized (recorder) {
             if (rows == null) {
-                recorder.changes.stream()
-                        .filter(each -> each.index() > frozenIndex && each.time() <= recorder.time)
-                        .forEach(each -> later.put(each.change().key(), each.change()));
+                for (Recorded each : recorder.changes) {
+                    if (each.index() > frozenIndex && each.time() <= recorder.time) {
+                        later.put(each.change().key(), each.change());
+                    }
+                }
                 recorder.changes.clear();
                 rows = later.isEmpty() ? state : new OverlaidRows(state, later);
             }
