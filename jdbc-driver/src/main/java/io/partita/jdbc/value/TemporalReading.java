@@ -107,8 +107,17 @@ public final class TemporalReading {
     }
 
     public Timestamp timestamp(AttributeValue value, @Nullable Calendar calendar) throws SQLException {
-        Temporal temporal = parse(value);
         ZoneRules rules = zone(calendar).getRules();
+        long seconds = rules.isFixedOffset() && value instanceof StringValue text ? WallSeconds.of(text.value()) : -1;
+        return seconds < 0
+                ? timestamp(value, calendar, rules)
+                : new Timestamp(
+                        1_000 * (seconds - rules.getOffset(Instant.EPOCH).getTotalSeconds()));
+    }
+
+    private Timestamp timestamp(AttributeValue value, @Nullable Calendar calendar, ZoneRules rules)
+            throws SQLException {
+        Temporal temporal = parse(value);
         if (temporal instanceof LocalDateTime wall && isPlain(wall, rules)) {
             return Timestamp.from(wall.toInstant(rules.getOffset(wall)));
         }

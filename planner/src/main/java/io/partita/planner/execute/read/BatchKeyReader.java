@@ -29,7 +29,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** BatchGetItem: distinct keys, 100 a request, several requests at a time, items in the order of the keys. */
@@ -100,8 +99,9 @@ final class BatchKeyReader {
         return path.groups().size() == 1
                 && group.partitions().size() == 1
                 && group.sorts().size() <= 1
-                && Stream.concat(group.partitions().stream(), group.sorts().stream())
-                        .noneMatch(key -> Spread.isSpread(compared(key)));
+                && !Spread.isSpread(compared(group.partitions().get(0)))
+                && (group.sorts().isEmpty()
+                        || !Spread.isSpread(compared(group.sorts().get(0))));
     }
 
     private static boolean isAsWritten(SqlTable table, Item key, Arguments arguments) {

@@ -40,7 +40,9 @@ final class InstantOrder implements Cursor<Item> {
     }
 
     private static boolean haveOneMillisecond(Item one, Item other, String key) {
-        return millisecond(text(one, key)).equals(millisecond(text(other, key)));
+        String first = text(one, key);
+        String second = text(other, key);
+        return !TimeKeys.areApart(first, second) && millisecond(first).equals(millisecond(second));
     }
 
     private static String millisecond(String text) {

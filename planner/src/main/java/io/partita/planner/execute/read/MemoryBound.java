@@ -129,7 +129,9 @@ public final class MemoryBound {
 
     /** Gives everything up. */
     public void release() {
-        hold(-held);
+        if (held != 0) {
+            hold(-held);
+        }
     }
 
     /** Returns what the statement holds that cannot spill. If this can, returns 0 until the heap is full. */

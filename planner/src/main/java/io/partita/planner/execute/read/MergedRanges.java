@@ -60,6 +60,8 @@ final class MergedRanges implements Cursor<Item> {
     /** The next item of that source. */
     private @Nullable Item pending;
 
+    private @Nullable String pendingText;
+
     private long entries;
     private long returned;
 
@@ -104,13 +106,13 @@ final class MergedRanges implements Cursor<Item> {
         for (OrderedRange range : ranges) {
             kinds.forEach(kind -> first.add(new RangeSource(range, kind, kinds.size() > 1)));
         }
-        sources.addAll(first);
         try {
             if (first.size() == 1 && timestamp != null && order.cutOff().isEmpty()) {
                 direct = first.get(0);
-                pending = direct.items.next();
+                readPending(direct);
                 return this;
             }
+            sources.addAll(first);
             for (int i = 0; i < first.size(); i++) {
                 for (int next = i + 1; next < Math.min(i + ahead, first.size()); next++) {
                     first.get(next).pages.start();
@@ -128,12 +130,14 @@ final class MergedRanges implements Cursor<Item> {
     public @Nullable Item next() {
         if (direct != null && pending != null) {
             Item item = pending;
-            pending = direct.items.next();
-            if (pending == null || areApart(item, pending)) {
+            String text = pendingText;
+            readPending(direct);
+            if (pending == null || (text != null && pendingText != null && TimeKeys.areApart(text, pendingText))) {
                 return item;
             }
+            sources.add(direct);
             direct.hold(keys(item), item);
-            direct.countTies(text(item));
+            direct.countTies(text);
             direct.take(pending);
             direct = null;
         }
@@ -150,10 +154,9 @@ final class MergedRanges implements Cursor<Item> {
         return null;
     }
 
-    private boolean areApart(Item item, Item next) {
-        String one = text(item);
-        String other = text(next);
-        return one != null && other != null && TimeKeys.areApart(one, other);
+    private void readPending(RangeSource source) {
+        pending = source.items.next();
+        pendingText = pending == null ? null : text(pending);
     }
 
     /** The stored timestamp, or null if the order or the item has none. */
@@ -172,6 +175,9 @@ final class MergedRanges implements Cursor<Item> {
 
     @Override
     public void close() {
+        if (direct != null) {
+            direct.items.close();
+        }
         sources.forEach(source -> source.items.close());
         memory.release();
     }

@@ -70,12 +70,12 @@ final class QueryReader {
         if (branches.isEmpty() || (filter != null && ConditionTranslator.isNever(filter))) {
             return Cursor.empty();
         }
-        return new QueryReader(read, branches, paths.stream().anyMatch(QueryReader::fetches), merged).items(filter);
+        return new QueryReader(read, branches, anyFetches(paths), merged).items(filter);
     }
 
     /** The pages of counts, or null if the items have to be looked at to count them. */
     static @Nullable PageStream counts(AccessRead read, List<AccessPath> paths) {
-        if (read.access().remainder() != null || paths.stream().anyMatch(QueryReader::fetches)) {
+        if (read.access().remainder() != null || anyFetches(paths)) {
             return null;
         }
         List<Branch> branches = Branch.of(paths, read.arguments());
@@ -108,6 +108,15 @@ final class QueryReader {
 
     private static boolean fetches(AccessPath path) {
         return path instanceof AccessPath.IndexQuery query && query.fetchesItems();
+    }
+
+    private static boolean anyFetches(List<AccessPath> paths) {
+        for (AccessPath path : paths) {
+            if (fetches(path)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private Cursor<Item> items(@Nullable Condition filter) {

@@ -137,8 +137,8 @@ final class RangeReader {
         if (page.lastKey() == null || page.count() < wanted) {
             return page.lastKey() == null && (!merges || page.count() < firstMergedPage());
         }
-        int taken = 0;
-        for (long found = 0; found < wanted; taken++) {
+        int taken = read.access().remainder() == null ? (int) wanted : 0;
+        for (long found = taken; found < wanted; taken++) {
             if (taken == page.count()) {
                 return false;
             }

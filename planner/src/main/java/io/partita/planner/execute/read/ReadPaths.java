@@ -21,7 +21,12 @@ import org.jspecify.annotations.Nullable;
  * into a key attribute, which the service refuses, is asked for as the whole attribute.
  */
 final class ReadPaths {
-    private final Set<Path> paths = new LinkedHashSet<>();
+    /** The paths of the plan, all top-level. Most reads need no others. */
+    private List<Path> planned = List.of();
+
+    /** All paths, or null while they are the planned ones. */
+    private @Nullable Set<Path> paths;
+
     private final @Nullable TableDefinition table;
     private boolean isWhole;
 
@@ -29,36 +34,27 @@ final class ReadPaths {
         this.table = table;
     }
 
-    /** What the store is to return so that these paths can be read; none means the whole item. */
-    private static Projection projection(SqlTable table, TableAccess access) {
-        List<Path> needed = access.projection();
-        for (Path path : needed) {
-            if (!path.isTopLevel()) {
-                return of(table, access).projection();
-            }
-        }
-        return needed.isEmpty() ? Projection.ALL : Projection.of(needed);
-    }
-
     /** What is needed of an item whose remainder is evaluated here. */
     static Projection filteredThere(SqlTable table, TableAccess access) {
-        return access.remainder() == null
-                ? projection(table, access)
-                : of(table, access).and(access.remainder()).projection();
+        return of(table, access).and(access.remainder()).projection();
     }
 
     /** What is needed of an item whose filter and remainder are evaluated here. */
     static Projection filteredHere(SqlTable table, TableAccess access) {
-        return access.filter() == null
-                ? filteredThere(table, access)
-                : of(table, access).and(access.filter()).and(access.remainder()).projection();
+        return of(table, access).and(access.filter()).and(access.remainder()).projection();
     }
 
     static ReadPaths of(SqlTable table, TableAccess access) {
         List<Path> needed = access.projection();
         ReadPaths paths = new ReadPaths(table.description().definition());
         paths.isWhole = needed.isEmpty();
-        needed.forEach(paths::add);
+        for (int i = 0; i < needed.size(); i++) {
+            if (!needed.get(i).isTopLevel()) {
+                needed.forEach(paths::add);
+                return paths;
+            }
+        }
+        paths.planned = needed;
         return paths;
     }
 
@@ -68,16 +64,18 @@ final class ReadPaths {
     }
 
     ReadPaths and(@Nullable Scalar scalar) {
-        List<Path> read = new ArrayList<>();
-        if (scalar != null && !ScalarPaths.collect(scalar, read)) {
-            isWhole = true;
+        if (scalar != null && !isWhole) {
+            List<Path> read = new ArrayList<>();
+            isWhole = !ScalarPaths.collect(scalar, read);
+            read.forEach(this::add);
         }
-        read.forEach(this::add);
         return this;
     }
 
     ReadPaths and(KeySchema key) {
-        key.attributes().forEach(attribute -> paths.add(Path.of(attribute.name())));
+        for (int i = 0; key.attribute(i) != null; i++) {
+            add(Path.of(key.attribute(i).name()));
+        }
         return this;
     }
 
@@ -85,10 +83,28 @@ final class ReadPaths {
         if (isWhole) {
             return Projection.ALL;
         }
-        return Projection.of(paths.stream().filter(path -> !liesInAnother(path)).toList());
+        return Projection.of(
+                paths == null
+                        ? planned
+                        : paths.stream().filter(path -> !liesInAnother(path)).toList());
+    }
+
+    private boolean isPlanned(String attribute) {
+        for (int i = 0; i < planned.size(); i++) {
+            if (planned.get(i).attribute().equals(attribute)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void add(Path path) {
+        if (paths == null) {
+            if (isWhole || isPlanned(path.attribute())) {
+                return;
+            }
+            paths = new LinkedHashSet<>(planned);
+        }
         paths.add(table != null && KeyPaths.leadsIntoKey(table, path) ? Path.of(path.attribute()) : upToIndex(path));
     }
 

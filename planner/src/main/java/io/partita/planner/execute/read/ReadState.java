@@ -10,11 +10,7 @@ import io.partita.planner.model.plan.PlanAccesses;
 import io.partita.planner.model.plan.TableAccess;
 import io.partita.planner.model.session.SessionOptions;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +51,7 @@ public final class ReadState implements AutoCloseable {
             return CURRENT;
         }
         return new ReadState(
-                new SharedSnapshot(store, () -> new SnapshotRequest(indexes(all), maxAge)),
+                new SharedSnapshot(store, () -> new SnapshotRequest(accesses.indexes(), maxAge)),
                 accesses.isSingle() ? Use.AFTER_ONE_REQUEST : Use.ALWAYS);
     }
 
@@ -72,19 +68,6 @@ public final class ReadState implements AutoCloseable {
                                                 .anyMatch(target -> TableTraits.isSqlTable(target.table()
                                                         .description()
                                                         .definition())));
-    }
-
-    private static Map<String, Set<String>> indexes(List<TableAccess> accesses) {
-        Map<String, Set<String>> indexes = new HashMap<>();
-        for (TableAccess access : accesses) {
-            for (AccessPath.Target target : access.path().targets()) {
-                Set<String> names = indexes.computeIfAbsent(target.table().name(), table -> new HashSet<>());
-                if (target.index() != null) {
-                    names.add(target.index());
-                }
-            }
-        }
-        return indexes;
     }
 
     /** The snapshot of a request, or null for the current state. */

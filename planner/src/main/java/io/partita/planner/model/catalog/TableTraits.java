@@ -5,6 +5,7 @@ import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.type.SqlType;
+import java.util.List;
 
 /**
  * The kind of a table and whether it is closed, as the options of its schema record them. Their names do not begin with {@code partita:},
@@ -55,10 +56,13 @@ public final class TableTraits {
 
     /** CREATE TABLE declares the key columns, and the protocol does not. */
     static boolean declaresKey(TableDefinition table) {
-        return table.columns().stream()
-                .map(ColumnDefinition::name)
-                .anyMatch(column -> table.key().contains(column)
-                        || Hidden.isName(table.key().partition().name()));
+        List<ColumnDefinition> columns = table.columns();
+        for (int i = 0; i < columns.size(); i++) {
+            if (table.key().contains(columns.get(i).name())) {
+                return true;
+            }
+        }
+        return !columns.isEmpty() && Hidden.isName(table.key().partition().name());
     }
 
     /** The number of this region's range for the identity column, or -1 if the table never was a global one. */

@@ -145,11 +145,16 @@ public enum TimeKeys implements ScalarFunction {
 
     /** Whether two keys of one kind are in different seconds, so that their texts have the order of their times. */
     public static boolean areApart(String one, String other) {
-        return hasSeconds(one)
-                && hasSeconds(other)
-                && one.charAt(DATE) == 'T'
-                && other.charAt(DATE) == 'T'
-                && !one.regionMatches(0, other, 0, SECOND);
+        if (!hasSeconds(one) || !hasSeconds(other) || one.charAt(DATE) != 'T' || other.charAt(DATE) != 'T') {
+            return false;
+        }
+        // Neighbours mostly differ in their last digits.
+        for (int i = SECOND - 1; i >= 0; i--) {
+            if (one.charAt(i) != other.charAt(i)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The millisecond of such a text, with a T and three digits. */

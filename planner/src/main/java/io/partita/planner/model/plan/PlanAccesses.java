@@ -1,14 +1,20 @@
 package io.partita.planner.model.plan;
 
 import io.partita.planner.model.path.AccessPath;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * The table accesses of a plan. Every execution needs them, so they are collected once.
  *
  * @param isSingle whether there is one access, which does not run again for each row of another input
+ * @param indexes by the name of each table that is read, those of its indexes that are read
  */
-public record PlanAccesses(List<TableAccess> all, boolean isSingle, boolean hasScan) {
+public record PlanAccesses(List<TableAccess> all, boolean isSingle, boolean hasScan, Map<String, Set<String>> indexes) {
     public PlanAccesses {
         all = List.copyOf(all);
     }
@@ -19,7 +25,21 @@ public record PlanAccesses(List<TableAccess> all, boolean isSingle, boolean hasS
         return new PlanAccesses(
                 all,
                 all.size() == 1 && isReadOnce(root),
-                all.stream().anyMatch(access -> access.path() instanceof AccessPath.SegmentedScan));
+                all.stream().anyMatch(access -> access.path() instanceof AccessPath.SegmentedScan),
+                indexes(all));
+    }
+
+    private static Map<String, Set<String>> indexes(List<TableAccess> accesses) {
+        Map<String, Set<String>> indexes = new HashMap<>();
+        for (TableAccess access : accesses) {
+            for (AccessPath.Target target : access.path().targets()) {
+                Set<String> names = indexes.computeIfAbsent(target.table().name(), table -> new HashSet<>());
+                if (target.index() != null) {
+                    names.add(target.index());
+                }
+            }
+        }
+        return Collections.unmodifiableMap(indexes);
     }
 
     private static boolean isReadOnce(RowNode node) {

@@ -143,8 +143,8 @@ public record KeySchema(
 
     /** Whether the attribute of this name is one of the key. */
     public boolean contains(String attribute) {
-        for (KeyAttribute each : attributes()) {
-            if (each.name().equals(attribute)) {
+        for (int i = 0; attribute(i) != null; i++) {
+            if (attribute(i).name().equals(attribute)) {
                 return true;
             }
         }

@@ -105,7 +105,12 @@ public record TableDefinition(
 
     /** The index of exactly this name. */
     public Optional<IndexDefinition> index(String indexName) {
-        return indexes.stream().filter(index -> index.name().equals(indexName)).findFirst();
+        for (IndexDefinition index : indexes) {
+            if (index.name().equals(indexName)) {
+                return Optional.of(index);
+            }
+        }
+        return Optional.empty();
     }
 
     /** The attributes that an index adds to the primary key; empty if there is no index of this name. */

@@ -9,6 +9,7 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.plan.JoinKey;
 import io.partita.planner.model.plan.JoinKind;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,12 +29,16 @@ final class JoinSides {
         this.kind = kind;
         this.leftWidth = width.left();
         this.rightWidth = width.right();
-        this.leftKeys = new Columns(keys.stream().map(JoinKey::left).toList(), arguments);
-        this.rightKeys = new Columns(keys.stream().map(JoinKey::right).toList(), arguments);
+        List<Scalar> left = new ArrayList<>(keys.size());
+        List<Scalar> right = new ArrayList<>(keys.size());
         this.nullsMatch = new boolean[keys.size()];
         for (int i = 0; i < nullsMatch.length; i++) {
+            left.add(keys.get(i).left());
+            right.add(keys.get(i).right());
             nullsMatch[i] = keys.get(i).nullsMatch();
         }
+        this.leftKeys = new Columns(left, arguments);
+        this.rightKeys = new Columns(right, arguments);
         this.condition = condition;
         this.arguments = arguments;
     }

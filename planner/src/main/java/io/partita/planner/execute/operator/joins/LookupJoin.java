@@ -168,7 +168,10 @@ public final class LookupJoin implements Cursor<Row> {
         if (keys.isEmpty()) {
             return Cursor.empty();
         }
-        List<List<AttributeValue>> rows = keys.stream().map(TupleKey::values).toList();
+        List<List<AttributeValue>> rows = new ArrayList<>(keys.size());
+        for (TupleKey key : keys) {
+            rows.add(key.values());
+        }
         Arguments arguments = context.arguments().withKeys(rows, join.lookups().size());
         return right.apply(context.with(arguments));
     }

@@ -15,7 +15,7 @@ public final class Columns {
     private final Arguments arguments;
 
     public Columns(List<Scalar> scalars, Arguments arguments) {
-        this.scalars = scalars.toArray(Scalar[]::new);
+        this.scalars = scalars.toArray(new Scalar[scalars.size()]);
         this.arguments = arguments;
     }
 
