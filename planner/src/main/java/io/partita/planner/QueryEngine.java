@@ -107,6 +107,11 @@ public final class QueryEngine implements AutoCloseable {
         this.stopWorkers = stopWorkers;
     }
 
+    /** Workers that do everything in the thread of their caller. */
+    public static Workers withoutThreads() {
+        return new Workers(Runnable::run, 1, new WorkerThreads.Sleep());
+    }
+
     /** Prepares a statement as {@link PreparedQuery#prepare} says. */
     public PreparedQuery prepare(String text, SessionOptions options) {
         return new PreparedQuery(this, text, options);

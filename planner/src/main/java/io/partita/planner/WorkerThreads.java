@@ -47,7 +47,7 @@ final class WorkerThreads {
         Future<?> unused = timer.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
     }
 
-    private static final class Sleep implements Workers.Pause {
+    static final class Sleep implements Workers.Pause {
         @Override
         public void pause(Duration duration) throws InterruptedException {
             Thread.sleep(duration.toMillis());

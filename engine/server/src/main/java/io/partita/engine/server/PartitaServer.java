@@ -7,6 +7,7 @@ import io.partita.engine.server.backup.BackupOperations;
 import io.partita.engine.server.call.MissingOperation;
 import io.partita.engine.server.call.Operation;
 import io.partita.engine.server.call.Resources;
+import io.partita.engine.server.gate.GatedStore;
 import io.partita.engine.server.http.HttpListener;
 import io.partita.engine.server.http.HttpService;
 import io.partita.engine.server.item.ItemOperations;
@@ -63,7 +64,8 @@ public final class PartitaServer implements AutoCloseable {
      *
      * @throws IOException if the address cannot be had
      */
-    public static PartitaServer open(ItemStore store, ServerOptions options) throws IOException {
+    public static PartitaServer open(ItemStore served, ServerOptions options) throws IOException {
+        ItemStore store = GatedStore.of(served, InstantSource.system());
         Resources resources = new Resources(options.region(), options.account());
         ScheduledExecutorService background = background();
         TableStates states = new TableStates(store, background, options.delays());

@@ -1,5 +1,6 @@
 package io.partita.planner.bind.definition;
 
+import io.partita.engine.api.gate.GatedTables;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.table.TimeToLive;
 import io.partita.parser.syntax.Position;
@@ -10,7 +11,7 @@ import io.partita.planner.model.session.Execution;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What a definition must mind where rows expire: the store reads a number of seconds, and knows no foreign keys. */
+/** What a definition must mind where rows expire: the store reads a number of seconds, and minds foreign keys only under {@code constraints = 'always'}. */
 final class ExpiryRules {
     private final TableDraft draft;
     private final @Nullable TimeToLive given;
@@ -68,11 +69,18 @@ final class ExpiryRules {
     }
 
     private void warnOfOrphans(String child, ForeignKey key) {
-        if (key.isEnforced()) {
+        if (key.isEnforced() && !isStrict(child) && !isStrict(key.parent())) {
             warn("rows of \"" + key.parent() + "\" expire without regard to the foreign key \"" + key.name()
                     + "\", so their rows in \"" + child
                     + "\" stay; let those expire too, or replace the ttl by a scheduled DELETE");
         }
+    }
+
+    private boolean isStrict(String table) {
+        boolean isOwn = table.equals(draft.name) || (draft.before != null && table.equals(draft.before.name()));
+        return isOwn
+                ? GatedTables.ALWAYS.equals(draft.options.get(GatedTables.OPTION))
+                : GatedTables.isStrict(draft.binding.catalog().table(table).definition());
     }
 
     /** The attribute by which the rows of a table expire after the statement. */

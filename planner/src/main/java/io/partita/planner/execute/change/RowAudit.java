@@ -4,6 +4,7 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.WriteOptions;
+import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.execute.constraint.ConstraintErrors;
 import io.partita.planner.execute.constraint.Guards;
@@ -22,8 +23,10 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.ScalarText;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.plan.RowRewrite;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -118,13 +121,21 @@ final class RowAudit {
                         .map(row -> Guards.put(
                                 Guards.of(target).guard(constraint, parts.known(row)), key(row), 0, Guards.ifAbsent()))
                         .toList());
+        Set<WriteRequest> sharing = new LinkedHashSet<>();
         for (int i = 0; i < valued.size(); i++) {
             StoreException taken = refusals.get(i);
             if (taken != null
                     && (taken.item() == null || !Guards.row(taken.item()).equals(key(valued.get(i))))) {
                 violations.accept(
                         constraint.name(), ConstraintErrors.duplicate(target, constraint.name(), parts, valued.get(i)));
+                ItemId guard = Guards.of(target).guard(constraint, parts.known(valued.get(i)));
+                PrimaryKey row = key(valued.get(i));
+                sharing.add(Guards.share(guard, 0));
+                sharing.add(Guards.put(Guards.link(guard, row), row, 0, WriteOptions.DEFAULT));
             }
+        }
+        if (!sharing.isEmpty()) {
+            context.send(lease, List.copyOf(sharing));
         }
     }
 

@@ -15,13 +15,15 @@ public final class ConstraintErrors {
 
     public static QueryException duplicate(SqlTable table, String constraint, KeyParts key, Item row) {
         return new QueryException(
-                QueryErrorCode.DUPLICATE_KEY,
-                "duplicate value for the unique constraint \"" + constraint + "\" of table \"" + table.name() + "\": "
-                        + KeyPart.describe(key.parts(), row));
+                        QueryErrorCode.DUPLICATE_KEY,
+                        "duplicate value for the unique constraint \"" + constraint + "\" of table \"" + table.name()
+                                + "\": " + KeyPart.describe(key.parts(), row))
+                .breaking(constraint, table.name());
     }
 
     static QueryException noPlace(UniqueKey key) {
-        return new QueryException(QueryErrorCode.DUPLICATE_KEY, sameDigits(key));
+        return new QueryException(QueryErrorCode.DUPLICATE_KEY, sameDigits(key))
+                .breaking(key.name(), key.table().name());
     }
 
     static Execution.Warning uncheckedTimes(SqlTable table, String obstacle) {
@@ -42,23 +44,26 @@ public final class ConstraintErrors {
 
     public static QueryException orphan(Reference reference, Item child) {
         return new QueryException(
-                QueryErrorCode.FOREIGN_KEY_VIOLATION,
-                name(reference) + " finds no row of \"" + reference.parent().name() + "\" for "
-                        + KeyPart.describe(
-                                reference
-                                        .child()
-                                        .rowRules()
-                                        .key(reference.key().columns())
-                                        .parts(),
-                                child));
+                        QueryErrorCode.FOREIGN_KEY_VIOLATION,
+                        name(reference) + " finds no row of \""
+                                + reference.parent().name() + "\" for "
+                                + KeyPart.describe(
+                                        reference
+                                                .child()
+                                                .rowRules()
+                                                .key(reference.key().columns())
+                                                .parts(),
+                                        child))
+                .breaking(reference.key().name(), reference.child().name());
     }
 
     static QueryException stillReferenced(Reference reference, Item parent) {
         return new QueryException(
-                QueryErrorCode.FOREIGN_KEY_VIOLATION,
-                name(reference) + " still refers to "
-                        + KeyPart.describe(reference.referenced().parts(), parent) + " of \""
-                        + reference.parent().name() + "\"; delete or change those rows first");
+                        QueryErrorCode.FOREIGN_KEY_VIOLATION,
+                        name(reference) + " still refers to "
+                                + KeyPart.describe(reference.referenced().parts(), parent) + " of \""
+                                + reference.parent().name() + "\"; delete or change those rows first")
+                .breaking(reference.key().name(), reference.child().name());
     }
 
     private static String name(Reference reference) {

@@ -42,17 +42,36 @@ final class Enforcement {
             Function<SqlTable, RowDefaults> defaults,
             ReadContext context,
             long write) {
-        this.table = plan.table();
-        this.target = plan.conflictTarget();
+        this(
+                new Target(plan.table(), plan.conflictTarget(), plan.failsOnDuplicates()),
+                items,
+                relatives,
+                defaults,
+                context,
+                write);
+    }
+
+    /** The table of {@link #writeEach}, and what a conflict with another row means. */
+    record Target(SqlTable table, WritePlan.ConflictTarget conflicts, boolean failsOnDuplicates) {}
+
+    Enforcement(
+            Target written,
+            CurrentItems items,
+            Relatives relatives,
+            Function<SqlTable, RowDefaults> defaults,
+            ReadContext context,
+            long write) {
+        this.table = written.table();
+        this.target = written.conflicts();
         this.items = items;
         this.arguments = context.arguments();
         this.execution = context.execution();
         // The spelling of a unique time depends on the rows before it.
-        this.takesValuesAtOnce = plan.failsOnDuplicates()
+        this.takesValuesAtOnce = written.failsOnDuplicates()
                 && UniqueKey.guarded(table).anyMatch(key -> !key.times().isEmpty());
         this.spellings = new TimeSpellings(items, context);
         this.rows = new RowWrites(items, spellings, arguments);
-        this.uniques = new UniqueValues(items, spellings, arguments, write);
+        this.uniques = new UniqueValues(items, spellings, arguments, relatives::isStrict, write);
         this.foreignKeys = new ForeignKeys(items, relatives, rows, defaults, arguments, write);
     }
 
@@ -122,6 +141,11 @@ final class Enforcement {
             followChanges();
         }
         return response;
+    }
+
+    /** Takes a change that the caller has evaluated, and has written to the transaction. */
+    void add(ItemId id, RowChange change) {
+        rows.record(id, change);
     }
 
     private void followChanges() {

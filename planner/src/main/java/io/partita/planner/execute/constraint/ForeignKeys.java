@@ -20,9 +20,11 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,9 @@ final class ForeignKeys {
     private final long write;
     private final List<Found> newChildren = new ArrayList<>();
     private final List<Found> lostParents = new ArrayList<>();
+
+    /** The tables that an action has reached. It goes on from them, whatever their options are. */
+    private final Set<String> reached = new HashSet<>();
 
     /** A row of the child or of the parent of a foreign key. */
     private record Found(Reference reference, Item row) {}
@@ -92,13 +97,23 @@ final class ForeignKeys {
             if (key.hasLinks()) {
                 links.add(() -> items.write(Guards.put(guards.link(key, after, row), row, 0, WriteOptions.DEFAULT)));
             }
-            newChildren.add(new Found(reference, change.after()));
+            if (relatives.isStrict(change.table())) {
+                newChildren.add(new Found(reference, change.after()));
+            } else {
+                links.add(() -> stamp(reference, after));
+            }
         }
     }
 
     private void act(Reference reference, RowChange change, List<Runnable> actions) {
         List<@Nullable AttributeValue> before = reference.referenced().known(change.before());
         if (before == null || reference.areEqual(change.before(), change.after(), arguments)) {
+            return;
+        }
+        if (!relatives.isStrict(reference.child())
+                && !relatives.isStrict(reference.parent())
+                && !reached.contains(reference.parent().name())) {
+            removeStamps(reference, change.before());
             return;
         }
         Action action = change.after() == null
@@ -112,6 +127,7 @@ final class ForeignKeys {
             if (action == Action.RESTRICT) {
                 throw ConstraintErrors.stillReferenced(reference, change.before());
             }
+            reached.add(reference.child().name());
             actions.add(() -> carryOut(reference, action, child, change));
             return true;
         });
@@ -207,11 +223,15 @@ final class ForeignKeys {
             forEachChild(reference, lost.row(), child -> {
                 throw ConstraintErrors.stillReferenced(reference, lost.row());
             });
-            reference
-                    .valuesOfParent(lost.row(), arguments)
-                    .forEach(values -> items.write(
-                            Guards.delete(Guards.of(reference.child()).guard(reference.key(), values))));
+            removeStamps(reference, lost.row());
         }
+    }
+
+    private void removeStamps(Reference reference, Item parent) {
+        reference
+                .valuesOfParent(parent, arguments)
+                .forEach(values ->
+                        items.write(Guards.delete(Guards.of(reference.child()).guard(reference.key(), values))));
     }
 
     private void checkParent(Found found) {
@@ -232,6 +252,11 @@ final class ForeignKeys {
                 reference.unchanged(parent),
                 table.guard(WriteOptions.DEFAULT).schemaVersion(),
                 () -> ConstraintErrors.orphan(reference, found.row()));
-        items.write(Guards.put(Guards.of(child).guard(reference.key(), values), null, write, WriteOptions.DEFAULT));
+        stamp(reference, values);
+    }
+
+    private void stamp(Reference reference, List<@Nullable AttributeValue> values) {
+        items.write(Guards.put(
+                Guards.of(reference.child()).guard(reference.key(), values), null, write, WriteOptions.DEFAULT));
     }
 }

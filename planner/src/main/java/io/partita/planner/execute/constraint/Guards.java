@@ -3,8 +3,9 @@ package io.partita.planner.execute.constraint;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.KeyCondition;
 import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.expression.Update;
 import io.partita.engine.api.expression.Values;
-import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.gate.GuardItems;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
@@ -12,7 +13,6 @@ import io.partita.engine.api.request.ReturnValues;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.KeySchema;
-import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.planner.execute.transaction.ItemId;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.TableConstraint;
@@ -31,23 +31,24 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>A guard names the row that has a unique value.
  *   <li>A link names a row that refers to a parent, so that a strong read finds all children.
+ *   <li>A row that the gate has stored with the unique value of another row has a link too. It gets the guard when that row gives it up.
  *   <li>A stamp is replaced by each new child of a parent. The transaction that deletes the parent depends on it.
  * </ul>
  *
- * <p>Writes through the protocol and expiry leave guards and links behind. So each counts only if its row still has the value.
+ * <p>Writes that pass no gate, as at Amazon, leave guards and links behind. So each counts only if its row still has the value.
  */
 public record Guards(String table) {
-    private static final String VALUE = "value";
-    private static final String ROW = "row";
-    private static final String PARTITION = "partition";
+    private static final String VALUE = GuardItems.VALUE;
+    private static final String ROW = GuardItems.ROW;
+    private static final String PARTITION = GuardItems.PARTITION;
     private static final String SORT = "sort";
     private static final String WRITE = "write";
+    private static final String SHARED = "shared";
 
     /** The sort key of guards and stamps, below that of every link. */
     private static final AttributeValue NO_ROW = AttributeValue.of(new byte[1]);
 
-    public static final KeySchema KEY =
-            new KeySchema(new KeyAttribute(VALUE, AttributeType.B), new KeyAttribute(ROW, AttributeType.B));
+    public static final KeySchema KEY = GuardItems.KEY;
 
     /** What differs between any two writes of a guard or stamp. */
     static final Set<String> IDENTITY = Set.of(WRITE);
@@ -71,10 +72,15 @@ public record Guards(String table) {
     }
 
     public ItemId link(TableConstraint constraint, List<@Nullable AttributeValue> values, PrimaryKey child) {
+        return link(guard(constraint, values), child);
+    }
+
+    /** The link of a row beside a guard or stamp. */
+    public static ItemId link(ItemId guard, PrimaryKey child) {
         return new ItemId(
-                table,
+                guard.table(),
                 new PrimaryKey(
-                        value(constraint, values),
+                        guard.key().partition(),
                         new PackedBytes()
                                 .add(child.partition())
                                 .add(child.sort())
@@ -103,6 +109,21 @@ public record Guards(String table) {
             item.compute(SORT, (name, none) -> row.sort());
         }
         return new WriteRequest.Put(id.table(), Item.of(item), options);
+    }
+
+    /** The write that marks a guard whose value other rows may have too. */
+    public static WriteRequest share(ItemId guard, long write) {
+        return new WriteRequest.UpdateItem(
+                guard.table(),
+                guard.key(),
+                new Update(List.of(
+                        new Update.SetTo(Path.of(SHARED), new Update.Constant(AttributeValue.of(true))),
+                        new Update.SetTo(Path.of(WRITE), new Update.Constant(AttributeValue.of(write))))),
+                WriteOptions.DEFAULT);
+    }
+
+    static boolean isShared(Item guard) {
+        return guard.get(SHARED) != null;
     }
 
     static WriteRequest delete(ItemId id) {

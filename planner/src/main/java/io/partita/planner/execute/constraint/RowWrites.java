@@ -50,6 +50,8 @@ final class RowWrites {
     static PrimaryKey key(SqlTable table, WriteRequest request) {
         if (request instanceof WriteRequest.Put put) {
             return KeyValues.of(table.definition().key(), put.item());
+        } else if (request instanceof WriteRequest.Check check) {
+            return check.key();
         }
         return request instanceof WriteRequest.UpdateItem update ? update.key() : ((WriteRequest.Delete) request).key();
     }
@@ -128,7 +130,8 @@ final class RowWrites {
         return new WriteResponse(image, Consumed.NOTHING);
     }
 
-    private void record(ItemId id, RowChange change) {
+    /** Notes a change whose write the transaction has. */
+    void record(ItemId id, RowChange change) {
         RowChange earlier = changes.remove(id);
         RowChange merged = earlier == null ? change : new RowChange(change.table(), earlier.before(), change.after());
         if (merged.after() != null) {

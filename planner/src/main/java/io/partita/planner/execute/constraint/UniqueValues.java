@@ -1,5 +1,7 @@
 package io.partita.planner.execute.constraint;
 
+import io.partita.engine.api.error.RefusalReason;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.WriteOptions;
@@ -12,6 +14,7 @@ import io.partita.planner.model.expression.Arguments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +24,7 @@ final class UniqueValues {
     private final CurrentItems items;
     private final TimeSpellings spellings;
     private final Arguments arguments;
+    private final Predicate<SqlTable> isStrict;
     private final long write;
 
     /** A unique value of a row. */
@@ -28,10 +32,20 @@ final class UniqueValues {
         QueryException violation() {
             return key.duplicate(row);
         }
+
+        PrimaryKey rowKey() {
+            return KeyValues.of(key.table().definition().key(), row);
+        }
     }
 
     /** @param write differs from that of other transactions */
-    UniqueValues(CurrentItems items, TimeSpellings spellings, Arguments arguments, long write) {
+    UniqueValues(
+            CurrentItems items,
+            TimeSpellings spellings,
+            Arguments arguments,
+            Predicate<SqlTable> isStrict,
+            long write) {
+        this.isStrict = isStrict;
         this.items = items;
         this.spellings = spellings;
         this.arguments = arguments;
@@ -55,7 +69,18 @@ final class UniqueValues {
                     .flatMap(claim -> Stream.concat(
                             Stream.of(claim.guard()), claim.key().otherPlaces(claim.row(), arguments).stream()))
                     .collect(Collectors.groupingBy(ItemId::table, Collectors.mapping(ItemId::key, Collectors.toList())))
-                    .forEach((table, keys) -> items.fetch(table, Guards.KEY, keys));
+                    .forEach((table, keys) -> fetch(table, keys));
+        }
+    }
+
+    private void fetch(String guards, List<PrimaryKey> keys) {
+        try {
+            items.fetch(guards, Guards.KEY, keys);
+        } catch (StoreException refusal) {
+            // The read of each single guard shows which one it is.
+            if (refusal.refusalReason() != RefusalReason.FORBIDDEN_ROW) {
+                throw refusal;
+            }
         }
     }
 
@@ -86,36 +111,84 @@ final class UniqueValues {
                     });
         }
         fetch(Stream.concat(former.stream(), claims.stream()).toList());
-        former.forEach(this::free);
+        List<WantedValue> shared = new ArrayList<>();
+        former.forEach(value -> free(value, shared));
         claims.forEach(this::take);
+        shared.forEach(this::handOver);
     }
 
     /**
-     * A row that the protocol has written may share its value with the row that holds the guard. The commit need not depend on this read: no
-     * other row can take a guard while its row has the value.
+     * A row that the protocol has written may share its value with the row that holds the guard.
+     *
+     * @param shared receives the value if other rows may have it too
      */
-    private void free(WantedValue former) {
+    private void free(WantedValue former, List<WantedValue> shared) {
         Item guard = items.read(former.guard());
-        if (guard != null
-                && Guards.row(guard)
-                        .equals(KeyValues.of(former.key().table().definition().key(), former.row()))) {
-            items.write(Guards.delete(former.guard()));
+        if (guard == null) {
+            return;
         }
+        items.depend(former.guard(), Guards.IDENTITY);
+        if (Guards.row(guard).equals(former.rowKey())) {
+            items.write(Guards.delete(former.guard()));
+            if (Guards.isShared(guard)) {
+                shared.add(former);
+            }
+        } else if (Guards.isShared(guard)) {
+            items.write(Guards.delete(Guards.link(former.guard(), former.rowKey())));
+            items.write(Guards.share(former.guard(), write));
+        }
+    }
+
+    /** Gives a guard to the next row that has its value. Each change of its links also changes the guard, on which the commit depends. */
+    private void handOver(WantedValue former) {
+        ItemId guard = former.guard();
+        items.forEach(guard.table(), Guards.KEY, Guards.links(guard), link -> {
+            if (items.read(guard) != null) {
+                items.write(Guards.share(guard, write));
+                return false;
+            }
+            PrimaryKey row = Guards.row(link);
+            items.write(Guards.delete(Guards.link(guard, row)));
+            if (guard.equals(former.key()
+                    .place(items.read(new ItemId(former.key().table().name(), row))))) {
+                items.write(Guards.put(guard, row, write, WriteOptions.DEFAULT));
+            }
+            return true;
+        });
     }
 
     private void take(WantedValue claim) {
         UniqueKey key = claim.key();
-        if (key.isHeldByAnother(claim.row(), items::read, arguments)) {
+        boolean refuses = isStrict.test(key.table());
+        if (refuses && isHeldByAnother(claim)) {
             throw claim.violation();
         }
-        Item occupant = key.times().isEmpty() ? null : key.occupant(claim.row(), items::read);
-        if (occupant != null && !key.isSameRow(occupant, claim.row())) {
+        Item occupant = refuses && key.times().isEmpty() ? null : key.occupant(claim.row(), items::read);
+        boolean isTaken = occupant != null && !key.isSameRow(occupant, claim.row());
+        if (isTaken && refuses) {
             throw ConstraintErrors.noPlace(key);
         }
-        PrimaryKey row = KeyValues.of(key.table().definition().key(), claim.row());
         spellings.keepFree(key, claim.row());
         items.depend(claim.guard(), Guards.IDENTITY);
-        items.write(Guards.put(claim.guard(), row, write, WriteOptions.DEFAULT));
-        items.explain(claim.guard(), claim::violation);
+        if (isTaken) {
+            items.write(
+                    Guards.put(Guards.link(claim.guard(), claim.rowKey()), claim.rowKey(), 0, WriteOptions.DEFAULT));
+            items.write(Guards.share(claim.guard(), write));
+        } else {
+            items.write(Guards.put(claim.guard(), claim.rowKey(), write, WriteOptions.DEFAULT));
+            items.explain(claim.guard(), claim::violation);
+        }
+    }
+
+    /** A user who may use only some rows learns that a value is taken, but not by which row. */
+    private boolean isHeldByAnother(WantedValue claim) {
+        try {
+            return claim.key().isHeldByAnother(claim.row(), items::read, arguments);
+        } catch (StoreException refusal) {
+            if (refusal.refusalReason() != RefusalReason.FORBIDDEN_ROW) {
+                throw refusal;
+            }
+            return true;
+        }
     }
 }

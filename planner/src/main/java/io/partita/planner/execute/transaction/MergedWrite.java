@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * The one write to which everything comes down that a transaction does to an item. If that is more than one write, the item is written
  * as it was computed, on condition that every attribute that was read or changed is as it was.
  */
-final class MergedWrite {
+public final class MergedWrite {
     private final KeySchema schema;
     private final List<ColumnDefinition> columns;
     private final TrackedItem tracked;
@@ -112,26 +112,33 @@ final class MergedWrite {
 
     /** On condition that the item is there or not as it was, with the same values of what was seen and of these. */
     private WriteOptions unchanged(Set<String> others) {
-        Path key = Path.of(schema.partition().name());
         Item before = tracked.before();
-        if (before == null) {
-            return options(new Condition.NotExists(key));
-        }
         Set<String> names = new TreeSet<>(others);
         names.addAll(tracked.seen().names());
-        if (tracked.seen().all()) {
+        if (before != null && tracked.seen().all()) {
             names.addAll(before.attributes().keySet());
             // A declared column that the item lacks was seen too, as NULL.
             columns.forEach(column -> names.add(column.name()));
         }
-        names.removeIf(schema::contains);
+        return options(asRead(schema, before, names));
+    }
+
+    /** The condition that an item is there or not as it was read, with the same values of some attributes. */
+    public static Condition asRead(KeySchema schema, @Nullable Item before, Set<String> names) {
+        Path key = Path.of(schema.partition().name());
+        if (before == null) {
+            return new Condition.NotExists(key);
+        }
         List<Condition> conditions = new ArrayList<>();
         conditions.add(new Condition.Exists(key));
         for (String name : names) {
+            if (schema.contains(name)) {
+                continue;
+            }
             AttributeValue value = before.get(name);
             Path path = Path.of(name);
             conditions.add(value == null ? new Condition.NotExists(path) : Condition.equal(path, value));
         }
-        return options(conditions.size() == 1 ? conditions.get(0) : new Condition.And(conditions));
+        return conditions.size() == 1 ? conditions.get(0) : new Condition.And(conditions);
     }
 }

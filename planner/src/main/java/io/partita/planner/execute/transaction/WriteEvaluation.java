@@ -17,12 +17,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A write as the store would do it, done to an item in memory. */
-final class WriteEvaluation {
+public final class WriteEvaluation {
     private final TableDefinition table;
     private final WriteRequest request;
 
-    /** @throws StoreException VALIDATION if the request is wrong whatever the item is */
-    WriteEvaluation(TableDefinition table, WriteRequest request) {
+    /**
+     * Checks a write.
+     *
+     * @throws StoreException VALIDATION if the request is wrong whatever the item is
+     */
+    public WriteEvaluation(TableDefinition table, WriteRequest request) {
         this.table = table;
         this.request = request;
         Condition condition = request.options().condition();
@@ -83,8 +87,7 @@ final class WriteEvaluation {
     }
 
     /** What the caller asked to have returned. */
-    @Nullable
-    Item returned(@Nullable Item before, @Nullable Item after) {
+    public @Nullable Item returned(@Nullable Item before, @Nullable Item after) {
         return switch (request.options().returnValues()) {
             case NONE -> null;
             case ALL_OLD -> before;

@@ -2,8 +2,12 @@ package io.partita.planner.model.constraint;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.predicate.AttributePaths;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -26,8 +30,35 @@ public record KeyParts(List<KeyPart> parts, @Nullable Scalar condition) {
 
     /** The values of a row, or null if there is no row, it does not meet the condition, or one of them is NULL. */
     public @Nullable List<@Nullable AttributeValue> known(@Nullable Item row) {
-        List<@Nullable AttributeValue> values = row == null || !covers(row) ? null : KeyPart.values(parts, row);
+        List<@Nullable AttributeValue> values = row == null ? null : stored(row);
         return values == null || values.contains(null) ? null : values;
+    }
+
+    /**
+     * The values of a row, or null if it does not meet the condition. SQL refuses a row for which an expression fails, but the protocol
+     * stores it. The expression then counts as NULL.
+     */
+    public @Nullable List<@Nullable AttributeValue> stored(Item row) {
+        Arguments arguments = KeyPart.arguments();
+        try {
+            if (!covers(row)) {
+                return null;
+            }
+        } catch (QueryException unfit) {
+            return null;
+        }
+        List<@Nullable AttributeValue> values = new ArrayList<>(parts.size());
+        parts.forEach(part -> values.add(orNull(part.value(), row, arguments)));
+        return values;
+    }
+
+    private static @Nullable AttributeValue orNull(Scalar expression, Item row, Arguments arguments) {
+        try {
+            AttributeValue value = expression.evaluate(row, arguments);
+            return Truth.isKnown(value) ? value : null;
+        } catch (QueryException unfit) {
+            return null;
+        }
     }
 
     /** The attributes that it depends on. */

@@ -102,9 +102,10 @@ public record RowRules(
                     .map(column -> RuleText.ofName(column) + " = " + KeyPart.describe(row.get(column)))
                     .collect(Collectors.joining(", "));
             return new QueryException(
-                    QueryErrorCode.CHECK_VIOLATION,
-                    "the check constraint \"" + name + "\" of table \"" + table + "\" is false for "
-                            + (values.isEmpty() ? "every row" : values));
+                            QueryErrorCode.CHECK_VIOLATION,
+                            "the check constraint \"" + name + "\" of table \"" + table + "\" is false for "
+                                    + (values.isEmpty() ? "every row" : values))
+                    .breaking(name, table);
         }
         return null;
     }

@@ -11,6 +11,7 @@ public final class QueryException extends RuntimeException {
 
     private final QueryErrorCode code;
     private final transient Position position;
+    private @Nullable String constraint;
 
     public QueryException(QueryErrorCode code, String message) {
         this(code, message, Position.NONE, null);
@@ -69,6 +70,17 @@ public final class QueryException extends RuntimeException {
 
     public QueryErrorCode code() {
         return code;
+    }
+
+    /** Notes the constraint that a row breaks, in words that show none of its values. */
+    public QueryException breaking(String name, String table) {
+        constraint = "constraint \"" + name + "\" of table \"" + table + "\"";
+        return this;
+    }
+
+    /** Those words, or null. */
+    public @Nullable String constraint() {
+        return constraint;
     }
 
     /** Where in the text, or {@link Position#NONE}. */

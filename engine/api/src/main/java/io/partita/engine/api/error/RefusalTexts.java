@@ -3,6 +3,10 @@ package io.partita.engine.api.error;
 /** DynamoDB's words for mistakes that several readers find: those of expressions, of PartiQL and of SQL, and the stores. */
 public final class RefusalTexts {
     public static final String ITEM_TWICE = "Transaction request cannot include multiple operations on one item";
+
+    /** Begins the refusal of a guard or link to a user who may use only some rows of its table. */
+    public static final String FORBIDDEN_ROW = "The value belongs to a row that the user may not use";
+
     public static final String CONSISTENT_GLOBAL_INDEX =
             "Strongly consistent read is not supported on Global Secondary Indexes";
 

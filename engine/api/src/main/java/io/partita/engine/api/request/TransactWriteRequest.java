@@ -11,11 +11,13 @@ import org.jspecify.annotations.Nullable;
  * @param token makes a repeated request happen once, or null
  * @param reads what a commit depends on beside the conditions of its writes, or null. If a page has changed, the commit fails with
  *     TRANSACTION_CONFLICT
+ * @param source what the gate has made the writes of, or null if they are the client's own
  */
 public record TransactWriteRequest(
         List<WriteRequest> writes,
         @Nullable RequestToken token,
-        @Nullable RangeReads reads) {
+        @Nullable RangeReads reads,
+        @Nullable Source source) {
     public static final int MAX_WRITES = 100;
 
     /** The most bytes of all items together: 4 MB. */
@@ -27,5 +29,22 @@ public record TransactWriteRequest(
 
     public TransactWriteRequest(List<WriteRequest> writes, @Nullable RequestToken token) {
         this(writes, token, null);
+    }
+
+    public TransactWriteRequest(List<WriteRequest> writes, @Nullable RequestToken token, @Nullable RangeReads reads) {
+        this(writes, token, reads, null);
+    }
+
+    /**
+     * What the gate was asked for. Only an engine in this process takes a request with a source.
+     *
+     * @param asked the writes for which the first ones of the request stand. The token belongs to these, because what they entail differs when they come again
+     * @param isExpiry whether they delete expired items
+     */
+    public record Source(List<WriteRequest> asked, boolean isExpiry) {}
+
+    /** The limit of this request as a TransactWriteItems. */
+    public TransactionLimit limit() {
+        return source == null ? TransactionLimit.AMAZON : TransactionLimit.PARTITA;
     }
 }

@@ -18,6 +18,9 @@ public record WriteOptions(
     /** The entry of ExpressionAttributeNames in which a request to a Partita server carries the schema version. */
     public static final String SCHEMA_VERSION_NAME = "#partita.schemaVersion";
 
+    /** In place of a version: the write fits every schema that has no rules. Only an engine in this process takes it. */
+    public static final long WITHOUT_RULES = -1;
+
     /** For any version of the schema. */
     public WriteOptions(@Nullable Condition condition, ReturnValues returnValues, boolean returnItemOnFailure) {
         this(condition, returnValues, returnItemOnFailure, 0);

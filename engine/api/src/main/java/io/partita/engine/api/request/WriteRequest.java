@@ -15,6 +15,23 @@ public sealed interface WriteRequest {
 
     WriteOptions options();
 
+    /** The same write with other options. */
+    default WriteRequest with(WriteOptions others) {
+        return on(table(), others);
+    }
+
+    /** The same write to another table, and with other options. */
+    default WriteRequest on(String name, WriteOptions others) {
+        if (this instanceof Put put) {
+            return new Put(name, put.item(), others);
+        } else if (this instanceof UpdateItem update) {
+            return new UpdateItem(name, update.key(), update.update(), others);
+        } else if (this instanceof Delete delete) {
+            return new Delete(name, delete.key(), others);
+        }
+        return new Check(name, ((Check) this).key(), others);
+    }
+
     /** The size of the item that it puts, or of the constants that it assigns. */
     default long writtenBytes() {
         long bytes = this instanceof Put put ? put.item().sizeBytes() : 0;

@@ -87,22 +87,11 @@ public record TablePrefix(String text) {
     }
 
     WriteRequest stored(WriteRequest write) {
-        return on(stored(write.table()), write);
+        return write.on(stored(write.table()), write.options());
     }
 
     WriteRequest shown(WriteRequest write) {
-        return on(shown(write.table()), write);
-    }
-
-    private static WriteRequest on(String table, WriteRequest write) {
-        if (write instanceof WriteRequest.Put put) {
-            return new WriteRequest.Put(table, put.item(), put.options());
-        } else if (write instanceof WriteRequest.UpdateItem update) {
-            return new WriteRequest.UpdateItem(table, update.key(), update.update(), update.options());
-        } else if (write instanceof WriteRequest.Delete delete) {
-            return new WriteRequest.Delete(table, delete.key(), delete.options());
-        }
-        return new WriteRequest.Check(table, ((WriteRequest.Check) write).key(), write.options());
+        return write.on(shown(write.table()), write.options());
     }
 
     TransactWriteRequest stored(TransactWriteRequest request) {

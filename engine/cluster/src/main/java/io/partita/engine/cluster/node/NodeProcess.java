@@ -194,7 +194,7 @@ public final class NodeProcess implements AutoCloseable {
                 new Upkeep(
                         scheduler,
                         hosted::ledReplicas,
-                        new ExpirySweep(sets, millis),
+                        new ExpirySweep(sets, () -> routers.apply(published), millis),
                         new StreamTrimming(sets, view::catalog, millis)));
         scheduler.repeat(
                 "sharing used capacity",

@@ -233,7 +233,7 @@ public final class CapacityStore extends ForwardingStore {
 
     @Override
     public TransactWriteResponse transactWrite(TransactWriteRequest request) {
-        return transact(request, TransactionLimit.AMAZON);
+        return transact(request, request.limit());
     }
 
     @Override

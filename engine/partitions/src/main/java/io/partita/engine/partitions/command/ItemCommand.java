@@ -69,10 +69,23 @@ public sealed interface ItemCommand extends Command {
         }
     }
 
-    /** Removes the item if it is there. */
+    /**
+     * Removes the item if it is there.
+     *
+     * @param isExpiry whether a stream shows it as expiry. That needs feature level 4
+     */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record DeleteItem(byte[] storageKey, @Nullable Condition condition, boolean returnItemOnFailure, long schemaVersion)
+    record DeleteItem(
+            byte[] storageKey,
+            @Nullable Condition condition,
+            boolean returnItemOnFailure,
+            long schemaVersion,
+            boolean isExpiry)
             implements ItemCommand {
+        public DeleteItem(
+                byte[] storageKey, @Nullable Condition condition, boolean returnItemOnFailure, long schemaVersion) {
+            this(storageKey, condition, returnItemOnFailure, schemaVersion, false);
+        }
 
         public DeleteItem(byte[] storageKey, @Nullable Condition condition, boolean returnItemOnFailure) {
             this(storageKey, condition, returnItemOnFailure, 0);

@@ -82,6 +82,7 @@ public final class EmbeddedStore implements CatalogChanges {
     private final BackgroundLoop tending;
     private final List<BackgroundLoop> upkeep;
     private final ReplicaSet set;
+    private final AtomicLong transactionNumbers;
     private final CapacityService capacity;
     private final BackgroundLoop metering;
 
@@ -95,6 +96,8 @@ public final class EmbeddedStore implements CatalogChanges {
             boolean readOnly) {
         this.replica = Replica.open(ordered, SET);
         this.ordered = ordered;
+        // One process can count its transactions, from a number that differs after a restart.
+        this.transactionNumbers = new AtomicLong(replica.appliedIndex());
         this.background = background;
         this.group = new StampingGroup(
                 new SingleReplicaGroup(replica, GroupLimits.DEFAULT, committer),
@@ -113,7 +116,7 @@ public final class EmbeddedStore implements CatalogChanges {
         replica.shares().all().forEach(share -> participants.end(SET, share));
         this.tending = new BackgroundLoop(background, () -> tend(recovery), failure -> TENDING);
         this.views = new HeldViews(System::nanoTime, () -> tending.wakeAfter(TENDING));
-        this.upkeep = readOnly ? List.of() : upkeep(id -> unhindered, clock);
+        this.upkeep = readOnly ? List.of() : upkeep(unhindered, options, clock);
         IntUnaryOperator chance = bound -> ThreadLocalRandom.current().nextInt(bound);
         DemandMeter meter = options.capacity().throttles() ? new DemandMeter(nanoTime, chance) : null;
         this.set = new LocalReplicaSet(callers, () -> replica, maintenance, meter, participants, views, null);
@@ -140,8 +143,12 @@ public final class EmbeddedStore implements CatalogChanges {
     }
 
     /** The loops rest while no table needs them. */
-    private List<BackgroundLoop> upkeep(ReplicaSets sets, InstantSource clock) {
-        ExpirySweep sweep = new ExpirySweep(sets, clock::millis);
+    private List<BackgroundLoop> upkeep(ReplicaSet unhindered, EmbeddedOptions options, InstantSource clock) {
+        ReplicaSets sets = id -> unhindered;
+        ExpirySweep sweep = new ExpirySweep(
+                sets,
+                () -> routers(unhindered, options, clock).apply(new PublishedTables(new OwnCatalog(replica))),
+                clock::millis);
         StreamTrimming trimming = new StreamTrimming(sets, replica::catalog, clock::millis);
         return List.of(
                 new BackgroundLoop(background, () -> sweep(sweep), failure -> TENDING),
@@ -219,20 +226,23 @@ public final class EmbeddedStore implements CatalogChanges {
                 InstantSource.system());
     }
 
+    private Function<CatalogSource, RoutedStore> routers(
+            ReplicaSet only, EmbeddedOptions options, InstantSource clock) {
+        Coordinator coordinator =
+                Coordinator.embedded(only, LedgerState.read(ordered), clock, transactionNumbers::incrementAndGet);
+        return catalog -> new RoutedStore(
+                catalog,
+                id -> only,
+                true,
+                coordinator,
+                new TableControl(catalog, this, id -> only, clock, options.partitionsPerTable()),
+                () -> RandomIds.RANDOM.nextLong());
+    }
+
     private static BackedUpStore route(EmbeddedStore parts, EmbeddedOptions options, InstantSource clock) {
         Replica replica = parts.replica;
         ReplicaSet set = parts.set;
-        // One coordinator can count its transactions, from a number that differs after a restart.
-        AtomicLong numbers = new AtomicLong(replica.appliedIndex());
-        Coordinator coordinator =
-                Coordinator.embedded(set, LedgerState.read(parts.ordered), clock, numbers::incrementAndGet);
-        Function<CatalogSource, RoutedStore> routers = catalog -> new RoutedStore(
-                catalog,
-                id -> set,
-                true,
-                coordinator,
-                new TableControl(catalog, parts, id -> set, clock, options.partitionsPerTable()),
-                () -> RandomIds.RANDOM.nextLong());
+        Function<CatalogSource, RoutedStore> routers = parts.routers(set, options, clock);
         EngineParts engine = new EngineParts(
                 new OwnCatalog(replica),
                 parts,

@@ -4,6 +4,7 @@ import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.ConditionLimits;
+import io.partita.engine.api.gate.GatedTables;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.ReturnValues;
@@ -42,7 +43,20 @@ record PreparedWrite(Table table, WriteRequest request, ItemCommand command) {
     /** Whether the table has the schema version that the write requires. If not, {@link #of} blocks. */
     static boolean fits(Table table, WriteRequest request) {
         long version = request.options().schemaVersion();
-        return version == 0 || version == table.schemaVersion();
+        return version == 0
+                || version == table.schemaVersion()
+                || (version == WriteOptions.WITHOUT_RULES && !GatedTables.hasRules(table.definition()));
+    }
+
+    /** The same delete as one that a stream shows as expiry. */
+    PreparedWrite asExpiry() {
+        return command instanceof ItemCommand.DeleteItem delete
+                ? new PreparedWrite(
+                        table,
+                        request,
+                        new ItemCommand.DeleteItem(
+                                delete.storageKey(), delete.condition(), false, delete.schemaVersion(), true))
+                : this;
     }
 
     private static ItemCommand command(Tables tables, Table table, WriteRequest request) {
@@ -52,7 +66,7 @@ record PreparedWrite(Table table, WriteRequest request, ItemCommand command) {
         }
         Condition condition = tables.understood(options.condition());
         // The replica compares the version again, in the order of its log. Older replicas cannot read it.
-        long version = tables.hasCommitTimes() ? options.schemaVersion() : 0;
+        long version = options.schemaVersion() != 0 && tables.hasCommitTimes() ? table.schemaVersion() : 0;
         if (request instanceof WriteRequest.Put put) {
             checkReturnValues(options);
             ItemValidation.checkPut(table.definition(), put.item());

@@ -185,7 +185,7 @@ public final class RoutedStore implements ItemStore {
 
     @Override
     public TransactWriteResponse transactWrite(TransactWriteRequest request) {
-        return transactWrite(request, TransactionLimit.AMAZON);
+        return transactWrite(request, request.limit());
     }
 
     @Override

@@ -28,13 +28,13 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes of several items that happen together or not at all. */
@@ -77,7 +77,12 @@ final class TransactionWrites {
     boolean isRepeat(TransactWriteRequest request, TransactionLimit limit) {
         return request.token() != null
                 && tables.following(() -> coordinator.knows(
-                        Objects.requireNonNull(repeatable(request.token(), parts(prepare(request.writes(), limit))))));
+                        Objects.requireNonNull(repeatable(request.token(), askedParts(request, limit)))));
+    }
+
+    private List<Part> askedParts(TransactWriteRequest request, TransactionLimit limit) {
+        return parts(prepare(
+                request.source() == null ? request.writes() : request.source().asked(), limit));
     }
 
     private static List<Part> parts(List<PreparedWrite> writes) {
@@ -91,8 +96,13 @@ final class TransactionWrites {
         if (writes.size() > TransactWriteRequest.MAX_WRITES) {
             checkStoredSize(writes, limit);
         }
+        TransactWriteRequest.Source source = request.source();
+        if (source != null && source.isExpiry()) {
+            writes.subList(0, source.asked().size()).replaceAll(PreparedWrite::asExpiry);
+        }
         List<Part> parts = parts(writes);
-        Result result = coordinator.write(parts, repeatable(request.token(), parts), ranges.guards(request.reads()));
+        List<Part> asked = source == null || request.token() == null ? parts : askedParts(request, limit);
+        Result result = coordinator.write(parts, repeatable(request.token(), asked), ranges.guards(request.reads()));
         if (result instanceof Result.WrittenTogether together) {
             List<WriteResponse> responses = new ArrayList<>(writes.size());
             for (int i = 0; i < writes.size(); i++) {
@@ -102,9 +112,10 @@ final class TransactionWrites {
             }
             return new TransactWriteResponse(responses);
         } else if (result instanceof Result.Repeated repeated) {
-            // A transaction that recovery has finished has left no sizes.
-            List<Integer> sizes = repeated.sizes().isEmpty() ? Collections.nCopies(parts.size(), 0) : repeated.sizes();
-            return new TransactWriteResponse(sizes.stream()
+            // A transaction that recovery has finished has left no sizes, and the gate may have added other writes to
+            // it.
+            return new TransactWriteResponse(Stream.concat(repeated.sizes().stream(), Stream.generate(() -> 0))
+                    .limit(parts.size())
                     .map(bytes -> new WriteResponse(null, Consumed.read(2 * CapacityUnits.read(bytes, true))))
                     .toList());
         }

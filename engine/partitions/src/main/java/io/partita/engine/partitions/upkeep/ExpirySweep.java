@@ -1,8 +1,11 @@
 package io.partita.engine.partitions.upkeep;
 
+import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Expiry;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.UpkeepCommand;
@@ -20,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Reads the tables that have a time to live, pass after pass, and proposes to delete the expired items. A step reads little, so the pauses
@@ -39,11 +43,18 @@ public final class ExpirySweep {
 
     private final ReplicaSets sets;
     private final LongSupplier millis;
+    private final GatedExpiry gated;
     /** Where the next step of each replica set begins. */
     private final Map<Integer, byte[]> cursors = new HashMap<>();
 
-    /** @param millis the date */
-    public ExpirySweep(ReplicaSets sets, LongSupplier millis) {
+    /**
+     * The sweep of some replica sets.
+     *
+     * @param store makes a store of those sets that consumes no capacity
+     * @param millis the date
+     */
+    public ExpirySweep(ReplicaSets sets, Supplier<ItemStore> store, LongSupplier millis) {
+        this.gated = new GatedExpiry(store, () -> Instant.ofEpochMilli(millis.getAsLong()));
         this.sets = sets;
         this.millis = millis;
     }
@@ -74,14 +85,15 @@ public final class ExpirySweep {
                     .get(0)
                     .get();
         }
-        return step.expired.size() == MOST_DELETIONS;
+        return step.expired.size() + gated.send(step.deletes) == MOST_DELETIONS;
     }
 
     /** What one step has read and found. */
-    private static final class Step {
+    private final class Step {
         private final Replica replica;
         private final long now;
         private final List<byte[]> expired = new ArrayList<>();
+        private final List<WriteRequest> deletes = new ArrayList<>();
         private int rows;
         private int bytes;
 
@@ -99,15 +111,23 @@ public final class ExpirySweep {
             }
             Condition hasExpired =
                     Expiry.at(Objects.requireNonNull(table.timeToLive().attribute()), Instant.ofEpochMilli(now));
+            boolean isGated = gated.takes(table);
             try (OrderedStore.Entries items = replica.store().range(rest.from(), rest.to(), false)) {
                 while (items.next()) {
-                    if (rows++ >= MOST_ROWS || bytes >= MOST_BYTES || expired.size() == MOST_DELETIONS) {
+                    if (rows++ >= MOST_ROWS
+                            || bytes >= MOST_BYTES
+                            || expired.size() + deletes.size() == MOST_DELETIONS) {
                         return items.key();
                     }
                     byte[] value = items.value();
                     bytes += value.length;
-                    if (hasExpired.test(ItemEncoding.decode(value)) && mayDelete(table, items.key())) {
-                        expired.add(items.key());
+                    Item item = ItemEncoding.decode(value);
+                    if (hasExpired.test(item) && mayDelete(table, items.key())) {
+                        if (isGated) {
+                            deletes.add(GatedExpiry.delete(table, item, hasExpired));
+                        } else {
+                            expired.add(items.key());
+                        }
                     }
                 }
             }

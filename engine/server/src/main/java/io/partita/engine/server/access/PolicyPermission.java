@@ -5,6 +5,7 @@ import io.partita.engine.server.policy.Access;
 import io.partita.engine.server.policy.Action;
 import io.partita.engine.server.policy.ConditionKey;
 import io.partita.engine.server.policy.Decision;
+import io.partita.engine.server.policy.Grant;
 import io.partita.engine.server.policy.Permissions;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -32,6 +33,16 @@ record PolicyPermission(Permissions permissions, InetSocketAddress peer) impleme
     @Override
     public void checkWholeTable(String resource) {
         permissions.checkWholeTable(new AccessFromAddress(Access.of(Action.GET_ITEM, resource), peer));
+    }
+
+    @Override
+    public boolean denies(Access access) {
+        return permissions.decide(new AccessFromAddress(access, peer)) == Decision.DENIED;
+    }
+
+    @Override
+    public Grant grant(Access access) {
+        return permissions.grant(new AccessFromAddress(access, peer));
     }
 
     /** An access, and from where it comes. */

@@ -1,8 +1,8 @@
 package io.partita.engine.server.access;
 
 import io.partita.engine.api.ItemStore;
-import io.partita.engine.api.error.ErrorCode;
-import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.gate.GatedTables;
+import io.partita.engine.api.gate.GuardOwners;
 import io.partita.engine.api.table.ResourcePolicy;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.server.call.Permission;
@@ -13,6 +13,7 @@ import io.partita.engine.server.http.HttpCall;
 import io.partita.engine.server.policy.Access;
 import io.partita.engine.server.policy.Action;
 import io.partita.engine.server.policy.BuiltInPolicies;
+import io.partita.engine.server.policy.Grant;
 import io.partita.engine.server.policy.Permissions;
 import io.partita.engine.server.policy.Policy;
 import io.partita.engine.server.policy.PolicyException;
@@ -34,12 +35,14 @@ public final class ResourceAuthentication implements Authentication {
     private final Authentication users;
     private final ItemStore store;
     private final Resources resources;
+    private final GuardOwners owners;
     private final Permissions anonymous;
     private final Map<String, Policy> parsed = new ConcurrentHashMap<>();
 
     public ResourceAuthentication(Authentication users, ItemStore store, Resources resources) {
         this.users = users;
         this.store = store;
+        this.owners = new GuardOwners(store);
         this.resources = resources;
         this.anonymous = Permissions.of(
                 new Principal(resources.account(), "anonymous"),
@@ -58,7 +61,9 @@ public final class ResourceAuthentication implements Authentication {
     }
 
     private Caller underPolicies(Caller caller, HttpCall call) {
-        return new Caller(caller.name(), new UnderPolicies(caller.permission(), call));
+        return new Caller(
+                caller.name(),
+                new GuardPermission(new UnderPolicies(caller.permission(), call), store, owners, resources));
     }
 
     /** The policy of a table is also that of its indexes. Backups and exports have none. */
@@ -69,25 +74,13 @@ public final class ResourceAuthentication implements Authentication {
         if (path == null || path.equals("*") || (slash >= 0 && !isStream && !path.startsWith("/index/", slash))) {
             return null;
         }
-        TableDefinition table = definition(slash < 0 ? path : path.substring(0, slash));
+        TableDefinition table = GatedTables.find(store, slash < 0 ? path : path.substring(0, slash));
         ResourcePolicy policy = table == null
                 ? null
                 : table.settings()
                         .policies()
                         .get(isStream ? path.substring(slash + "/stream/".length()) : ResourcePolicy.OF_TABLE);
         return policy == null ? null : parse(policy.text(), resource);
-    }
-
-    private @Nullable TableDefinition definition(String table) {
-        TableDefinition known = store.knownDefinition(table);
-        try {
-            return known == null ? store.definition(table) : known;
-        } catch (StoreException failure) {
-            if (failure.code() != ErrorCode.RESOURCE_NOT_FOUND) {
-                throw failure;
-            }
-            return null;
-        }
     }
 
     private Policy parse(String text, String resource) {
@@ -139,6 +132,16 @@ public final class ResourceAuthentication implements Authentication {
         @Override
         public void checkWholeTable(String resource) {
             under(policyOf(resource)).checkWholeTable(resource);
+        }
+
+        @Override
+        public boolean denies(Access access) {
+            return under(policyOf(access.resource())).denies(access);
+        }
+
+        @Override
+        public Grant grant(Access access) {
+            return under(policyOf(access.resource())).grant(access);
         }
 
         /** The store renames no table that has a policy. */

@@ -4,6 +4,7 @@ import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.policy.Access;
 import io.partita.engine.server.policy.Action;
 import io.partita.engine.server.policy.ConditionKey;
+import io.partita.engine.server.policy.Grant;
 import io.partita.engine.server.policy.Policy;
 import java.util.List;
 import java.util.stream.Stream;
@@ -78,6 +79,16 @@ public interface Permission {
     /** Whether no policy allows an access and none denies it. */
     default boolean isSilentOn(Access access) {
         return false;
+    }
+
+    /** Whether a statement denies an access explicitly. */
+    default boolean denies(Access access) {
+        return false;
+    }
+
+    /** For which items the caller may make an access that names none. */
+    default Grant grant(Access access) {
+        return allows(access) ? Grant.ALL_ITEMS : Grant.NO_ITEMS;
     }
 
     /** Refuses an operation on a resource, of which there is nothing else to say, if the caller may not do it. */

@@ -1,9 +1,12 @@
 package io.partita.engine.server.call;
 
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.server.policy.Access;
 import io.partita.engine.server.policy.Action;
 import io.partita.engine.server.policy.ConditionKey;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** An access that returns the whole item as it was. */
@@ -16,6 +19,11 @@ record ShownItem(Access access) implements Access {
     @Override
     public String resource() {
         return access.resource();
+    }
+
+    @Override
+    public @Nullable Collection<Map<String, AttributeValue>> items() {
+        return access.items();
     }
 
     @Override

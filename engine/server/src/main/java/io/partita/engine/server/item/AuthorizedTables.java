@@ -3,6 +3,8 @@ package io.partita.engine.server.item;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.gate.GatedTables;
+import io.partita.engine.api.gate.GuardOwners;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.server.call.Call;
 import io.partita.engine.server.call.Operation;
@@ -107,18 +109,12 @@ final class AuthorizedTables {
 
     private @Nullable TableDefinition definition(Call call, String table) {
         TableDefinition known = store.knownDefinition(table);
-        if (known != null) {
+        // The rights on guards may have to be read.
+        if (known != null && (call.mayWait() || !GuardOwners.isGuardTable(table))) {
             return known;
         } else if (!call.mayWait()) {
             throw new StoreException(ErrorCode.UNAVAILABLE, "The table has to be looked for");
         }
-        try {
-            return store.definition(table);
-        } catch (StoreException failure) {
-            if (failure.code() == ErrorCode.RESOURCE_NOT_FOUND) {
-                return null;
-            }
-            throw failure;
-        }
+        return GatedTables.find(store, table);
     }
 }

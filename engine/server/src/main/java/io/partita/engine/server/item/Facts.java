@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Facts {
     private final Map<ConditionKey, List<String>> values = new EnumMap<>(ConditionKey.class);
+    private @Nullable Collection<Map<String, AttributeValue>> items;
 
     /** Collects them; only called if a policy asks. */
     @FunctionalInterface
@@ -40,6 +41,11 @@ final class Facts {
         return values.get(key);
     }
 
+    @Nullable
+    Collection<Map<String, AttributeValue>> items() {
+        return items;
+    }
+
     /** The partition keys of these items. */
     Facts leadingKeys(@Nullable TableDefinition definition, Collection<Map<String, AttributeValue>> items) {
         return leadingKeys(
@@ -51,6 +57,7 @@ final class Facts {
         if (partitionKey == null) {
             return this;
         }
+        this.items = items;
         Set<String> keys = new LinkedHashSet<>();
         for (Map<String, AttributeValue> item : items) {
             AttributeValue value = item.get(partitionKey);

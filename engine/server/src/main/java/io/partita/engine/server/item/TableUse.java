@@ -1,10 +1,13 @@
 package io.partita.engine.server.item;
 
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.server.policy.Access;
 import io.partita.engine.server.policy.Action;
 import io.partita.engine.server.policy.ConditionKey;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The use of a table or index, whose facts are collected when the first condition asks. */
@@ -34,12 +37,21 @@ final class TableUse implements Access {
 
     @Override
     public @Nullable List<String> values(ConditionKey key) {
+        return facts().values(key);
+    }
+
+    @Override
+    public @Nullable Collection<Map<String, AttributeValue>> items() {
+        return facts().items();
+    }
+
+    private Facts facts() {
         Facts known = facts;
         if (known == null) {
             known = new Facts();
             telling.tell(definition, known);
             facts = known;
         }
-        return known.values(key);
+        return known;
     }
 }

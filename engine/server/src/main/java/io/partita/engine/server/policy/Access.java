@@ -1,6 +1,9 @@
 package io.partita.engine.server.policy;
 
+import io.partita.engine.api.item.AttributeValue;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +20,11 @@ public interface Access {
      */
     @Nullable
     List<String> values(ConditionKey key);
+
+    /** The items or keys that the request names, or null if it does not say. */
+    default @Nullable Collection<Map<String, AttributeValue>> items() {
+        return null;
+    }
 
     /** An access that has nothing for a condition to look at. */
     static Access of(Action action, String resource) {

@@ -91,6 +91,17 @@ public final class Permissions {
         return ruling(access.action(), access.resource()).decide(access, principal);
     }
 
+    /** For which items an access is allowed that names no keys and attributes. */
+    public Grant grant(Access access) {
+        Ruling ruling = ruling(access.action(), access.resource());
+        if (ruling.limitsItems()) {
+            return ruling.otherwise() == Decision.ALLOWED || !ruling.allowing().isEmpty()
+                    ? Grant.SOME_ITEMS
+                    : Grant.NO_ITEMS;
+        }
+        return decide(access) == Decision.ALLOWED ? Grant.ALL_ITEMS : Grant.NO_ITEMS;
+    }
+
     private Ruling ruling(Action action, String resource) {
         Map<String, Ruling> known = rulings.getOrDefault(action, Map.of());
         Ruling ruling = known.get(resource);

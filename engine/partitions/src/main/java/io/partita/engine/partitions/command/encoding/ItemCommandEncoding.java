@@ -37,7 +37,8 @@ public final class ItemCommandEncoding {
     private static final int RETURNS_ITEM = 2;
     private static final int HAS_SORT = 4;
     private static final int IS_GUARDED = 8;
-    private static final int ALL_FLAGS = HAS_CONDITION | RETURNS_ITEM | HAS_SORT | IS_GUARDED;
+    private static final int IS_EXPIRY = 16;
+    private static final int ALL_FLAGS = HAS_CONDITION | RETURNS_ITEM | HAS_SORT | IS_GUARDED | IS_EXPIRY;
 
     /** For what has no length of its own. */
     private static final int ROOM = 32;
@@ -67,8 +68,8 @@ public final class ItemCommandEncoding {
                 ValueEncoding.write(writer, sort);
             }
             UpdateEncoding.write(writer, update.update());
-        } else if (command instanceof DeleteItem) {
-            writer = begin(DELETE, room, command, 0);
+        } else if (command instanceof DeleteItem delete) {
+            writer = begin(DELETE, room, command, delete.isExpiry() ? IS_EXPIRY : 0);
         } else if (command instanceof CheckItem) {
             writer = begin(CHECK, room, command, 0);
         } else if (command instanceof ItemCommand.MergeItem merge) {
@@ -100,7 +101,9 @@ public final class ItemCommandEncoding {
 
     public static ItemCommand read(int kind, ByteReader reader) {
         int flags = reader.readByte();
-        if ((flags & ~ALL_FLAGS) != 0 || (kind != UPDATE && (flags & HAS_SORT) != 0)) {
+        if ((flags & ~ALL_FLAGS) != 0
+                || (kind != UPDATE && (flags & HAS_SORT) != 0)
+                || (kind != DELETE && (flags & IS_EXPIRY) != 0)) {
             throw reader.corrupt("its flags are " + flags);
         }
         byte[] storageKey = reader.readBytes();
@@ -125,7 +128,8 @@ public final class ItemCommandEncoding {
                         condition(flags, reader),
                         returnsItem,
                         version);
-            case DELETE -> new DeleteItem(storageKey, condition(flags, reader), returnsItem, version);
+            case DELETE ->
+                new DeleteItem(storageKey, condition(flags, reader), returnsItem, version, (flags & IS_EXPIRY) != 0);
             case CHECK -> new CheckItem(storageKey, condition(flags, reader), returnsItem, version);
             case MERGE -> {
                 byte[] item = reader.readBytes();

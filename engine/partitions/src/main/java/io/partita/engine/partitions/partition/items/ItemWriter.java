@@ -81,7 +81,8 @@ public final class ItemWriter {
             byte[] storageKey,
             @Nullable Item before,
             @Nullable Item after,
-            boolean isCheck) {
+            boolean isCheck,
+            boolean isExpiry) {
         /** What the write answers if the table has no local indexes. */
         public Result.Written written() {
             return new Result.Written(before, after, WriteResponse.NO_COLLECTION);
@@ -122,7 +123,8 @@ public final class ItemWriter {
             return change.written();
         }
         ChangeRecord stored = new ChangeRecord(sequence, change.before(), change.after(), transaction, time);
-        return new Result.Written(change.before(), change.after(), stage(place, change.storageKey(), stored, false));
+        return new Result.Written(
+                change.before(), change.after(), stage(place, change.storageKey(), stored, change.isExpiry()));
     }
 
     /**
@@ -146,7 +148,13 @@ public final class ItemWriter {
         Item before = read(storageKey);
         Item after = WriteEffect.after(command, place.table(), before, isPart);
         boolean nothing = isCheck || (before == null && after == null);
-        return new Change(nothing ? null : place, storageKey, before, after, isCheck);
+        return new Change(
+                nothing ? null : place,
+                storageKey,
+                before,
+                after,
+                isCheck,
+                command instanceof ItemCommand.DeleteItem delete && delete.isExpiry());
     }
 
     /**
@@ -166,12 +174,16 @@ public final class ItemWriter {
     }
 
     /** Stages what a transaction has prepared, also where its partition is about to leave; where the table is gone, nothing. */
-    public void stagePrepared(
-            long sequence, long time, TransactionId transaction, byte[] storageKey, @Nullable Item after) {
+    public void stagePrepared(long sequence, long time, byte[] storageKey, PreparedItem item) {
+        Item after = item.after();
         PartitionPlace place = catalog.hosted(storageKey);
         Item before = read(storageKey);
         if (place != null && (before != null || after != null)) {
-            stage(place, storageKey, new ChangeRecord(sequence, before, after, transaction, time), false);
+            stage(
+                    place,
+                    storageKey,
+                    new ChangeRecord(sequence, before, after, item.transaction(), time),
+                    item.outcome() == PreparedItem.Outcome.EXPIRED);
         }
     }
 

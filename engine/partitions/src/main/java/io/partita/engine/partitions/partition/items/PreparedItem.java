@@ -26,7 +26,9 @@ public record PreparedItem(
         /** It stays as it is: only its condition mattered. */
         KEPT(0),
         PUT(1),
-        DELETED(2);
+        DELETED(2),
+        /** It is deleted, and a stream shows that as expiry. */
+        EXPIRED(3);
 
         private final int code;
 

@@ -78,7 +78,9 @@ final class TransactionItems {
         List<Written> written = new ArrayList<>(changes.size());
         for (Change change : changes) {
             Item after = change.after();
-            Outcome outcome = change.isCheck() ? Outcome.KEPT : after == null ? Outcome.DELETED : Outcome.PUT;
+            Outcome outcome = change.isCheck()
+                    ? Outcome.KEPT
+                    : after != null ? Outcome.PUT : change.isExpiry() ? Outcome.EXPIRED : Outcome.DELETED;
             prepared.stage(
                     writes, change.storageKey(), new PreparedItem(id, outcome, outcome == Outcome.PUT ? after : null));
             written.add(change.written());
@@ -96,7 +98,7 @@ final class TransactionItems {
             byte[] storageKey = finish.storageKeys().get(i);
             PreparedItem item = prepared.stageRemoval(writes, storageKey, finish.id());
             if (item != null && finish.commit() && item.outcome() != Outcome.KEPT) {
-                items.stagePrepared(number + i, time, finish.id(), storageKey, item.after());
+                items.stagePrepared(number + i, time, storageKey, item);
             }
         }
     }

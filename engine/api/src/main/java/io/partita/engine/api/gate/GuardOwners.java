@@ -1,0 +1,143 @@
+package io.partita.engine.api.gate;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.system.SystemTable;
+import io.partita.engine.api.table.TableDefinition;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the table to which a guard table belongs. Its name does not say that, because it stays when the table is renamed. So the schema
+ * records decide, and no record may take the guards of another one. Safe to share between threads.
+ */
+public final class GuardOwners {
+
+    /** The groups are the prefix, the name without it, and the name that the table had at first. */
+    private static final Pattern NAME = Pattern.compile("(.*?)(" + SystemTable.GUARDS + "(.*)_\\p{XDigit}{8})");
+
+    private static final Pattern COPY = Pattern.compile(SystemTable.NEXT + "|" + SystemTable.FORMER);
+
+    /** The members of the rules with the name of the guard table, and with the creation time of the table that it is for. */
+    private static final String GUARDS = "guards";
+
+    private static final String OWNER = "guardsOwner";
+
+    private static final AttributeValue NO_OWNER = AttributeValue.of(-1);
+    private static final int MOST_KNOWN = 4_096;
+
+    private final ItemStore store;
+    private final Map<String, List<TableDefinition>> known = new ConcurrentHashMap<>();
+
+    public GuardOwners(ItemStore store) {
+        this.store = store;
+    }
+
+    /** Whether a name is that of a guard table, under any prefix. */
+    public static boolean isGuardTable(String name) {
+        return name.contains(SystemTable.GUARDS) && NAME.matcher(name).matches();
+    }
+
+    /** The table after which a guard table is named. */
+    public static String namesake(String guards) {
+        return NAME.matcher(guards).replaceFirst("$1$3");
+    }
+
+    /** The table of which ALTER TABLE has made a copy, or the table itself. */
+    public static String original(String table) {
+        return COPY.matcher(table).replaceFirst("");
+    }
+
+    /** The table that has these guards, or else those whose changes are building or dropping them. This may wait for other nodes. */
+    public List<TableDefinition> of(String guards) {
+        List<TableDefinition> owners = known.get(guards);
+        if (owners == null || !owners.stream().allMatch(this::isCurrent)) {
+            owners = search(guards);
+            if (known.size() >= MOST_KNOWN) {
+                known.clear();
+            }
+            if (!owners.isEmpty()) {
+                known.put(guards, owners);
+            }
+        }
+        return owners;
+    }
+
+    private boolean isCurrent(TableDefinition owner) {
+        TableDefinition now = store.knownDefinition(owner.name());
+        return now != null && now.rules().equals(owner.rules());
+    }
+
+    private List<TableDefinition> search(String guards) {
+        Matcher name = NAME.matcher(guards);
+        if (!name.matches()) {
+            return List.of();
+        }
+        AttributeValue shown = AttributeValue.of(name.group(2));
+        List<TableDefinition> naming = naming(shown)
+                .filter(table -> GatedTables.prefix(table).equals(name.group(1)))
+                .toList();
+        if (naming.size() < 2) {
+            return naming;
+        }
+        // A restored copy names the guards of its source until it has built its own.
+        return naming.stream()
+                .filter(table -> shown.equals(table.rules().get(GUARDS))
+                        && AttributeValue.of(store.describeTable(table.name())
+                                        .created()
+                                        .toEpochMilli())
+                                .equals(table.rules().get(OWNER)))
+                .findFirst()
+                .map(List::of)
+                .orElse(naming);
+    }
+
+    private Stream<TableDefinition> naming(AttributeValue guards) {
+        return store.listTables().stream()
+                .map(table -> GatedTables.find(store, table))
+                .filter(table -> table != null
+                        && (guards.equals(table.rules().get(GUARDS))
+                                || contains(table.rules().get("change"), guards)));
+    }
+
+    private static boolean contains(@Nullable AttributeValue document, AttributeValue text) {
+        if (document instanceof AttributeValue.MapValue map) {
+            return map.entries().values().stream().anyMatch(member -> contains(member, text));
+        }
+        return document instanceof AttributeValue.ListValue list
+                ? list.elements().contains(text)
+                : text.equals(document);
+    }
+
+    /**
+     * Checks the rules that a client wants to give a table.
+     *
+     * @throws StoreException VALIDATION if they take the guards of another table
+     */
+    public void checkClaim(String table, Map<String, AttributeValue> rules) {
+        AttributeValue guards = rules.get(GUARDS);
+        AttributeValue owner = rules.getOrDefault(OWNER, NO_OWNER);
+        Predicate<TableDefinition> agrees =
+                other -> Objects.equals(guards, other.rules().get(GUARDS))
+                        && owner.equals(other.rules().get(OWNER));
+        TableDefinition now = store.knownDefinition(table);
+        if (guards != null && !owner.equals(NO_OWNER) && (now == null || !agrees.test(now))) {
+            List<TableDefinition> naming = naming(guards).toList();
+            if (naming.stream()
+                    .anyMatch(other -> !other.name().equals(table)
+                            && !agrees.test(other)
+                            && (guards.equals(other.rules().get(GUARDS))
+                                    || !other.name().startsWith(GatedTables.prefix(other) + SystemTable.FORMER)))) {
+                throw StoreException.validation("The schema of table " + table + " names the guards of another table");
+            }
+        }
+    }
+}
