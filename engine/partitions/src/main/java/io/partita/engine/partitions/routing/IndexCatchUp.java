@@ -59,7 +59,7 @@ final class IndexCatchUp {
     }
 
     /**
-     * Waits for the change records that a dropped index has left. A table without indexes records no later changes, so in a new index those
+     * Waits until the change records of a dropped index are removed. A table without indexes records no later changes, so in a new index those
      * records would bring back entries that nothing removes.
      */
     void beforeFirstIndex(String name) {

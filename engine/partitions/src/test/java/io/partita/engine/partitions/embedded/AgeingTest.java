@@ -8,6 +8,8 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.contract.Samples;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.expression.OrderedRange;
+import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
@@ -18,6 +20,9 @@ import io.partita.engine.api.stream.ShardPosition;
 import io.partita.engine.api.stream.StreamId;
 import io.partita.engine.api.stream.StreamRecord;
 import io.partita.engine.api.stream.Streams;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.IndexProjection;
+import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.StreamView;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.partitions.FaultyStore;
@@ -27,6 +32,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -147,6 +153,30 @@ final class AgeingTest {
         IntStream.range(0, 5).forEach(i -> put(item("pk", "k" + i, "text", "x".repeat(300_000))));
 
         assertThat(records()).hasSize(3);
+    }
+
+    @Test
+    void expiredItemsLeaveEveryBucketOfAnOrderedTableAndIndex() {
+        long soon = now.plusSeconds(60).getEpochSecond();
+        KeySchema byGroup = new KeySchema(new KeySchema.KeyAttribute("g", AttributeType.N), null).inOrder(Set.of("g"));
+        store.createTable(TableDefinition.of("sorted", Samples.PK.inOrder())
+                .withIndexes(List.of(
+                        new IndexDefinition("by_g", IndexDefinition.Scope.GLOBAL, byGroup, IndexProjection.ALL))));
+        store.updateTable(new TableUpdate.SwitchTimeToLive("sorted", "until", true));
+        List<Item> kept = List.of(item("pk", "a", "g", 1), item("pk", "z", "until", soon + 60));
+        List<Item> items = new ArrayList<>(kept);
+        IntStream.range(0, 250)
+                .forEach(i -> items.add(item("pk", "k" + i, "until", soon, i % 2 == 0 ? "g" : "other", i)));
+        items.forEach(item -> store.write(new WriteRequest.Put("sorted", item, WriteOptions.DEFAULT)));
+
+        pass(Duration.ofSeconds(61));
+
+        for (String index : new String[] {null, "by_g"}) {
+            assertThat(store.scan(ScanRequest.of(
+                                    "sorted", index, OrderedRange.ALL, ReadOptions.DEFAULT.withConsistent(true)))
+                            .items())
+                    .isEqualTo(kept);
+        }
     }
 
     @Test

@@ -296,6 +296,12 @@ final class StoreFailureTest {
 
             store.updateTable(new TableUpdate.AddIndex("table", GLOBAL));
 
+            try (OrderedStore.Entries records =
+                    ordered.range(Space.CHANGES.prefix(0), Space.CHANGES.prefix(Integer.MAX_VALUE), false)) {
+                assertThat(records.next())
+                        .as("a record that the next leader would replay")
+                        .isFalse();
+            }
             assertThat(indexed(store)).isEmpty();
         }
     }

@@ -223,13 +223,18 @@ public final class IndexMaintenance implements IndexBacklog, AutoCloseable {
             return true;
         }
         long start = waits.nanoTime().getAsLong();
+        Table table = source.replica().catalog().table(id);
+        // The records of a dropped index have to be removed too, or the next leader would replay them into a new index.
+        boolean removesRecords = table != null && table.globalIndexes().isEmpty();
         for (Partition partition : source.partitions(id)) {
             long target = source.changes().last(partition.id());
             PartitionMaintenance maintenance = maintenance(partition.id());
             // If it is idle another thread has taken in what there was; the other partitions are to be waited for all
             // the same.
             Turn turn = Turn.TAKEN;
-            while (turn == Turn.TAKEN && !maintenance.hasTakenIn(target)) {
+            while (turn == Turn.TAKEN
+                    && (!maintenance.hasTakenIn(target)
+                            || (removesRecords && source.changes().backlog(partition.id()) > 0))) {
                 long left = patience.toNanos() - (waits.nanoTime().getAsLong() - start);
                 turn = left <= 0 ? Turn.FAILED : advance(partition.id(), left);
             }
