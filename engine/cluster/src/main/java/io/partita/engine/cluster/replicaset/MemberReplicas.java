@@ -1,5 +1,6 @@
 package io.partita.engine.cluster.replicaset;
 
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
@@ -9,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -70,6 +72,23 @@ final class MemberReplicas {
         if (member.equals(caller.address())) {
             seen.see(caller.hosted().appliedIndex(replicaSetId));
         }
+    }
+
+    /**
+     * Sends a read to a member in another process at once.
+     *
+     * @param search reads in the usual way. It runs instead if the member is unknown or this process, and after a failure
+     */
+    <T> Pending<T> begin(@Nullable HostAndPort member, Function<ReplicaSet, Pending<T>> read, Supplier<T> search) {
+        if (member == null || member.equals(caller.address())) {
+            return Pending.deferred(search);
+        }
+        return read.apply(remote(member)).recover(failure -> {
+            if (RemoteReplicaSet.mayBeElsewhere(failure)) {
+                refused(member);
+            }
+            return search.get();
+        });
     }
 
     /** Whether a member is this process and would show it less than it has seen. */

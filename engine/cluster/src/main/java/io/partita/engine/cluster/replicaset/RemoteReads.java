@@ -1,5 +1,6 @@
 package io.partita.engine.cluster.replicaset;
 
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
@@ -17,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads of a replica in another process, or of one of its views.
  *
- * @param asking sends a request once, and returns the content of its answer
+ * @param asking sends a request once; its result waits for the content of the answer
  */
-record RemoteReads(int replicaSetId, HostAndPort address, Function<ReplicaSetRequest, byte[]> asking)
+record RemoteReads(int replicaSetId, HostAndPort address, Function<ReplicaSetRequest, Pending<byte[]>> asking)
         implements SetReads {
 
     @Override
@@ -48,9 +49,13 @@ record RemoteReads(int replicaSetId, HostAndPort address, Function<ReplicaSetReq
 
     @Override
     public PartialPage read(PageRequest request, boolean consistent) {
-        return ask(
-                new ReplicaSetRequest.ReadPage(replicaSetId, request, consistent),
-                content -> ReadEncoding.decodePage(content).get());
+        return beginRead(request, consistent).get();
+    }
+
+    @Override
+    public Pending<PartialPage> beginRead(PageRequest request, boolean consistent) {
+        return asking.apply(new ReplicaSetRequest.ReadPage(replicaSetId, request, consistent))
+                .map(content -> ReadEncoding.decodePage(content).get());
     }
 
     /** {@inheritDoc} A process of an older version cannot read the question, and so does not know the answer. */
@@ -67,6 +72,6 @@ record RemoteReads(int replicaSetId, HostAndPort address, Function<ReplicaSetReq
     }
 
     private <T> T ask(ReplicaSetRequest request, Function<byte[], T> reading) {
-        return reading.apply(asking.apply(request));
+        return reading.apply(asking.apply(request).get());
     }
 }

@@ -52,7 +52,7 @@ final class RemoteReplica implements ReplicaSet {
         this.caller = caller;
         this.knownLeader = knownLeader;
         this.seen = seen;
-        this.current = new RemoteReads(replicaSetId, address, read -> await(send(read)));
+        this.current = new RemoteReads(replicaSetId, address, this::question);
     }
 
     int replicaSetId() {
@@ -102,19 +102,24 @@ final class RemoteReplica implements ReplicaSet {
     }
 
     @Override
+    public Pending<PartialPage> beginRead(PageRequest request, boolean consistent) {
+        return current.beginRead(request, consistent);
+    }
+
+    @Override
     public OptionalLong count(PageRequest request, boolean consistent) {
         return current.count(request, consistent);
     }
 
     @Override
     public Pending<Long> step(ViewStep step) {
-        Pending<byte[]> sent = send(new ReplicaSetRequest.StepView(replicaSetId, step));
-        return Pending.deferred(() -> ByteBuffer.wrap(await(sent)).getLong());
+        return question(new ReplicaSetRequest.StepView(replicaSetId, step))
+                .map(content -> ByteBuffer.wrap(content).getLong());
     }
 
     @Override
     public SetReads view(long id) {
-        return new RemoteReads(replicaSetId, address, read -> await(send(new ReplicaSetRequest.InView(id, read))));
+        return new RemoteReads(replicaSetId, address, read -> question(new ReplicaSetRequest.InView(id, read)));
     }
 
     @Override
@@ -162,6 +167,12 @@ final class RemoteReplica implements ReplicaSet {
     /** Has it say who leads. */
     void greet() {
         byte[] unused = ask(new ReplicaSetRequest.Leader(replicaSetId), content -> content);
+    }
+
+    /** Sends a request at once. The result waits for the content of its answer. */
+    private Pending<byte[]> question(ReplicaSetRequest request) {
+        Pending<byte[]> sent = send(request);
+        return Pending.deferred(() -> await(sent));
     }
 
     private <T> T ask(ReplicaSetRequest request, Function<byte[], T> reading) {

@@ -99,6 +99,12 @@ public final class RemoteReplicaSet implements ReplicaSet {
     }
 
     @Override
+    public Pending<PartialPage> beginRead(PageRequest request, boolean consistent) {
+        HostAndPort asked = consistent ? members.leader() : members.nearest();
+        return members.begin(asked, replica -> replica.beginRead(request, consistent), () -> read(request, consistent));
+    }
+
+    @Override
     public OptionalLong count(PageRequest request, boolean consistent) {
         return read(consistent, asked -> members.replica(asked).count(request, consistent));
     }

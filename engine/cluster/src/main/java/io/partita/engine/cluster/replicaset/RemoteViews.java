@@ -83,6 +83,14 @@ final class RemoteViews {
             }
 
             @Override
+            public Pending<PartialPage> beginRead(PageRequest request, boolean consistent) {
+                return members.begin(
+                        holders.get(id),
+                        replica -> replica.view(id).beginRead(request, consistent),
+                        () -> read(request, consistent));
+            }
+
+            @Override
             public OptionalLong count(PageRequest request, boolean consistent) {
                 return atHolder(id, view -> view.count(request, consistent));
             }

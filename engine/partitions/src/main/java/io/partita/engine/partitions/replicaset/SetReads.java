@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.replicaset;
 
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.pages.PartialPage;
@@ -26,6 +27,11 @@ public interface SetReads {
 
     /** What a range of one partition adds to a page. */
     PartialPage read(PageRequest request, boolean consistent);
+
+    /** Begins a {@link #read}, so that several can cross the network at a time. {@link Pending#get} may be called at once, or never. */
+    default Pending<PartialPage> beginRead(PageRequest request, boolean consistent) {
+        return Pending.deferred(() -> read(request, consistent));
+    }
 
     /**
      * How many entries a range of one partition has, if that is known without reading them. Unless it is overridden, it never is.

@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.routing;
 
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -25,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads one page of a range of an ordered key. A replica set that hosts all partitions merges the buckets itself.
- * Otherwise the router fetches each bucket in portions, and merges and evaluates them. For one thread.
+ * Otherwise the router fetches each bucket in portions, and merges and evaluates them. It asks for the first
+ * portions of all buckets before it waits for one. For one thread.
  */
 final class BucketReads {
     private static final PageRequest.Evaluation STORED = new PageRequest.Evaluation(null, Projection.ALL, false, null);
@@ -85,28 +87,37 @@ final class BucketReads {
         private Iterator<Item> portion = Collections.emptyIterator();
         private @Nullable Item entry;
 
+        /** The first portion, until it is taken. */
+        private @Nullable Pending<PartialPage> first;
+
         Bucket(KeyRange range) {
             this.rest = range;
             partitionsOf(range).forEach(request.descending() ? partitions::addFirst : partitions::addLast);
+            this.first = begin(partitions.getFirst());
         }
 
         @Override
         public boolean next() {
             while (!portion.hasNext() && !partitions.isEmpty()) {
-                fetch(partitions.getFirst());
+                take((first == null ? begin(partitions.getFirst()) : first).get());
+                first = null;
             }
             entry = portion.hasNext() ? portion.next() : null;
             return entry != null;
         }
 
-        private void fetch(Partition partition) {
+        private Pending<PartialPage> begin(Partition partition) {
             KeyRange range = rest.intersection(request.keyspace().range(partition.range()));
             PageRequest.Bounds bounds = new PageRequest.Bounds(
                     Math.min(
                             request.bounds().entries(), request.bounds().entries() / KeySchema.BUCKETS + SPARE_ENTRIES),
                     PORTION_BYTES);
-            PartialPage page = sets.apply(partition.replicaSetId())
-                    .read(new PageRequest(request.keyspace(), range, request.descending(), STORED, bounds), strong);
+            return sets.apply(partition.replicaSetId())
+                    .beginRead(
+                            new PageRequest(request.keyspace(), range, request.descending(), STORED, bounds), strong);
+        }
+
+        private void take(PartialPage page) {
             portion = page.items().iterator();
             if (page.lastKey() == null) {
                 partitions.removeFirst();

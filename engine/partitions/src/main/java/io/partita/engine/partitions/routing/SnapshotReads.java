@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.routing;
 
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
@@ -45,6 +46,16 @@ record SnapshotReads(ReplicaSets sets, SnapshotId id, int expected) implements S
     @Override
     public PartialPage read(PageRequest request, boolean consistent) {
         return read(view -> view.read(request, consistent));
+    }
+
+    @Override
+    public Pending<PartialPage> beginRead(PageRequest request, boolean consistent) {
+        return read(view -> view.beginRead(request, consistent)).recover(failure -> {
+            if (failure.code() != ErrorCode.MOVED) {
+                throw failure;
+            }
+            return read(request, consistent);
+        });
     }
 
     @Override

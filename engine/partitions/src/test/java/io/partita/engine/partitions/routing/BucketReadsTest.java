@@ -2,11 +2,13 @@ package io.partita.engine.partitions.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.contract.Samples;
 import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.expression.OrderedRange;
 import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.catalog.PartitionMap;
 import io.partita.engine.partitions.keyspace.BucketRanges;
@@ -43,7 +45,7 @@ final class BucketReadsTest {
                         ItemEncoding.encode(Samples.item("pk", partition, "sk", i)));
             }
             store.commit(batch);
-            CountedReads reads = new CountedReads(new PartitionReader(store), new AtomicInteger());
+            CountedReads reads = new CountedReads(new PartitionReader(store), new AtomicInteger(), new AtomicInteger());
             PageRequest request = new PageRequest(
                     ITEMS,
                     BucketRanges.of(ITEMS, OrderedRange.ALL, null),
@@ -57,7 +59,14 @@ final class BucketReadsTest {
         }
     }
 
-    private record CountedReads(PartitionReader reader, AtomicInteger entries) implements SetReads {
+    private record CountedReads(PartitionReader reader, AtomicInteger entries, AtomicInteger begun)
+            implements SetReads {
+        @Override
+        public Pending<PartialPage> beginRead(PageRequest request, boolean consistent) {
+            begun.incrementAndGet();
+            return SetReads.super.beginRead(request, consistent);
+        }
+
         @Override
         public @Nullable Item get(byte[] storageKey, boolean consistent) {
             return reader.get(storageKey);
@@ -70,6 +79,7 @@ final class BucketReadsTest {
 
         @Override
         public PartialPage read(PageRequest request, boolean consistent) {
+            assertThat(begun).as("requests before the router waits").hasValueGreaterThanOrEqualTo(KeySchema.BUCKETS);
             PartialPage page = reader.read(request);
             entries.addAndGet(page.scannedCount());
             return page;
